@@ -87,9 +87,11 @@
     <test.jvm.flags/>
     <!-- Test classes are spread over that many JVMs. More than one where tests mostly wait for real time to pass. -->
     <test.jvms>1</test.jvms>
-    <!-- The JUnit tag of @Slow and @Requires. The profile "full" runs these tests too. -->
-    <test.excluded>full</test.excluded>
+    <!-- JUnit tags: "full" is that of @Slow and @Requires. The profiles of these names add their tests. -->
+    <test.excluded>full,on-demand</test.excluded>
     <test.level>default</test.level>
+    <!-- The beacon's packages and the SBOMs are built only by the profiles "full" and "release". -->
+    <packages.skip>true</packages.skip>
 
     <pitest.version>1.20.4</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -525,6 +527,7 @@
             </execution>
           </executions>
           <configuration>
+            <skip>${packages.skip}</skip>
             <skipAttach>true</skipAttach>
           </configuration>
         </plugin>
@@ -653,6 +656,8 @@
           <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <excludedGroups>${test.excluded}</excludedGroups>
+          <!-- No test may find the credentials of the person who runs it. -->
+          <excludedEnvironmentVariables>AWS_ACCESS_KEY_ID,AWS_SECRET_ACCESS_KEY,AWS_SESSION_TOKEN,AWS_PROFILE,AWS_WEB_IDENTITY_TOKEN_FILE,AWS_CONTAINER_CREDENTIALS_FULL_URI,AWS_CONTAINER_CREDENTIALS_RELATIVE_URI</excludedEnvironmentVariables>
           <systemPropertyVariables>
             <handoff.level>${test.level}</handoff.level>
           </systemPropertyVariables>
@@ -666,7 +671,8 @@
       <!-- The full level: Error Prone, all seeds, and the tests marked @Slow or @Requires. -->
       <id>full</id>
       <properties>
-        <test.excluded/>
+        <test.excluded>on-demand</test.excluded>
+        <packages.skip>false</packages.skip>
         <test.level>full</test.level>
       </properties>
       <build>
@@ -742,6 +748,20 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- With "full": also the tests marked @OnDemand. Name them with -Dtest. -->
+      <id>on-demand</id>
+      <properties>
+        <test.excluded>none</test.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Collects all files of a release; see infra/release. -->
+      <id>release</id>
+      <properties>
+        <packages.skip>false</packages.skip>
+      </properties>
     </profile>
     <profile>
       <!-- The build of ./handoff. It has its own folder, so it does not disturb running tests. -->

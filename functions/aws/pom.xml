@@ -264,12 +264,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Lets a listener say why a test was skipped. -->
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>

@@ -15,7 +15,6 @@
 
   <properties>
     <artifact.name>handoff-beacon</artifact.name>
-    <no.packages>true</no.packages>
     <!-- Tests mostly wait for package installs and boots. -->
     <test.jvms>2</test.jvms>
   </properties>
@@ -70,9 +69,6 @@
       <plugin>
         <!-- The tests run after the packages are built. -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <skip>${no.packages}</skip>
-        </configuration>
         <executions>
           <execution>
             <id>default-test</id>
@@ -130,9 +126,6 @@
           <name>linux</name>
         </os>
       </activation>
-      <properties>
-        <no.packages>false</no.packages>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -172,6 +165,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${packages.skip}</skip>
                   <executable>java</executable>
                   <classpathScope>compile</classpathScope>
                   <arguments>

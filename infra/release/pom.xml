@@ -16,7 +16,9 @@
   <properties>
     <!-- The address at which target/release will be published, for the Homebrew formula. -->
     <release.url/>
-    <release.strict>false</release.strict>
+    <release.skip>true</release.skip>
+    <!-- The JUnit tag of the tests that need the folder. -->
+    <release.excluded>release</release.excluded>
   </properties>
 
   <dependencies>
@@ -78,10 +80,11 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${release.skip}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>-Drelease.url=${release.url}</argument>
-                <argument>-Drelease.strict=${release.strict}</argument>
+                <argument>-Drelease.strict=true</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.handoff.release.ReleaseFolder</argument>
@@ -97,10 +100,7 @@
         <!-- The tests run after the artifacts are built. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <!-- The plugin needs a string, and the bare setting is not one. -->
-            <handoff.maven>offline=${settings.offline}</handoff.maven>
-          </systemPropertyVariables>
+          <excludedGroups>${test.excluded},${release.excluded}</excludedGroups>
         </configuration>
         <executions>
           <execution>
@@ -130,10 +130,11 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- Fails if a file of the release is missing. -->
+      <!-- Writes the folder, and fails if one of its files is missing. -->
       <id>release</id>
       <properties>
-        <release.strict>true</release.strict>
+        <release.skip>false</release.skip>
+        <release.excluded>none</release.excluded>
       </properties>
     </profile>
   </profiles>

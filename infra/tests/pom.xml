@@ -206,12 +206,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Lets a listener say why a test was skipped. -->
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- Policies and stacks are JSON. -->
           <groupId>com.google.code.gson</groupId>
           <artifactId>gson</artifactId>

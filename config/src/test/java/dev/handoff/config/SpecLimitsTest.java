@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,9 +64,9 @@ class SpecLimitsTest {
   }
 
   @Test
+  @Requires(Tool.LINUX)
   void aFileWithoutEndIsRefused() {
     Path endless = Path.of("/dev/zero");
-    Assumptions.assumeTrue(Files.exists(endless), "this system has no /dev/zero");
     assertTrue(onlyProblem(endless).startsWith("f:1:1: the file is larger than 256 KB"));
   }
 

@@ -15,6 +15,8 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -28,13 +30,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
 /** A whole beacon and an address on an interface of the kernel's. */
+@Requires({Tool.ROOT, Tool.IPROUTE2})
 class InterfaceAddressTest {
 
   private static final String NIC = "ho" + ProcessHandle.current().pid() + "x";
@@ -49,11 +51,7 @@ class InterfaceAddressTest {
 
   @BeforeEach
   void makesAnInterface() throws Exception {
-    Assumptions.assumeTrue(
-        "root".equals(System.getProperty("user.name")), "skipped: only root may make interfaces");
-    Assumptions.assumeTrue(
-        ip("link", "add", NIC, "type", "veth", "peer", "name", PEER) == 0,
-        "skipped: no interface can be made here");
+    assertEquals(0, ip("link", "add", NIC, "type", "veth", "peer", "name", PEER));
     assertEquals(0, ip("addr", "add", OWN, "dev", NIC));
     assertEquals(0, ip("link", "set", PEER, "up"));
     assertEquals(0, ip("link", "set", NIC, "up"));

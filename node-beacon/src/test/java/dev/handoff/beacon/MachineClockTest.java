@@ -2,8 +2,9 @@ package dev.handoff.beacon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,9 +82,9 @@ class MachineClockTest {
   }
 
   @Test
+  @Requires(Tool.LINUX)
   void showsTheTimeSinceTheBoot() throws IOException {
     Path file = Path.of("/proc/uptime");
-    assumeTrue(Files.exists(file), "only Linux shows its uptime in a file");
     double before = Double.parseDouble(Files.readString(file).split(" ", -1)[0]);
 
     long now = new MachineClock().now();

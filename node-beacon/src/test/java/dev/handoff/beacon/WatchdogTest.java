@@ -2,19 +2,18 @@ package dev.handoff.beacon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.beacon.log.RecordedLog;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +118,7 @@ class WatchdogTest {
   }
 
   @Test
+  @Requires(Tool.PYTHON)
   void reachesARealSocketByItsPathAndByAnAbstractName() throws Exception {
     assertEquals(List.of("READY=1", "WATCHDOG=1"), heard(folder.resolve("notify").toString()));
     assertEquals(List.of("READY=1", "WATCHDOG=1"), heard("@handoff-" + System.nanoTime()));
@@ -135,7 +135,7 @@ class WatchdogTest {
 
   /** Receives with python3, because Java has no Unix datagram sockets. */
   private List<String> heard(String address) throws IOException {
-    Path python = python();
+    Path python = Tool.PYTHON.path();
     Process listener =
         new ProcessBuilder(
                 python.toString(),
@@ -163,16 +163,6 @@ class WatchdogTest {
     } finally {
       listener.destroyForcibly();
     }
-  }
-
-  private static Path python() {
-    List<Path> found =
-        Stream.of(System.getenv("PATH").split(":", -1))
-            .map(folder -> Path.of(folder, "python3"))
-            .filter(Files::isExecutable)
-            .toList();
-    assumeTrue(!found.isEmpty(), "python3, which listens on the socket, is not installed");
-    return found.getFirst();
   }
 
   private static long seconds(long count) {

@@ -3,7 +3,6 @@ package dev.handoff.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.ec2.Ec2Query;
@@ -15,6 +14,8 @@ import dev.handoff.aws.sns.SubscribedQueue;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.console.LabRun;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ import org.testcontainers.utility.DockerImageName;
  * Runs the AWS example scenario on LocalStack if Docker is available, otherwise on moto. Then
  * verifies the address location with an independent client.
  */
+@Requires(Tool.MOTO)
 final class LabOnAwsTest {
 
   private static final String CLASS_PATH_FILE = "handoff.dynamodb-local";
@@ -66,8 +68,7 @@ final class LabOnAwsTest {
       container.start();
       return container.getEndpoint();
     }
-    assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
-    return MotoServer.shared().orElseThrow().endpoint();
+    return MotoServer.shared().endpoint();
   }
 
   @Test

@@ -16,6 +16,8 @@ import dev.handoff.cli.ExitCode;
 import dev.handoff.console.installation.AwsFront;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the CLI end to end against the deployable zip, under AWS's runtime interface client. */
 @SuppressWarnings("NullAway.Init") // set before the test, or it is skipped
+@Requires(Tool.MOTO)
 final class DeployedIT {
 
   private static final AtomicInteger COUNT = new AtomicInteger();

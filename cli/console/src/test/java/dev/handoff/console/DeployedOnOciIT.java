@@ -7,6 +7,7 @@ import dev.handoff.cli.ExitCode;
 import dev.handoff.oci.local.LocalInstallation;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.Principal;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,6 +27,7 @@ import picocli.CommandLine;
  * real beacons.
  */
 @SuppressWarnings("NullAway.Init") // set before the test
+@Slow
 final class DeployedOnOciIT {
 
   private static final String CLUSTER = "vip-failover-test";

@@ -7,6 +7,8 @@ import dev.handoff.aws.ec2.ExistingInstances;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import software.amazon.awssdk.regions.Region;
 
 /** Runs against moto. Requests are not recorded: init runs before any shipped policy exists. */
 @Isolated("sets the SDK's system properties")
+@Requires(Tool.MOTO)
 final class InitOnAwsTest {
 
   private static final String PAIR = "--cloud aws --node lb1 --node lb2 --service haproxy ";

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.cli.ExitCode;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,9 +69,8 @@ final class ManualTest {
 
   @ParameterizedTest
   @MethodSource("commands")
+  @Requires(Tool.GROFF)
   void groffReportsNoWarnings(String command) throws Exception {
-    Assumptions.assumeTrue(
-        Files.isExecutable(Path.of("/usr/bin/groff")), "no groff here: the pages go unchecked");
     Path page = Files.writeString(folder.resolve(command + ".1"), run("man", command));
 
     List<String> printed =
@@ -88,9 +88,8 @@ final class ManualTest {
     "expl, explain",
     "replay --rec, --recorded-spec"
   })
+  @Requires(Tool.BASH)
   void bashCompletes(String typed, String whole) throws Exception {
-    Assumptions.assumeTrue(
-        Files.isExecutable(Path.of("/bin/bash")), "no bash here: completion goes unchecked");
     Path script = Files.writeString(folder.resolve("completion"), run("completion"));
     String args = "handoff " + typed;
     int last = args.split(" ", -1).length - 1;

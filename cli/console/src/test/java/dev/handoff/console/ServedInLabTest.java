@@ -14,6 +14,7 @@ import dev.handoff.lab.Lab;
 import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.screen.LineMode;
+import dev.handoff.testing.OnDemand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Faults of docs/reference/faults.md with real processes: status and the page in Chromium, against
  * the lab's client. It takes about five minutes. Screenshots go to {@code target/served}.
  */
-@EnabledIfSystemProperty(named = "handoff.served", matches = "true")
+@OnDemand
 final class ServedInLabTest {
   private static final String SPEC =
       """

@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.MotoServer;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.controller.port.Samples;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -17,13 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests deployment lookup by stack name on moto's CloudFormation. */
 @SuppressWarnings("NullAway.Init") // set before each test, or all are skipped
+@Requires(Tool.MOTO)
 final class StackTest {
 
   @TempDir private Path home = Path.of("");
@@ -32,8 +33,6 @@ final class StackTest {
 
   @BeforeEach
   void start() {
-    Assumptions.assumeTrue(
-        MotoServer.shared().isPresent(), "no moto_server on the PATH: no CloudFormation");
     moto = AwsServer.require();
     world = new TestInstallation(home);
     world.environment.put("AWS_ENDPOINT_URL_CLOUDFORMATION", moto.toString());

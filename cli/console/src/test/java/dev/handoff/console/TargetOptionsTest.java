@@ -9,7 +9,6 @@ import dev.handoff.lab.client.LabFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,16 +136,6 @@ final class TargetOptionsTest {
 
   @Test
   void explainsHowToGetCredentials() {
-    for (String variable :
-        new String[] {
-          "AWS_ACCESS_KEY_ID",
-          "AWS_WEB_IDENTITY_TOKEN_FILE",
-          "AWS_CONTAINER_CREDENTIALS_FULL_URI",
-          "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI"
-        }) {
-      Assumptions.assumeTrue(
-          System.getenv(variable) == null, variable + " is set, so there are credentials");
-    }
     System.clearProperty("aws.accessKeyId");
     world.set("aws.disableEc2Metadata", "true");
     world.set("aws.configFile", home.resolve("none").toString());

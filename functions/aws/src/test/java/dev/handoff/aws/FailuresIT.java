@@ -20,6 +20,8 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.TestInfo;
  * IP shuts down. Each is reported by an alert, a log line with an alarm, or a Lambda metric.
  */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
+@Requires(Tool.MOTO)
 class FailuresIT {
 
   private static final String SCHEDULE = "{\"schedule\": true}";

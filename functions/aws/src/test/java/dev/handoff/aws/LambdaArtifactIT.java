@@ -16,6 +16,8 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests, or all are skipped
+@Requires(Tool.MOTO)
 class LambdaArtifactIT {
 
   private static final String SCHEDULE =

@@ -9,6 +9,7 @@ import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.util.StreamUtils;
 import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.LocalInstallation;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * called as Oracle Cloud calls it.
  */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Slow
 class NodesCommandIT {
 
   private static final String CLUSTER = "web";

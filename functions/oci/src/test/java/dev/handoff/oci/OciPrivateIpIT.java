@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.oci.local.LocalInstallation;
+import dev.handoff.testing.Slow;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end test of infra/examples/oci-private-ip: a secondary private IP moves between VNICs. */
 @SuppressWarnings("NullAway.Init") // set before the test
+@Slow
 class OciPrivateIpIT {
 
   private static final String CLUSTER = "vip-failover-test";

@@ -1,7 +1,5 @@
 package dev.handoff.packages;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.handoff.packages.Programs.Result;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,7 +70,7 @@ final class BootedDebian implements Machine {
       if (!outside.isAlive() || System.nanoTime() > end) {
         String output = Files.readString(console);
         close();
-        assumeTrue(false, "systemd does not boot here: " + output);
+        throw new AssertionError("systemd does not boot here: " + output);
       }
       Thread.sleep(100);
     }

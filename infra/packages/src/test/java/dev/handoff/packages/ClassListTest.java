@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.BeaconMain;
 import dev.handoff.beacon.footprint.Footprint;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is not listed still works, but costs start time and memory. {@code -Dhandoff.golden=write}
  * records the lists again.
  */
+@Requires(Tool.LINUX)
 class ClassListTest {
 
   private static final Path LISTS = Path.of("src/main/class-lists");

@@ -3,6 +3,8 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /** The .deb and what goes into it, wherever it is built. */
+@Requires(Tool.LINUX)
 class DebTest {
 
   @Test

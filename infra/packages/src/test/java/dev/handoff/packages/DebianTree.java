@@ -2,7 +2,7 @@ package dev.handoff.packages;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.packages.Programs.Result;
 import java.io.IOException;
@@ -61,15 +61,13 @@ public final class DebianTree implements Machine {
         base,
         () -> {
           Result installed = copy(pristine, base).run("sh", "-ec", INSTALL, packages);
-          assumeTrue(installed.code() == 0, () -> "apt failed: " + end(installed.said()));
+          assertTrue(installed.code() == 0, () -> "apt failed: " + end(installed.said()));
         });
     return copy(Built.folder().resolve(base), name);
   }
 
   private static Path pristine() throws IOException, InterruptedException {
-    assumeTrue(Programs.isRoot(), "a Debian tree needs root");
-    assumeTrue(Programs.has("debootstrap"), "debootstrap is not installed");
-    assumeTrue(
+    assertTrue(
         Programs.run("unshare", "--mount", "true").code() == 0, "this root may not mount anything");
     String name = "debian-" + suite();
     Path pristine = Built.folder().resolve(name);
@@ -80,7 +78,7 @@ public final class DebianTree implements Machine {
           Result made =
               Programs.run(
                   "debootstrap", "--variant=minbase", suite(), pristine.toString(), mirror());
-          assumeTrue(made.code() == 0, () -> "debootstrap failed: " + end(made.said()));
+          assertTrue(made.code() == 0, () -> "debootstrap failed: " + end(made.said()));
         });
     return pristine;
   }

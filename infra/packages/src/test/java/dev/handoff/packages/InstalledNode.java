@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.opentest4j.TestAbortedException;
 
 /**
  * A booted machine with a network of its own and the packaged beacon. The property {@code
@@ -129,12 +128,8 @@ public final class InstalledNode {
 
   /** Boots it again. It has booted before, so a failure is no reason to skip a test. */
   public void boot() throws IOException, InterruptedException {
-    try {
-      machine = BootedDebian.powerOn(tree, network);
-      machine.awaitBoot();
-    } catch (TestAbortedException e) {
-      throw new AssertionError(e);
-    }
+    machine = BootedDebian.powerOn(tree, network);
+    machine.awaitBoot();
   }
 
   public void close() throws IOException, InterruptedException {

@@ -12,16 +12,16 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.OnDemand;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The beacon with Debian's servers, agents and needrestart. It takes minutes and 2 GB of disk. */
-@EnabledIfSystemProperty(named = "handoff.machines", matches = "true")
+@OnDemand
 class RealServersTest extends SingleNodeCase {
 
   private static final Service NGINX = agent("nginx", Map.of());

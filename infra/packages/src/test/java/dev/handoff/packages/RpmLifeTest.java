@@ -3,10 +3,11 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.events.Beat;
 import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before the first test
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.RPM})
 class RpmLifeTest {
 
   private DebianTree tree;
@@ -33,7 +35,6 @@ class RpmLifeTest {
 
   @BeforeAll
   void opens() throws Exception {
-    assumeTrue(Programs.has("rpm"), "rpm is not installed");
     tree = DebianTree.clean("rpm-tree");
     beacon = new LiveBeacon(tree);
     rpm("--initdb");

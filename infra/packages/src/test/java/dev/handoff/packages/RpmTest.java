@@ -3,6 +3,8 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import org.eclipse.packager.rpm.parse.RpmInputStream;
 import org.junit.jupiter.api.Test;
 
 /** The .rpm, read by a library. */
+@Requires(Tool.LINUX)
 class RpmTest {
 
   private static final String HOME = "./usr/lib/handoff-beacon/";

@@ -14,6 +14,8 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Tests that share one booted machine. Each has a new beacon and acts as the controller. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the first test
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
 abstract class SingleNodeCase {
 
   static final String BEACON = "handoff-beacon";

@@ -2,9 +2,10 @@ package dev.handoff.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The systemd unit. */
+@Requires(Tool.SYSTEMD)
 class UnitFileTest {
 
   private static final String UNIT = "usr/lib/systemd/system/handoff-beacon.service";
@@ -38,7 +40,6 @@ class UnitFileTest {
 
   @Test
   void isUnderstoodBySystemd() throws Exception {
-    assumeTrue(Programs.has("systemd-analyze"), "systemd-analyze is not installed");
     // It looks for the program of ExecStart, which is not installed here.
     Path unit = folder.resolve("handoff-beacon.service");
     String text = Files.readString(Built.staged(UNIT));

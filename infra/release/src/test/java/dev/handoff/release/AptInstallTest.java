@@ -5,11 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.handoff.packages.Programs;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Installs with Debian's apt. The release's repository is its only source. */
-@EnabledOnOs(OS.LINUX)
 class AptInstallTest extends InstalledCommandCase {
 
   @Override

@@ -1,28 +1,26 @@
 package dev.handoff.release;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.packages.Programs;
 import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.packager.rpm.build.RpmBuilder;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Installs with the real dnf and rpm. The files of the tree are Debian's, because the build has no
  * mirror of an RPM distribution. A fake package tells rpm what those files provide.
  */
-@EnabledOnOs(OS.LINUX)
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.DNF})
 class DnfInstallTest extends InstalledCommandCase {
 
   @Override
   void install() throws Exception {
-    assumeTrue(Programs.has("dnf"), "dnf is not installed");
     Path base = tree.file("/root/base.rpm");
     try (RpmBuilder rpm = new RpmBuilder("base", "1", "1", "noarch", base)) {
       rpm.getInformation().setSourcePackage("base-1-1.src.rpm");

@@ -3,11 +3,11 @@ package dev.handoff.release;
 import static dev.handoff.release.Sbom.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
 import dev.handoff.packages.format.Checksums;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -17,23 +17,24 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a release's SBOMs, notices and checksums match its artifacts. */
+@Requires(Tool.LINUX)
+@Tag("release")
 class ReleaseTest {
 
   /** Maven writes no SBOM in offline mode. */
-  private static final String OFFLINE = "offline=true";
-
   private static final Path RELEASE = Path.of("target", "release");
+
   private static final Path FUNCTIONS = Path.of("..", "..", "functions");
   private static final Path BEACON =
       Path.of("..", "packages", "target", "stage", "usr", "lib", "handoff-beacon");
 
   private static Sbom sbom(String artifact) throws IOException {
-    assumeFalse(OFFLINE.equals(System.getProperty("handoff.maven")), "no SBOMs offline");
     return Sbom.read(RELEASE.resolve(artifact + ".cdx.json"));
   }
 
@@ -71,7 +72,6 @@ class ReleaseTest {
 
   @Test
   void sbomOfTheBeaconNamesItsJarsAndItsRuntime() throws Exception {
-    assumeTrue(Files.exists(BEACON), "packages are made on Linux only");
     Sbom sbom = sbom("handoff-beacon");
 
     try (Stream<Path> jars = Files.list(BEACON.resolve("lib"))) {

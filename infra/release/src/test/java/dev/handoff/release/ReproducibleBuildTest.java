@@ -4,15 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.packages.Programs;
 import dev.handoff.packages.format.BuildSteps;
+import dev.handoff.testing.OnDemand;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Builds a copy of the sources with another path, time zone, locale and umask. */
-@EnabledIfSystemProperty(
-    named = "handoff.rebuild",
-    matches = "true",
-    disabledReason = "takes minutes; run with -Dhandoff.rebuild=true")
+@OnDemand
+@Tag("release")
 class ReproducibleBuildTest {
 
   private static final String REBUILD =

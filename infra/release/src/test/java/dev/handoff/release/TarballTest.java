@@ -3,25 +3,26 @@ package dev.handoff.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.packages.Programs;
 import dev.handoff.packages.Programs.Result;
 import dev.handoff.packages.format.BuildSteps;
 import dev.handoff.packages.format.Checksums;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unpacks the tarballs with the system's tar and uses them. */
-@EnabledOnOs(OS.LINUX)
+@Requires(Tool.LINUX)
+@Tag("release")
 class TarballTest {
 
   private static final Path RELEASE = Path.of("target/release").toAbsolutePath();
@@ -61,6 +62,7 @@ class TarballTest {
   }
 
   @Test
+  @Requires(Tool.RUBY)
   void formulaIsRubyAndHasTheChecksumOfItsTarball() throws Exception {
     Matcher source =
         Pattern.compile("url \".*/(.*)\"\n.*\n  sha256 \"(.*)\"")
@@ -68,7 +70,6 @@ class TarballTest {
 
     assertTrue(source.find());
     assertEquals(Checksums.sha256(RELEASE.resolve(source.group(1))), source.group(2));
-    assumeTrue(Programs.has("ruby"), "ruby is not installed");
     sh("ruby -c \"$RELEASE/handoff.rb\"").orFail();
   }
 

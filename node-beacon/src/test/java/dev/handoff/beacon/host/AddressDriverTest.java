@@ -2,12 +2,15 @@ package dev.handoff.beacon.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
@@ -17,25 +20,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Uses real addresses on loopback. Other interfaces are tested in network namespaces. */
+@Requires({Tool.ROOT, Tool.IPROUTE2})
 class AddressDriverTest {
 
   private static final Service VIP =
       onMachine(new Address.Route("vip", "127.77.0.2/32", tables(), true));
 
   private final AddressDriver driver = new AddressDriver(null, null, _ -> {});
-
-  @BeforeEach
-  void needsRoot() {
-    Assumptions.assumeTrue(
-        "root".equals(System.getProperty("user.name")), "skipped: only root may add addresses");
-    Assumptions.assumeTrue(
-        Programs.find("ip", null).isPresent(), "skipped: there is no program ip");
-  }
 
   @AfterEach
   void takesTheAddressAway() throws Exception {
@@ -123,7 +117,7 @@ class AddressDriverTest {
     } finally {
       ip("link", "del", name);
     }
-    Assumptions.assumeTrue(gone != null, "skipped: this machine lets nobody add an interface");
+    assertNotNull(gone);
 
     assertEquals(List.of(), Nic.of(List.of(gone)));
   }

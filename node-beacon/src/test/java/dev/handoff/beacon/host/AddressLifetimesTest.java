@@ -8,17 +8,19 @@ import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
 /** The kernel's own lifetimes of addresses, on loopback. */
+@Requires({Tool.ROOT, Tool.IPROUTE2})
 class AddressLifetimesTest {
 
   private static final Service VIP =
@@ -31,11 +33,7 @@ class AddressLifetimesTest {
   private final AddressLifetimes lifetimes = new AddressLifetimes(() -> NOW, NOPLogger.NOP_LOGGER);
 
   @BeforeEach
-  void needsRoot() throws Exception {
-    Assumptions.assumeTrue(
-        "root".equals(System.getProperty("user.name")), "skipped: only root may add addresses");
-    Assumptions.assumeTrue(
-        Programs.find("ip", null).isPresent(), "skipped: there is no program ip");
+  void addsTheAddress() throws Exception {
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(1)));
   }
 

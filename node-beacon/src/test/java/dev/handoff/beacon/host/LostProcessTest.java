@@ -3,13 +3,14 @@ package dev.handoff.beacon.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that no pid file names. */
+@Requires(Tool.UTIL_LINUX)
 class LostProcessTest {
 
   private static final Service SLEEP = Plans.process("web", List.of("sleep", "1000"));
@@ -40,7 +42,6 @@ class LostProcessTest {
   void startsABeacon() throws IOException {
     state = StateDirectory.open(folder);
     driver = new SupervisedDriver(state, new AllowedCommands(Allowed.EVERYTHING), exits);
-    assumeTrue(!state.mark("web").apply(List.of()).isEmpty(), "prlimit is not installed");
   }
 
   @AfterEach

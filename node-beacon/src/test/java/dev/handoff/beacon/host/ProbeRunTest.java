@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.beacon.loop.Measurement;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,8 +127,8 @@ class ProbeRunTest {
   }
 
   @Test
+  @Requires(Tool.LINUX)
   void measuresTheLoadOfTheMachine() throws Exception {
-    assumeTrue(Files.exists(Path.of("/proc/loadavg")), "this system has no /proc/loadavg");
 
     assertInstanceOf(Measurement.Level.class, run(new Probe.Load("load", 15, TIMING)));
   }

@@ -3,10 +3,11 @@ package dev.handoff.beacon.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,23 +17,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against real processes. */
+@Requires(Tool.LINUX)
 class ProcessCheckTest {
 
   @TempDir Path folder;
 
   private final List<Process> started = new ArrayList<>();
-
-  @BeforeEach
-  void needsLinux() {
-    assumeTrue(Files.exists(Path.of("/proc/self/stat")), "this system has no /proc");
-  }
 
   @AfterEach
   void endAll() throws InterruptedException {

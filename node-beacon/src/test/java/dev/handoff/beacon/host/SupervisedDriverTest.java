@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
@@ -12,6 +11,8 @@ import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,8 +61,8 @@ class SupervisedDriverTest {
   }
 
   @Test
+  @Requires(Tool.UTIL_LINUX)
   void processWithAParentDeathSignalOutlivesTheCallersThread() throws Exception {
-    assumeTrue(Programs.find("setpriv", null).isPresent(), "setpriv is part of util-linux");
     Path go = folder.resolve("go");
     Path ready = folder.resolve("ready");
     String script = "touch %s; until [ -e %s ]; do sleep 0.05; done; exit 7".formatted(ready, go);
@@ -182,10 +183,8 @@ class SupervisedDriverTest {
   }
 
   @Test
+  @Requires(Tool.UTIL_LINUX)
   void stopsWhatACrashedLeaderHasLeftBehind() throws Exception {
-    assumeTrue(
-        Files.isExecutable(Path.of("/usr/bin/setsid")),
-        "without setsid, what a crashed process leaves behind cannot be found");
     start(sh("sleep 1000 & echo $! > " + folder + "/child; exit 1"));
     exits.await();
     SupervisedPid child = SupervisedPid.of(childPid());

@@ -3,11 +3,10 @@ package dev.handoff.beacon.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Uses real processes and a fake systemd. */
+@Requires(Tool.LINUX)
 class UnitWatchTest {
 
   private final List<Process> started = new ArrayList<>();
@@ -34,11 +33,6 @@ class UnitWatchTest {
             return unit.get();
           },
           () -> reported.add("down"));
-
-  @BeforeEach
-  void needsLinux() {
-    assumeTrue(Files.exists(Path.of("/proc/self/stat")), "this system has no /proc");
-  }
 
   @AfterEach
   void endAll() throws InterruptedException {

@@ -10,6 +10,8 @@ import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -20,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Agents of the package resource-agents, as they are, with the real programs that they manage, on
  * loopback.
  */
+@Requires({Tool.ROOT, Tool.RESOURCE_AGENTS, Tool.NGINX, Tool.APACHE, Tool.CURL, Tool.IPROUTE2})
 class UpstreamAgentsTest {
 
   private static final Path AGENTS = Allowed.AGENT_ROOT.resolve("resource.d/heartbeat");
@@ -53,13 +55,11 @@ class UpstreamAgentsTest {
 
   @Test
   void dummyStartsIsFoundAndStops() throws Exception {
-    needs("Dummy");
     livesAndEnds(dummy());
   }
 
   @Test
   void dummyReportsWhyItFailed() throws Exception {
-    needs("Dummy");
     Service dummy = dummy();
     assertEquals(TaskResult.OK, driver.start(dummy, task()));
 
@@ -73,19 +73,16 @@ class UpstreamAgentsTest {
 
   @Test
   void nginxStartsIsFoundAndStops() throws Exception {
-    needs("nginx", "nginx");
     livesAndEnds(nginx());
   }
 
   @Test
   void apacheStartsIsFoundAndStops() throws Exception {
-    needs("apache", "apache2", "curl");
     livesAndEnds(apache());
   }
 
   @Test
   void apacheThatWasKilledHasFailed() throws Exception {
-    needs("apache", "apache2", "curl");
     Service apache = apache();
     assertEquals(TaskResult.OK, driver.start(apache, task()));
     long pid = Long.parseLong(Files.readString(folder.resolve("apache.pid")).strip());
@@ -105,7 +102,6 @@ class UpstreamAgentsTest {
 
   @Test
   void addressIsAddedAndRemoved() throws Exception {
-    needs("IPaddr2", "ip");
     Map<String, String> parameters =
         Map.of("ip", "127.77.0.1", "cidr_netmask", "32", "nic", "lo", "arp_bg", "false");
     Service address = service("address", "heartbeat:IPaddr2", parameters);
@@ -207,18 +203,6 @@ class UpstreamAgentsTest {
         LONG,
         Service.Runs.ACTIVE,
         null);
-  }
-
-  private static void needs(String agent, String... programs) {
-    Assumptions.assumeTrue(
-        Files.isExecutable(AGENTS.resolve(agent)),
-        "skipped: the package resource-agents is not installed");
-    Assumptions.assumeTrue(
-        "root".equals(System.getProperty("user.name")), "skipped: agents run as root");
-    for (String program : programs) {
-      Assumptions.assumeTrue(
-          Programs.find(program, null).isPresent(), "skipped: there is no " + program);
-    }
   }
 
   private static boolean isOnLoopback(String address) throws IOException {

@@ -3,26 +3,21 @@ package dev.handoff.beacon.linux;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.NetworkInterface;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests kernel errors. The address tests cover successful calls. */
+@Requires(Tool.ROOT)
 class RtnetlinkTest {
 
   private static final int NO_SUCH_DEVICE = 19;
   private static final int INVALID_ARGUMENT = 22;
 
   private final Inet4Address address = Inet4Address.ofLiteral("127.77.0.4");
-
-  @BeforeEach
-  void needsRoot() {
-    Assumptions.assumeTrue(
-        "root".equals(System.getProperty("user.name")), "skipped: only root may change addresses");
-  }
 
   @Test
   void anInterfaceThatDoesNotExistIsRefused() {

@@ -11,6 +11,8 @@ import dev.handoff.beacon.SelfSigned;
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -22,7 +24,6 @@ import java.time.Duration;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,9 +45,8 @@ class BoundSocketsTest {
 
   /** Tests both orders, because Java may list either address first. */
   @Test
+  @Requires({Tool.ROOT, Tool.IPROUTE2})
   void aSocketIsNeverBoundToAnAddressThatMoves() throws Exception {
-    Assumptions.assumeTrue(
-        "root".equals(System.getProperty("user.name")), "skipped: only root may add addresses");
     ip("add");
     try {
       FloatingAddresses.follow(movingBetweenNodes(SECOND));

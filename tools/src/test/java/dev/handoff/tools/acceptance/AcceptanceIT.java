@@ -3,7 +3,6 @@ package dev.handoff.tools.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
@@ -17,8 +16,9 @@ import dev.handoff.aws.local.MotoServer;
 import dev.handoff.aws.local.TerraformMirror;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.events.json.Json;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
-import dev.handoff.tools.acceptance.terraform.Terraform;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -40,6 +40,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * Runs the command on a local AWS API server with real Terraform and beacons. Kills it three times
  * at random points. Reproduce with {@code -Dhandoff.seed=N}.
  */
+@Requires({Tool.MOTO, Tool.TERRAFORM})
 final class AcceptanceIT {
 
   private static final List<String> RESUME = List.of("--resume");
@@ -53,9 +54,7 @@ final class AcceptanceIT {
 
   @Test
   void repeatedlyKilledRunPassesAndLeavesNothing() throws Exception {
-    assumeTrue(Terraform.find(System.getenv()).isPresent(), "no terraform on the PATH");
-    assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
-    server = MotoServer.shared().orElseThrow().endpoint();
+    server = MotoServer.shared().endpoint();
 
     // Kill during creation: pending resources are not in the state.
     List<String> words = new ArrayList<>(List.of("--endpoint", server.toString()));

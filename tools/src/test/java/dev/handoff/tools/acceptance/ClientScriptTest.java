@@ -2,25 +2,25 @@ package dev.handoff.tools.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.status.client.ClusterClientException;
-import java.io.File;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the third instance's client script with Python. */
+@Requires(Tool.PYTHON)
 final class ClientScriptTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -51,10 +51,6 @@ final class ClientScriptTest {
 
   @Test
   void anInterruptionIsMeasured() throws Exception {
-    assumeTrue(
-        Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-            .anyMatch(path -> Files.isExecutable(Path.of(path, "python3"))),
-        "no python3 on the PATH");
     HttpServer first = server(0);
     int port = first.getAddress().getPort();
     String url = "http://127.0.0.1:" + port + "/";

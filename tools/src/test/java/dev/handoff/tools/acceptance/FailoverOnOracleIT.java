@@ -13,6 +13,7 @@ import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.Principal;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * It has no network, so the client always gets responses.
  */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Slow
 final class FailoverOnOracleIT {
 
   @TempDir private Path home = Path.of("");

@@ -2,11 +2,12 @@ package dev.handoff.tools.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.aws.local.MotoServer;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.json.Json;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Terminates the command during creation. Terraform is a stub that records its calls. */
+@Requires(Tool.MOTO)
 final class InterruptionTest {
 
   private static final String TERRAFORM =
@@ -39,11 +41,10 @@ final class InterruptionTest {
 
   @Test
   void everythingIsRemovedBeforeItEnds() throws Exception {
-    assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
     Path program = Files.writeString(folder.resolve("terraform"), TERRAFORM);
     assertTrue(program.toFile().setExecutable(true));
     List<String> words = new ArrayList<>(CommandProcess.newRun(folder, program));
-    words.addAll(List.of("--endpoint", MotoServer.shared().orElseThrow().endpoint().toString()));
+    words.addAll(List.of("--endpoint", MotoServer.shared().endpoint().toString()));
     Process process =
         CommandProcess.start(folder, Map.of("PATH", folder + ":" + System.getenv("PATH")), words);
     new Poller(new SystemTime())

@@ -2,10 +2,11 @@ package dev.handoff.tools.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.aws.local.MotoServer;
 import dev.handoff.events.json.Json;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a removal that fails at first, as when the resource is still in use. */
+@Requires(Tool.MOTO)
 final class RemovalTest {
 
   /** A Terraform stub that fails on creation and on the first removal. */
@@ -36,11 +38,10 @@ final class RemovalTest {
 
   @Test
   void retriesFailedRemovalOnce() throws Exception {
-    assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
     Path program = Files.writeString(folder.resolve("terraform"), TERRAFORM);
     assertTrue(program.toFile().setExecutable(true));
     List<String> words = new ArrayList<>(CommandProcess.newRun(folder, program));
-    words.addAll(List.of("--endpoint", MotoServer.shared().orElseThrow().endpoint().toString()));
+    words.addAll(List.of("--endpoint", MotoServer.shared().endpoint().toString()));
 
     Process process =
         CommandProcess.start(folder, Map.of("PATH", folder + ":" + System.getenv("PATH")), words);

@@ -1,6 +1,6 @@
 package dev.handoff.tools.simulate;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.cib.XmlTree;
@@ -89,10 +89,10 @@ final class CrmSimulate {
     return summary;
   }
 
-  /** Skips a test unless the version that placement follows is installed. */
-  static void assumeInstalled() {
-    assumeTrue(
+  /** Fails unless the version that placement follows is installed. */
+  static void checkVersion() {
+    assertTrue(
         version().orElse("").startsWith("2.1.5"),
-        "crm_simulate 2.1.5 is not installed (Debian 12: pacemaker-cli-utils)");
+        "crm_simulate 2.1.5 is needed, because placement follows that version. Debian 12 has it.");
   }
 }

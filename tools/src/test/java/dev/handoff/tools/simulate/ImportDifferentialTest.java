@@ -12,6 +12,8 @@ import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.cib.XmlTree;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.placement.PlacementProblem;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import dev.handoff.tools.simulate.CloneComparison.Instance;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,6 +38,7 @@ import picocli.CommandLine;
  * Places random clusters three times: by crm_simulate, as a CIB, and as the imported spec. For more
  * of them: {@code -Dhandoff.import-differential=FIRST:COUNT}.
  */
+@Requires(Tool.CRM_SIMULATE)
 class ImportDifferentialTest {
   /** Resources that become a probe, a service on every node, fencing, or part of an address. */
   private static final Set<String> NOT_PLACED = Set.of("gateway", "proxy", "cache", "fence", "x8");
@@ -64,7 +67,7 @@ class ImportDifferentialTest {
   @Test
   void theImportedSpecIsPlacedAsPacemakerPlacesTheCib()
       throws IOException, MalformedConfigurationException {
-    CrmSimulate.assumeInstalled();
+    CrmSimulate.checkVersion();
     String[] range = System.getProperty("handoff.import-differential", "0:150").split(":", 2);
     int count = Integer.parseInt(range[1]);
     Map<Outcome, Integer> outcomes = new TreeMap<>();
@@ -97,7 +100,7 @@ class ImportDifferentialTest {
         "opt-in-location-behind-clone"
       })
   void rareClustersAgree(String name) throws IOException {
-    CrmSimulate.assumeInstalled();
+    CrmSimulate.checkVersion();
     String cib = Files.readString(Path.of("src/test/resources/cib/rare", name + ".xml"));
     Outcome outcome = compare(name, new CibVariant(cib));
     assertTrue(
@@ -112,7 +115,7 @@ class ImportDifferentialTest {
         14022, 1003250, 1004059, 1009390, 1010386
       })
   void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException {
-    CrmSimulate.assumeInstalled();
+    CrmSimulate.checkVersion();
     compare("seed " + seed, CibVariant.of(seed));
     assertEquals(List.of(), differences);
   }

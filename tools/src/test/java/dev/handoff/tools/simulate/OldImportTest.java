@@ -3,7 +3,6 @@ package dev.handoff.tools.simulate;
 import static dev.handoff.tools.simulate.ImportDifferentialTest.placed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -11,6 +10,9 @@ import dev.handoff.importer.ImportResult.Imported;
 import dev.handoff.importer.Importer;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
+import dev.handoff.testing.OnDemand;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
  * import from a checkout, {@code -Dhandoff.old-import=FOLDER}, and places its specs with today's
  * code.
  */
+@Requires(Tool.CRM_SIMULATE)
+@OnDemand
 class OldImportTest {
   private static final String IMPORTER = "dev.handoff.console.conversion.Importer";
 
@@ -51,8 +55,8 @@ class OldImportTest {
   @Test
   void theRandomClustersFindItsSilentDifferences() throws Exception {
     String checkout = System.getProperty("handoff.old-import", "");
-    assumeTrue(!checkout.isEmpty(), "handoff.old-import is not set");
-    CrmSimulate.assumeInstalled();
+    assertTrue(!checkout.isEmpty(), "handoff.old-import is not set");
+    CrmSimulate.checkVersion();
     int compared = 0;
     long seed = 0;
     try (URLClassLoader old = compile(checkout)) {
@@ -122,10 +126,11 @@ class OldImportTest {
   private URLClassLoader compile(String checkout) throws IOException {
     String libraries = System.getProperty("java.class.path");
     String sources =
-        Stream.of("events", "functions/controller", "cli/console")
+        Stream.of("events", "functions/controller", "functions/console")
             .map(module -> checkout + "/" + module + "/src/main/java")
             .collect(Collectors.joining(File.pathSeparator));
-    String main = checkout + "/cli/console/src/main/java/" + IMPORTER.replace('.', '/') + ".java";
+    String main =
+        checkout + "/functions/console/src/main/java/" + IMPORTER.replace('.', '/') + ".java";
     String[] arguments = {
       "-proc:none",
       "-Xprefer:source",

@@ -1,9 +1,10 @@
 package dev.handoff.tools.simulate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.importer.Samples;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The real pcs and crm print a CIB, and their texts give the same spec as its XML. For more random
  * clusters: {@code -Dhandoff.real-tools=COUNT}.
  */
+@Requires({Tool.ROOT, Tool.PCS, Tool.CRM})
 final class RealToolsTest {
   @TempDir Path folder = Path.of("");
 
@@ -68,12 +70,6 @@ final class RealToolsTest {
   }
 
   private String printed(String cib, String... command) throws IOException, InterruptedException {
-    assumeTrue(
-        Files.isExecutable(Path.of("/usr/sbin", command[0])),
-        command[0] + " is not installed (Debian: pcs, crmsh)");
-    assumeTrue(
-        !command[0].equals("crm") || Files.isWritable(Path.of("/var/log/crmsh")),
-        "crm cannot write its log as this user");
     command[0] = "/usr/sbin/" + command[0];
     ProcessBuilder builder =
         new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);

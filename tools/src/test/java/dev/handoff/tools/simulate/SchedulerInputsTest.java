@@ -2,8 +2,10 @@ package dev.handoff.tools.simulate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.handoff.testing.OnDemand;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +20,14 @@ import org.junit.jupiter.api.Test;
  * Places the inputs of Pacemaker's own scheduler tests. They are under the GPL and not in this
  * repository: {@code -Dhandoff.scheduler-inputs=PACEMAKER-2.1.5/cts/scheduler/xml}.
  */
+@Requires(Tool.CRM_SIMULATE)
+@OnDemand
 class SchedulerInputsTest {
   @Test
   void everyInputThatIsPlacedAgreesWithPacemaker() throws IOException {
     String folder = System.getProperty("handoff.scheduler-inputs", "");
-    assumeTrue(!folder.isEmpty(), "handoff.scheduler-inputs is not set");
-    CrmSimulate.assumeInstalled();
+    assertTrue(!folder.isEmpty(), "handoff.scheduler-inputs is not set");
+    CrmSimulate.checkVersion();
     List<Path> files;
     try (Stream<Path> all = Files.list(Path.of(folder))) {
       files = all.sorted().toList();

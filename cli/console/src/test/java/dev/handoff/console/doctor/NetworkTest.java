@@ -14,6 +14,8 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -26,6 +28,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
 /** Runs the network checks against an AWS API server. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
+@Requires(Tool.MOTO)
 final class NetworkTest {
 
   private Ec2Fixture world;

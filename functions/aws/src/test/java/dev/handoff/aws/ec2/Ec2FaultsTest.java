@@ -17,6 +17,8 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Injects faults that moto cannot produce, using a {@link FaultyFront}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests, or all are skipped
+@Requires(Tool.MOTO)
 class Ec2FaultsTest {
 
   private static final Ec2Timeouts BRIEF =

@@ -13,6 +13,8 @@ import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.port.FenceContract;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
+@Requires(Tool.MOTO)
 class Ec2FenceTest extends FenceContract {
 
   private FaultyFront front;

@@ -13,6 +13,8 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Releases addresses while EC2 throttles, denies or does not answer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests, or all are skipped
+@Requires(Tool.MOTO)
 class Ec2ReleaseFaultsTest {
 
   private static final Ec2Timeouts BRIEF =

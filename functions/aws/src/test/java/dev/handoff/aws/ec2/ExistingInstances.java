@@ -10,16 +10,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 import software.amazon.awssdk.regions.Region;
 
 /** A VPC with one subnet (10.250.0.0/25) on moto, for tests that need named instances. */
 public final class ExistingInstances implements AutoCloseable {
 
-  public final URI endpoint =
-      MotoServer.shared()
-          .map(MotoServer::endpoint)
-          .orElseGet(() -> Assumptions.abort(MotoServer.MISSING));
+  public final URI endpoint = MotoServer.shared().endpoint();
 
   private final Ec2Query ec2;
   private final String vpc;

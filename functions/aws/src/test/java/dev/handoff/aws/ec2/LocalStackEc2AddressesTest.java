@@ -1,12 +1,15 @@
 package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.local.AwsServer;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.localstack.LocalStackContainer;
 
-@Testcontainers(disabledWithoutDocker = true)
+@Testcontainers
+@Requires(Tool.DOCKER)
 class LocalStackEc2AddressesTest extends Ec2AddressesSuite {
 
   @Container

@@ -10,6 +10,8 @@ import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** From which interfaces a private IP may be taken: IAM checks the tag of the new one only. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
+@Requires(Tool.MOTO)
 class PrivateIpHoldersTest {
 
   private FaultyFront front;

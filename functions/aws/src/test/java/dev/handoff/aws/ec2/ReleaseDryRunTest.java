@@ -11,6 +11,8 @@ import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The dry run of the call that only {@code destroy --addresses release} needs. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
+@Requires(Tool.MOTO)
 class ReleaseDryRunTest {
 
   private FaultyFront front;

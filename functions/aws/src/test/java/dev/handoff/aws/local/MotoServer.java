@@ -1,5 +1,6 @@
 package dev.handoff.aws.local;
 
+import dev.handoff.testing.Tool;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,20 +10,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * EC2, SNS and SQS by {@code moto_server}, where that is installed: one process for all tests of
- * this JVM, on a free loopback port, which ends with the JVM.
+ * EC2, SNS and SQS by {@code moto_server}: one process for all tests of this JVM, on a free
+ * loopback port, which ends with the JVM.
  */
 public final class MotoServer implements AutoCloseable {
-
-  /** The skip message when moto is missing. */
-  public static final String MISSING =
-      "no moto_server on the PATH and no Docker: install moto[server], or run Docker";
 
   private static final Duration START = Duration.ofSeconds(60);
 
@@ -36,25 +31,12 @@ public final class MotoServer implements AutoCloseable {
     this.endpoint = endpoint;
   }
 
-  /** The server of this JVM; empty where none is installed. */
-  public static synchronized Optional<MotoServer> shared() {
+  /** Returns the server of this JVM. The test must require {@link Tool#MOTO}. */
+  public static synchronized MotoServer shared() {
     if (shared == null) {
-      shared = command().map(MotoServer::start).orElse(null);
+      shared = start(Tool.MOTO.path().toFile());
     }
-    return Optional.ofNullable(shared);
-  }
-
-  /** Whether there is one on the PATH. */
-  public static boolean isInstalled() {
-    return command().isPresent();
-  }
-
-  private static Optional<File> command() {
-    String path = System.getenv().getOrDefault("PATH", "");
-    return Arrays.stream(path.split(File.pathSeparator, -1))
-        .map(folder -> new File(folder, "moto_server"))
-        .filter(File::canExecute)
-        .findFirst();
+    return shared;
   }
 
   private static MotoServer start(File command) {

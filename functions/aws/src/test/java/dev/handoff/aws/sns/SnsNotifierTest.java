@@ -15,6 +15,8 @@ import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.port.NotifierContract;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Alert;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
+@Requires(Tool.MOTO)
 class SnsNotifierTest extends NotifierContract {
 
   private FaultyFront front;

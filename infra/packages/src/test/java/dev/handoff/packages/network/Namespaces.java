@@ -1,6 +1,6 @@
 package dev.handoff.packages.network;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.packages.Programs;
 import java.io.IOException;
@@ -39,17 +39,15 @@ final class Namespaces {
   private final String middle = id + "-net";
   private final List<String> namespaces = new ArrayList<>();
 
-  /** Connects this process to the bridges, or skips the test if that is impossible. */
+  /** Connects this process to the bridges. */
   static Namespaces create() throws IOException, InterruptedException {
-    assumeTrue(Programs.isRoot(), "network namespaces need root");
-    assumeTrue(Programs.has("ip"), "iproute2 is not installed");
     sweep();
-    assumeTrue(
+    assertTrue(
         Programs.run("ip", "addr").orFail().said().lines().noneMatch(l -> l.contains(" 10.77.")),
         "this machine has an address in 10.77.0.0/16 already");
     Namespaces wires = new Namespaces();
     Programs.Result made = Programs.run("ip", "netns", "add", wires.middle);
-    assumeTrue(made.code() == 0, () -> "this root may not make namespaces: " + made.said());
+    assertTrue(made.code() == 0, () -> "this root may not make namespaces: " + made.said());
     wires.namespaces.add(wires.middle);
     try {
       wires.bridge("data");

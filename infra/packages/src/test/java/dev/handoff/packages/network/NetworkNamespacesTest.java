@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the first test
+@Requires({Tool.ROOT, Tool.IPROUTE2, Tool.NGINX, Tool.UTIL_LINUX})
 class NetworkNamespacesTest {
 
   /** The spec's node timeout, plus time for a decision. */

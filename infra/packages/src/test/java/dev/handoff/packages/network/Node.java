@@ -1,6 +1,6 @@
 package dev.handoff.packages.network;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.packages.Built;
@@ -94,7 +94,7 @@ final class Node implements EmbeddedFence.Machine {
     while (holder.isAlive() && !node.comm().equals("sleep")) {
       Thread.sleep(5);
     }
-    assumeTrue(
+    assertTrue(
         holder.isAlive(),
         () -> "nothing can be mounted here: " + read(folder.resolve("holder.log")));
     node.clearFaults();

@@ -1,7 +1,5 @@
 package dev.handoff.packages.network;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.packages.Built;
@@ -57,12 +55,8 @@ final class Stage {
     clients = new Clients();
   }
 
-  /**
-   * Builds all of it, and waits until the group serves; skips the test where that is impossible.
-   */
+  /** Builds all of it, and waits until the group serves. */
   static Stage open() throws IOException, InterruptedException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/sbin/nginx")), "nginx is not installed");
-    assumeTrue(Programs.has("nsenter"), "nsenter (util-linux) is not installed");
     Path folder = Built.folder().resolve("network");
     Programs.run("rm", "-rf", folder.toString()).orFail();
     Namespaces wires = Namespaces.create();

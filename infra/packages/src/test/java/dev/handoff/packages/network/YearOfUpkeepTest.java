@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.Beat;
 import dev.handoff.packages.InstalledNode;
+import dev.handoff.testing.OnDemand;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +22,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Two booted machines and the real controller go through a year's reboots and updates. All servers
  * stay enabled, as their packages leave them. It takes about ten minutes.
  */
-@EnabledIfSystemProperty(named = "handoff.machines", matches = "true")
 @SuppressWarnings("NullAway.Init") // set before the test
+@OnDemand
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
 class YearOfUpkeepTest {
 
   private static final int REBOOTS = 20;

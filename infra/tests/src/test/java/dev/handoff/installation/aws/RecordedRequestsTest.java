@@ -3,9 +3,7 @@ package dev.handoff.installation.aws;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.handoff.aws.local.MotoServer;
 import dev.handoff.installation.Policies;
 import dev.handoff.installation.aws.AwsOperations.Operation;
 import dev.handoff.installation.iam.Policy;
@@ -149,7 +147,6 @@ class RecordedRequestsTest {
   @MethodSource("permissions")
   void aPermissionIsNeededByARequestOrExplained(
       String policy, String sid, String part, Map<String, Policy> without) throws IOException {
-    assumeTrue(MotoServer.isInstalled(), "no moto_server on the PATH, so most calls are not sent");
     boolean needed = !refused(SHIPPED).containsAll(refused(without));
     boolean explained = explained(policy, sid).contains("`" + part + "`");
 

@@ -103,10 +103,7 @@ class StackTest {
 
   @Test
   void aLocalServerCreatesAndDeletesTheStack() throws IOException {
-    URI server =
-        MotoServer.shared()
-            .map(MotoServer::endpoint)
-            .orElseGet(() -> Assumptions.abort(MotoServer.MISSING));
+    URI server = MotoServer.shared().endpoint();
     JsonObject plain = plain();
     Set<String> known = withoutWhatMotoCannot(plain);
     Files.writeString(folder.resolve("plain.json"), textFor(plain));

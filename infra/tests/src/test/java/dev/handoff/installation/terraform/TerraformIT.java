@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -61,10 +60,7 @@ class TerraformIT {
   @ParameterizedTest
   @ValueSource(strings = {"eip", "route", "private-ip"})
   void anAddressMovesAndTheNextApplyDoesNotMoveItBack(String example) throws Exception {
-    URI server =
-        MotoServer.shared()
-            .map(MotoServer::endpoint)
-            .orElseGet(() -> Assumptions.abort(MotoServer.MISSING));
+    URI server = MotoServer.shared().endpoint();
     Terraform terraform =
         Terraform.of("examples/" + example, server, folder).with(variables(example));
     terraform.apply();

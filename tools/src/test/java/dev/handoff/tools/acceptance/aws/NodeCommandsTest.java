@@ -2,7 +2,6 @@ package dev.handoff.tools.acceptance.aws;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -11,6 +10,8 @@ import dev.handoff.aws.local.MotoServer;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import dev.handoff.tools.acceptance.Testbed;
 import dev.handoff.tools.acceptance.aws.AwsApi.Service;
 import java.util.List;
@@ -19,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.regions.Region;
 
 /** Tests the acceptance-only calls against a server that knows their format. */
+@Requires(Tool.MOTO)
 final class NodeCommandsTest {
 
   private static AwsApi api() {
-    assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
-    String server = MotoServer.shared().orElseThrow().endpoint().toString();
+    String server = MotoServer.shared().endpoint().toString();
     return new AwsApi(
         new AwsAccess(Map.of("AWS_ENDPOINT_URL", server), DynamoDbLocalServer.CREDENTIALS),
         Region.EU_CENTRAL_1,
