@@ -292,65 +292,65 @@ beacon/loop/AcceptedOrders:
     was: "if (!orders.boot().equals(boot)) {"
     becomes: "if (false) {"
   - name: follows late orders
-    was: "return sentAt < changed"
+    was: "return sentAtNanos < changedAtNanos"
     becomes: "return false"
   - name: takes orders of a cluster that was created anew for late ones
-    was: "return sentAt < changed"
+    was: "return sentAtNanos < changedAtNanos"
     becomes: "return true"
   - name: follows an order of an older epoch
     was: "if (before != null && !recreated && order.epoch() < before.epoch()) {"
     becomes: "if (false) {"
 beacon/loop/IsolationGuard:
   - name: an isolated node goes on serving
-    was: "if (now < deadline()) {"
+    was: "if (nowNanos < deadlineNanos()) {"
     becomes: "if (true) {"
   - name: an isolated node serves again at the first answer
-    was: "|| sentAt - contact >= timeout;"
+    was: "|| sentAtNanos - contactNanos >= timeoutNanos;"
     becomes: "|| true;"
   - name: measures its isolation by when the answer came
-    was: "lastAckedSentAt = Math.max(lastAckedSentAt, sentAt);"
-    becomes: "lastAckedSentAt = Math.max(lastAckedSentAt, sentAt + 5_000_000_000L);"
+    was: "lastAckedSentAtNanos = Math.max(lastAckedSentAtNanos, sentAtNanos);"
+    becomes: "lastAckedSentAtNanos = Math.max(lastAckedSentAtNanos, sentAtNanos + 5_000_000_000L);"
 beacon/loop/PeerWatch:
   - name: does not notice that a peer goes on beating
     was: "|| old.sequence() != fresh.sequence();"
     becomes: ";"
   - name: holds its own freeze against its peers
-    was: "void reset(long now) {\n    lastSeen.clear();"
-    becomes: "void reset(long now) {"
+    was: "void reset(long nowNanos) {\n    lastSeen.clear();"
+    becomes: "void reset(long nowNanos) {"
 beacon/loop/Group:
   - name: says standby while services still stop
     was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"
     becomes: "yield stuck ? Progress.STOP_FAILED : Progress.STANDBY;"
   - name: hides that a service does not stop
-    was: "boolean stuck = anyExclusiveStuck() || (isBlocked() && drive() == TargetState.DOWN);"
+    was: "boolean stuck = anyExclusiveStuck() || (isBlocked() && target() == TargetState.DOWN);"
     becomes: "boolean stuck = false;"
   - name: stops a service before those that need it are down
     was: "&& dependentsAreDown(i)\n        && !isHeldUp(i)) {"
     becomes: "&& !isHeldUp(i)) {"
   - name: never gives up
-    was: "return spec.options(member.spec().name()).meta().isAtThreshold(faults.count());"
+    was: "return spec.options(member.spec().name()).meta().isAtThreshold(failures.count());"
     becomes: "return false;"
 beacon/loop/BeatScheduler:
   - name: a beat without an answer blocks all others
-    was: "if (inFlight != 0 && now >= nextWake(false)) {"
+    was: "if (inFlight != 0 && nowNanos >= nextWakeNanos(false)) {"
     becomes: "if (false) {"
 beacon/loop/LinkSession:
   - name: link - promises to a lost peer
     was: "boolean promise = peer.lost() == null;"
     becomes: "boolean promise = true;"
   - name: link - releases before its promise has ended
-    was: "Math.max(promiseGiven, lostBeatKnown)"
-    becomes: "lostBeatKnown"
+    was: "Math.max(promiseGivenNanos, lostBeatKnownNanos)"
+    becomes: "lostBeatKnownNanos"
   - name: link - accepts replays
     was: "message.sentAt() <= newest.sentAt()"
     becomes: "false"
   - name: link - counts a promise from its arrival
-    was: "Math.max(promiseReceived, message.echo())"
-    becomes: "now"
+    was: "Math.max(promiseReceivedNanos, message.echo())"
+    becomes: "nowNanos"
 beacon/loop/PeerLink:
   - name: link - one promise is enough
-    was: "Math.min(oldest, session.promiseReceived())"
-    becomes: "session.promiseReceived()"
+    was: "Math.min(oldestNanos, session.promiseReceivedNanos())"
+    becomes: "session.promiseReceivedNanos()"
 controller/liveness/LinkEvidence:
   - name: link - a broken link is a lost node
     was: "own.state(peer).isUp() && report(peer).peers().contains(lost)"

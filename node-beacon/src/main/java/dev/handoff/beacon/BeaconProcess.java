@@ -40,11 +40,11 @@ public final class BeaconProcess {
    * Delay of the full GC that releases unused heap. It runs soon after startup, which leaves most
    * of the garbage, and then rarely. It takes tens of milliseconds.
    */
-  private static final long FIRST_COLLECTION = Duration.ofMinutes(1).toNanos();
+  private static final long FIRST_COLLECTION_NANOS = Duration.ofMinutes(1).toNanos();
 
-  private static final long NEXT_COLLECTION = Duration.ofHours(1).toNanos();
+  private static final long NEXT_COLLECTION_NANOS = Duration.ofHours(1).toNanos();
 
-  private static final long LOG_TRIM_INTERVAL = Duration.ofSeconds(10).toNanos();
+  private static final long LOG_TRIM_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final MachineClock clock = new MachineClock();
@@ -60,10 +60,10 @@ public final class BeaconProcess {
   private final Watchdog watchdog;
 
   /** How far the loop's clock is ahead of Java's. */
-  private volatile long ahead;
+  private volatile long aheadNanos;
 
-  private long nextCollection;
-  private long nextLogTrim;
+  private long nextCollectionNanos;
+  private long nextLogTrimNanos;
 
   /**
    * Creates a beacon that does nothing yet.
@@ -83,9 +83,9 @@ public final class BeaconProcess {
     this.host = new Host(state, config, events::add, faults);
     this.plans = new PlanLoader(guarded, state, host, events::add, log);
     this.link = new LinkSocket(self, config.link(), events::add, log);
-    this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + ahead, log);
+    this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + aheadNanos, log);
     this.watchdog = Watchdog.of(System.getenv(), ProcessHandle.current().pid(), log);
-    this.ahead = clock.now() - System.nanoTime();
+    this.aheadNanos = clock.nowNanos() - System.nanoTime();
   }
 
   /**
@@ -95,19 +95,19 @@ public final class BeaconProcess {
    */
   public void run() throws IOException, InterruptedException {
     Map<String, FailureRecord> failures = state.failures(self.boot());
-    Meter meter = new Meter(self, failures, clock.nowFast());
+    Meter meter = new Meter(self, failures, clock.nowFastNanos());
     plans.loadSaved();
     Path socket = MetricsSocket.of(config.stateDirectory());
     try (link;
         MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), log)) {
       // Created last: from then on the probes have only a short time until the first heartbeat.
-      run(new BeaconLoop(self, failures, clock.now()), meter);
+      run(new BeaconLoop(self, failures, clock.nowNanos()), meter);
       plans.releaseUnits();
     }
   }
 
   private void run(BeaconLoop loop, Meter meter) throws InterruptedException {
-    nextCollection = clock.now() + FIRST_COLLECTION;
+    nextCollectionNanos = clock.nowNanos() + FIRST_COLLECTION_NANOS;
     boolean running = true;
     while (running) {
       running = step(loop, meter);
@@ -119,20 +119,20 @@ public final class BeaconProcess {
    * the JVM would take hours to compile the body of so slow a loop.
    */
   private boolean step(BeaconLoop loop, Meter meter) throws InterruptedException {
-    List<Event> happened = next(Math.min(loop.nextWake(), watchdog.nextWake()));
-    long now = clock.now();
-    List<Action> actions = loop.handle(happened, now);
+    List<Event> happened = next(Math.min(loop.nextWakeNanos(), watchdog.nextWakeNanos()));
+    long nowNanos = clock.nowNanos();
+    List<Action> actions = loop.handle(happened, nowNanos);
     perform(actions);
-    meter.note(happened, actions, now);
-    ahead = now - System.nanoTime();
-    watchdog.tick(clock.nowFast());
-    if (now >= nextLogTrim) {
+    meter.note(happened, actions, nowNanos);
+    aheadNanos = nowNanos - System.nanoTime();
+    watchdog.tick(clock.nowFastNanos());
+    if (nowNanos >= nextLogTrimNanos) {
       Background.run(state::trimLogs);
-      nextLogTrim = now + LOG_TRIM_INTERVAL;
+      nextLogTrimNanos = nowNanos + LOG_TRIM_INTERVAL_NANOS;
     }
-    if (now > nextCollection) {
+    if (nowNanos > nextCollectionNanos) {
       Runtime.getRuntime().gc();
-      nextCollection = now + NEXT_COLLECTION;
+      nextCollectionNanos = nowNanos + NEXT_COLLECTION_NANOS;
     }
     return actions.isEmpty() || !(actions.getLast() instanceof Action.Exit);
   }
@@ -141,7 +141,8 @@ public final class BeaconProcess {
   private String metrics(Meter meter) {
     meter.rejectedDatagrams(link.rejected());
     return meter.text(
-        StoreCalls.VERSION == null ? "unknown" : StoreCalls.VERSION, System.nanoTime() + ahead);
+        StoreCalls.VERSION == null ? "unknown" : StoreCalls.VERSION,
+        System.nanoTime() + aheadNanos);
   }
 
   /** Requests a shutdown, which first stops services unless they are to be kept. Thread-safe. */
@@ -160,9 +161,10 @@ public final class BeaconProcess {
   }
 
   /** Waits for an event and returns all pending events. */
-  private List<Event> next(long wake) throws InterruptedException {
-    long wait = wake == Long.MAX_VALUE ? wake : Math.max(0, wake - clock.nowFast());
-    Event first = events.poll(wait, TimeUnit.NANOSECONDS);
+  private List<Event> next(long wakeNanos) throws InterruptedException {
+    long waitNanos =
+        wakeNanos == Long.MAX_VALUE ? wakeNanos : Math.max(0, wakeNanos - clock.nowFastNanos());
+    Event first = events.poll(waitNanos, TimeUnit.NANOSECONDS);
     List<Event> happened = new ArrayList<>();
     happened.add(first == null ? new Event.Tick() : first);
     events.drainTo(happened);

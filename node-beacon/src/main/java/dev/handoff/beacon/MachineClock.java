@@ -18,10 +18,10 @@ import java.util.function.LongSupplier;
 final class MachineClock {
 
   /** The kernel's uptime has a resolution of 10 ms. Smaller jumps do not count as a suspend. */
-  private static final long JUMP = Duration.ofMillis(100).toNanos();
+  private static final long JUMP_NANOS = Duration.ofMillis(100).toNanos();
 
   /** The wall clock has a resolution of 1 ms. A larger jump may be a suspend. */
-  private static final long WALL_JUMP = Duration.ofMillis(10).toNanos();
+  private static final long WALL_JUMP_NANOS = Duration.ofMillis(10).toNanos();
 
   private static final long NANOS_PER_MILLI = Duration.ofMillis(1).toNanos();
   private static final long NANOS_PER_HUNDREDTH = Duration.ofMillis(10).toNanos();
@@ -31,10 +31,10 @@ final class MachineClock {
   private final LongSupplier uptime;
 
   /** How far this clock is ahead of the monotonic one. */
-  private long offset;
+  private long offsetNanos;
 
   /** How far the wall clock was ahead of the monotonic one when the uptime was last read. */
-  private long wallOffset;
+  private long wallOffsetNanos;
 
   MachineClock() {
     this(System::nanoTime, System::currentTimeMillis, kernelUptime());
@@ -48,29 +48,29 @@ final class MachineClock {
     this.monotonic = monotonic;
     this.wallMillis = wallMillis;
     this.uptime = uptime;
-    wallOffset = wallOffset();
-    offset = Math.max(0, uptime.getAsLong() - monotonic.getAsLong());
+    wallOffsetNanos = wallOffsetNanos();
+    offsetNanos = Math.max(0, uptime.getAsLong() - monotonic.getAsLong());
   }
 
   /** Returns the time. It never decreases. */
-  long now() {
-    long current = wallOffset();
-    if (Math.abs(current - wallOffset) > WALL_JUMP) {
-      wallOffset = current;
-      long ahead = uptime.getAsLong() - nowFast();
-      if (ahead > JUMP) {
-        offset += ahead;
+  long nowNanos() {
+    long currentNanos = wallOffsetNanos();
+    if (Math.abs(currentNanos - wallOffsetNanos) > WALL_JUMP_NANOS) {
+      wallOffsetNanos = currentNanos;
+      long aheadNanos = uptime.getAsLong() - nowFastNanos();
+      if (aheadNanos > JUMP_NANOS) {
+        offsetNanos += aheadNanos;
       }
     }
-    return nowFast();
+    return nowFastNanos();
   }
 
   /** Returns the time without checking for a suspend. */
-  long nowFast() {
-    return monotonic.getAsLong() + offset;
+  long nowFastNanos() {
+    return monotonic.getAsLong() + offsetNanos;
   }
 
-  private long wallOffset() {
+  private long wallOffsetNanos() {
     return wallMillis.getAsLong() * NANOS_PER_MILLI - monotonic.getAsLong();
   }
 

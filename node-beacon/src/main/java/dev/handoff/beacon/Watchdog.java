@@ -28,9 +28,9 @@ final class Watchdog {
   private static final int PINGS_PER_TIMEOUT = 3;
 
   private final @Nullable Notify systemd;
-  private final long interval;
+  private final long intervalNanos;
   private final Logger log;
-  private long due = Long.MAX_VALUE;
+  private long dueNanos = Long.MAX_VALUE;
   private boolean isReady;
   private boolean hasFailed;
 
@@ -40,7 +40,7 @@ final class Watchdog {
    */
   Watchdog(@Nullable Notify systemd, Duration timeout, Logger log) {
     this.systemd = systemd;
-    this.interval = timeout.toNanos() / PINGS_PER_TIMEOUT;
+    this.intervalNanos = timeout.toNanos() / PINGS_PER_TIMEOUT;
     this.log = log;
   }
 
@@ -67,22 +67,22 @@ final class Watchdog {
   }
 
   /** Records a loop iteration. */
-  void tick(long now) {
+  void tick(long nowNanos) {
     if (!isReady) {
       isReady = true;
       send("READY=1");
-      due = systemd != null && interval > 0 ? now : due;
+      dueNanos = systemd != null && intervalNanos > 0 ? nowNanos : dueNanos;
     }
     // A keep-alive may be a little early, so that a busy loop need not wake up for it.
-    if (now >= due - interval / 10) {
-      due = now + interval;
+    if (nowNanos >= dueNanos - intervalNanos / 10) {
+      dueNanos = nowNanos + intervalNanos;
       send("WATCHDOG=1");
     }
   }
 
   /** Returns when the next keep-alive is due, in loop time. */
-  long nextWake() {
-    return due;
+  long nextWakeNanos() {
+    return dueNanos;
   }
 
   /** Reports the shutdown. The loop runs until everything has stopped. */

@@ -27,7 +27,7 @@ class MachineClockTest {
     wall = wall.plusMillis(150);
     uptime = uptime.plusMillis(150);
 
-    assertEquals(uptime.toNanos(), clock.now());
+    assertEquals(uptime.toNanos(), clock.nowNanos());
   }
 
   @Test
@@ -36,7 +36,7 @@ class MachineClockTest {
 
     wall = wall.plus(HOUR);
 
-    assertEquals(uptime.toNanos(), clock.now());
+    assertEquals(uptime.toNanos(), clock.nowNanos());
   }
 
   @Test
@@ -46,21 +46,21 @@ class MachineClockTest {
     wall = wall.minus(HOUR);
     uptime = uptime.plusSeconds(30);
 
-    assertEquals(uptime.toNanos(), clock.now());
+    assertEquals(uptime.toNanos(), clock.nowNanos());
   }
 
   @Test
   void readsTheUptimeOnlyOncePerJump() {
     MachineClock clock = clock();
     wall = wall.plus(HOUR);
-    clock.now();
+    clock.nowNanos();
     uptimeReads = 0;
 
     monotonic = monotonic.plus(HOUR);
     wall = wall.plus(HOUR);
     uptime = uptime.plus(HOUR);
 
-    assertEquals(uptime.toNanos(), clock.now());
+    assertEquals(uptime.toNanos(), clock.nowNanos());
     assertEquals(0, uptimeReads);
   }
 
@@ -73,11 +73,11 @@ class MachineClockTest {
   @Test
   void neverGoesBack() {
     MachineClock clock = new MachineClock();
-    long before = clock.now();
+    long before = clock.nowNanos();
     for (int i = 0; i < 1000; i++) {
-      long now = clock.now();
-      assertTrue(now >= before);
-      before = now;
+      long nowNanos = clock.nowNanos();
+      assertTrue(nowNanos >= before);
+      before = nowNanos;
     }
   }
 
@@ -87,10 +87,10 @@ class MachineClockTest {
     Path file = Path.of("/proc/uptime");
     double before = Double.parseDouble(Files.readString(file).split(" ", -1)[0]);
 
-    long now = new MachineClock().now();
+    long nowNanos = new MachineClock().nowNanos();
 
     double after = Double.parseDouble(Files.readString(file).split(" ", -1)[0]);
-    double seconds = now / (double) Duration.ofSeconds(1).toNanos();
+    double seconds = nowNanos / (double) Duration.ofSeconds(1).toNanos();
     assertTrue(before - 0.2 <= seconds && seconds <= after + 0.2, () -> seconds + " s");
   }
 

@@ -34,7 +34,7 @@ class WatchdogTest {
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(101));
     watchdog.tick(seconds(102));
-    assertEquals(seconds(103), watchdog.nextWake());
+    assertEquals(seconds(103), watchdog.nextWakeNanos());
     watchdog.tick(seconds(103));
 
     assertEquals(List.of("READY=1", "WATCHDOG=1", "WATCHDOG=1"), notifications);
@@ -72,7 +72,7 @@ class WatchdogTest {
     watchdog.stopping();
 
     assertEquals(List.of("READY=1", "STOPPING=1"), notifications);
-    assertEquals(Long.MAX_VALUE, watchdog.nextWake());
+    assertEquals(Long.MAX_VALUE, watchdog.nextWakeNanos());
   }
 
   @Test
@@ -82,7 +82,7 @@ class WatchdogTest {
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(200));
 
-    assertEquals(Long.MAX_VALUE, watchdog.nextWake());
+    assertEquals(Long.MAX_VALUE, watchdog.nextWakeNanos());
     assertEquals(List.of(), log);
   }
 
@@ -100,7 +100,7 @@ class WatchdogTest {
 
     watchdog.tick(seconds(100));
 
-    assertEquals(Long.MAX_VALUE, watchdog.nextWake());
+    assertEquals(Long.MAX_VALUE, watchdog.nextWakeNanos());
   }
 
   @Test

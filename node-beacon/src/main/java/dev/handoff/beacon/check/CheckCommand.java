@@ -46,7 +46,7 @@ public final class CheckCommand {
     final String name;
     final String description;
     final Duration timeout;
-    final long deadline;
+    final long deadlineNanos;
     @Nullable Finding found;
 
     PendingCheck(String group, String name, String description, Duration timeout) {
@@ -54,7 +54,7 @@ public final class CheckCommand {
       this.name = name;
       this.description = description;
       this.timeout = timeout;
-      this.deadline = System.nanoTime() + timeout.toNanos();
+      this.deadlineNanos = System.nanoTime() + timeout.toNanos();
     }
   }
 
@@ -151,8 +151,8 @@ public final class CheckCommand {
   /** Waits until all checks finish or time out. */
   private void awaitResults() throws InterruptedException {
     for (Optional<PendingCheck> next = nextToExpire(); next.isPresent(); next = nextToExpire()) {
-      long wait = next.get().deadline - System.nanoTime();
-      Event answer = answers.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
+      long waitNanos = next.get().deadlineNanos - System.nanoTime();
+      Event answer = answers.poll(Math.max(0, waitNanos), TimeUnit.NANOSECONDS);
       switch (answer) {
         case null -> {
           host.kill(checks.indexOf(next.get()) + 1);
@@ -170,7 +170,7 @@ public final class CheckCommand {
   private Optional<PendingCheck> nextToExpire() {
     return checks.stream()
         .filter(pending -> pending.found == null)
-        .min(Comparator.comparingLong(pending -> pending.deadline));
+        .min(Comparator.comparingLong(pending -> pending.deadlineNanos));
   }
 
   private void take(long task, Finding found) {

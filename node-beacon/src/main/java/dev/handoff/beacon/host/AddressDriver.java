@@ -148,10 +148,10 @@ final class AddressDriver implements ServiceDriver {
   /** An interface that is being reconfigured has no address and no route for a moment. */
   private @Nullable Nic awaitTarget(Service service, Task task)
       throws IOException, InterruptedException {
-    long end =
+    long endNanos =
         System.nanoTime() + Math.min(LEASE_LIMIT.toNanos(), service.startTimeout().toNanos() / 2);
     Nic nic = target(kind(service));
-    while (nic == null && System.nanoTime() < end && !task.isKilled()) {
+    while (nic == null && System.nanoTime() < endNanos && !task.isKilled()) {
       Thread.sleep(POLL_INTERVAL);
       nic = target(kind(service));
     }

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
  */
 public final class AddressLifetimes {
 
-  private static final long SECOND = Duration.ofSeconds(1).toNanos();
+  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Rtnetlink kernel = new Rtnetlink();
   private final ExecutorService thread =
@@ -91,10 +91,12 @@ public final class AddressLifetimes {
     if (own == null) {
       return; // The interface was removed meanwhile, with its addresses.
     }
-    long left =
-        action.isPermanent() ? Rtnetlink.FOREVER : (action.until() - clock.getAsLong()) / SECOND;
-    if (left >= 1) {
-      kernel.setLifetime(own.getIndex(), ip, nic.get().prefix(address), left);
+    long leftSeconds =
+        action.isPermanent()
+            ? Rtnetlink.FOREVER
+            : (action.untilNanos() - clock.getAsLong()) / SECOND_NANOS;
+    if (leftSeconds >= 1) {
+      kernel.setLifetime(own.getIndex(), ip, nic.get().prefix(address), leftSeconds);
     }
   }
 }

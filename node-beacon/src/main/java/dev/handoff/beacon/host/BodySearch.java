@@ -26,9 +26,9 @@ final class BodySearch {
    */
   static Result find(String pattern, String text, Duration timeout, Task task) {
     try {
-      long deadline = System.nanoTime() + timeout.toNanos();
+      long deadlineNanos = System.nanoTime() + timeout.toNanos();
       boolean found =
-          Pattern.compile(pattern).matcher(new DeadlineText(text, deadline, task)).find();
+          Pattern.compile(pattern).matcher(new DeadlineText(text, deadlineNanos, task)).find();
       return found ? Result.FOUND : Result.NOT_FOUND;
     } catch (SearchAbortedException e) {
       return Result.GIVEN_UP;
@@ -44,19 +44,20 @@ final class BodySearch {
     private static final int CHECK_INTERVAL = 1024;
 
     private final CharSequence text;
-    private final long deadline;
+    private final long deadlineNanos;
     private final Task task;
     private int reads;
 
-    DeadlineText(CharSequence text, long deadline, Task task) {
+    DeadlineText(CharSequence text, long deadlineNanos, Task task) {
       this.text = text;
-      this.deadline = deadline;
+      this.deadlineNanos = deadlineNanos;
       this.task = task;
     }
 
     @Override
     public char charAt(int index) {
-      if (++reads % CHECK_INTERVAL == 0 && (System.nanoTime() - deadline > 0 || task.isKilled())) {
+      if (++reads % CHECK_INTERVAL == 0
+          && (System.nanoTime() - deadlineNanos > 0 || task.isKilled())) {
         throw new SearchAbortedException();
       }
       return text.charAt(index);

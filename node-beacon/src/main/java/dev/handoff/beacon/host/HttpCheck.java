@@ -28,7 +28,7 @@ final class HttpCheck {
   private final Check.Http check;
   private final Duration timeout;
   private final Task task;
-  private final long began = System.nanoTime();
+  private final long beganNanos = System.nanoTime();
 
   HttpCheck(Check.Http check, Duration timeout, Task task) {
     this.check = check;
@@ -117,8 +117,9 @@ final class HttpCheck {
 
   /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
   private TaskResult search(String pattern, int status, String body) {
-    long left = timeout.toNanos() - (System.nanoTime() - began);
-    return switch (BodySearch.find(pattern, body, Duration.ofNanos(Math.max(0, left / 2)), task)) {
+    long leftNanos = timeout.toNanos() - (System.nanoTime() - beganNanos);
+    return switch (BodySearch.find(
+        pattern, body, Duration.ofNanos(Math.max(0, leftNanos / 2)), task)) {
       case FOUND -> TaskResult.OK;
       case NOT_FOUND ->
           new TaskResult.Failed(

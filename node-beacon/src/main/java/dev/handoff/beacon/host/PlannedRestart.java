@@ -10,31 +10,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlannedRestart {
 
-  private final long watchedSince;
+  private final long watchedSinceNanos;
   private final BooleanSupplier installing;
   private @Nullable Long downSince;
 
   /**
    * Starts tracking a running unit.
    *
-   * @param now monotonic nanoseconds, as all times here
+   * @param nowNanos monotonic nanoseconds, as all times here
    * @param installing whether a package manager runs
    */
-  PlannedRestart(long now, BooleanSupplier installing) {
-    this.watchedSince = now;
+  PlannedRestart(long nowNanos, BooleanSupplier installing) {
+    this.watchedSinceNanos = nowNanos;
     this.installing = installing;
   }
 
   /** Takes an observation, and returns whether a failed check is to be expected now. */
-  synchronized boolean observe(Service service, UnitProperties unit, long now) {
+  synchronized boolean observe(Service service, UnitProperties unit, long nowNanos) {
     if (unit.isActive()) {
       downSince = null;
-      return unit.activeSince() > watchedSince
-          && now - unit.activeSince() < service.startTimeout().toNanos();
+      return unit.activeSince() > watchedSinceNanos
+          && nowNanos - unit.activeSince() < service.startTimeout().toNanos();
     }
-    long since = downSince == null ? now : downSince;
-    downSince = since;
-    return now - since < service.stopTimeout().plus(service.startTimeout()).toNanos()
+    long sinceNanos = downSince == null ? nowNanos : downSince;
+    downSince = sinceNanos;
+    return nowNanos - sinceNanos < service.stopTimeout().plus(service.startTimeout()).toNanos()
         && (unit.hasJob() || (unit.text("Result").equals("success") && installing.getAsBoolean()));
   }
 
@@ -42,7 +42,7 @@ final class PlannedRestart {
    * Returns whether the unit was first observed down less than the stop timeout ago. systemd cannot
    * answer this, because it unloads a stopped unit together with its timestamps.
    */
-  synchronized boolean hasJustStopped(Service service, long now) {
-    return downSince != null && now - downSince < service.stopTimeout().toNanos();
+  synchronized boolean hasJustStopped(Service service, long nowNanos) {
+    return downSince != null && nowNanos - downSince < service.stopTimeout().toNanos();
   }
 }

@@ -82,7 +82,7 @@ final class ProcessCheck {
           : new TaskResult.Failed(
               which + " is another one: it is called " + stat.name() + ", not " + check.name());
     }
-    return BootTime.earliestStart(stat.started()).minus(TOLERANCE).isAfter(written)
+    return BootTime.earliestStart(stat.startedTicks()).minus(TOLERANCE).isAfter(written)
         ? new TaskResult.Failed(
             which
                 + " is another one ("

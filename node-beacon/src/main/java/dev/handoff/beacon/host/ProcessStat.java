@@ -12,10 +12,10 @@ import java.util.Optional;
  * @param name at most 15 bytes
  * @param state one letter; {@code Z} and {@code X} are dead
  * @param group process group
- * @param started in clock ticks since boot; with the pid it identifies a process until the next
- *     reboot
+ * @param startedTicks in clock ticks since boot; with the pid it identifies a process until the
+ *     next reboot
  */
-record ProcessStat(String name, char state, long group, long started) {
+record ProcessStat(String name, char state, long group, long startedTicks) {
 
   /** Reads {@code /proc/PID/stat}; empty if there is no such process, or no such file system. */
   static Optional<ProcessStat> of(long pid) {

@@ -69,7 +69,7 @@ final class ProcessTree {
   /** Only a process that is not older than the leader can have inherited its mark. */
   private boolean isMember(long pid, ProcessStat stat) {
     return (stat.group() == leader.pid() && !leader.isReused())
-        || (mark != null && stat.started() >= leader.started() && mark.isOn(pid));
+        || (mark != null && stat.startedTicks() >= leader.started() && mark.isOn(pid));
   }
 
   private List<Long> members() {

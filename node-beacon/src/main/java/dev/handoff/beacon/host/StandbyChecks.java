@@ -16,7 +16,7 @@ final class StandbyChecks {
   /** Half of the shortest inspection timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private record Passed(Service definition, long at) {}
+  private record Passed(Service definition, long atNanos) {}
 
   private final Map<String, Passed> passed = new ConcurrentHashMap<>();
   private final AllowedCommands commands;
@@ -28,14 +28,14 @@ final class StandbyChecks {
   /**
    * Returns why the service could not be started; null: no reason is known.
    *
-   * @param now monotonic nanoseconds
+   * @param nowNanos monotonic nanoseconds
    */
-  @Nullable String obstacle(Service service, ServiceDriver driver, long now)
+  @Nullable String obstacle(Service service, ServiceDriver driver, long nowNanos)
       throws InterruptedException {
     Passed last = passed.get(service.name());
     if (last != null
         && last.definition().equals(service)
-        && now - last.at() < VALID_FOR.toNanos()) {
+        && nowNanos - last.atNanos() < VALID_FOR.toNanos()) {
       return null;
     }
     Optional<String> obstacle =
@@ -48,7 +48,7 @@ final class StandbyChecks {
                   : run(service, task);
             });
     if (obstacle.isEmpty()) {
-      passed.put(service.name(), new Passed(service, now));
+      passed.put(service.name(), new Passed(service, nowNanos));
     }
     return obstacle.orElse(null);
   }

@@ -154,15 +154,15 @@ final class SupervisedDriver implements ServiceDriver {
   }
 
   private static boolean waitUntilGone(ProcessTree tree, Task task) throws InterruptedException {
-    long killedFor = 0;
+    long killedForNanos = 0;
     while (!tree.isGone()) {
       Thread.sleep(STOP_POLL);
       if (task.isKilled()) {
         // Repeat, because a member may have forked while it was being killed.
         tree.kill();
-        killedFor += STOP_POLL.toNanos();
+        killedForNanos += STOP_POLL.toNanos();
       }
-      if (killedFor > KILLED_LIMIT.toNanos()) {
+      if (killedForNanos > KILLED_LIMIT.toNanos()) {
         return false;
       }
     }

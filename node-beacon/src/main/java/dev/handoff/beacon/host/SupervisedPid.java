@@ -24,7 +24,7 @@ record SupervisedPid(long pid, long started) {
   }
 
   static SupervisedPid of(long pid) {
-    return new SupervisedPid(pid, ProcessStat.of(pid).map(ProcessStat::started).orElse(0L));
+    return new SupervisedPid(pid, ProcessStat.of(pid).map(ProcessStat::startedTicks).orElse(0L));
   }
 
   /** Returns whether the process is alive and its pid was not reused. */
@@ -37,7 +37,7 @@ record SupervisedPid(long pid, long started) {
   /** Returns whether the pid now belongs to another process. */
   boolean isReused() {
     return started != 0
-        && ProcessStat.of(pid).filter(stat -> stat.started() != started).isPresent();
+        && ProcessStat.of(pid).filter(stat -> stat.startedTicks() != started).isPresent();
   }
 
   String text() {

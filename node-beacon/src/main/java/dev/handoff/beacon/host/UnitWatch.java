@@ -80,7 +80,7 @@ final class UnitWatch implements Runnable {
 
   private static boolean isAlive(SupervisedPid process) {
     return ProcessStat.of(process.pid())
-        .filter(stat -> stat.started() == process.started() && !stat.isDead())
+        .filter(stat -> stat.startedTicks() == process.started() && !stat.isDead())
         .isPresent();
   }
 

@@ -46,7 +46,7 @@ final class AcceptedOrders {
   private long highest = Long.MIN_VALUE;
 
   /** When the revision changed last. */
-  private long changed = Long.MIN_VALUE;
+  private long changedAtNanos = Long.MIN_VALUE;
 
   private boolean known;
 
@@ -58,10 +58,11 @@ final class AcceptedOrders {
    * Returns whether a reply may predate the newest accepted orders.
    *
    * @param found the orders in the reply; null if the store had none
-   * @param sentAt when its beat was sent
+   * @param sentAtNanos when its beat was sent
    */
-  boolean isStaleReply(@Nullable Orders found, long sentAt) {
-    return sentAt < changed && (found == null || revision < highest || found.revision() < revision);
+  boolean isStaleReply(@Nullable Orders found, long sentAtNanos) {
+    return sentAtNanos < changedAtNanos
+        && (found == null || revision < highest || found.revision() < revision);
   }
 
   /**
@@ -71,13 +72,13 @@ final class AcceptedOrders {
    * @return whether the node should use the plan they name: true for this boot's newest orders, and
    *     for void ones if there are no others
    */
-  boolean accept(Orders orders, String held, long now, Outbox out) {
+  boolean accept(Orders orders, String held, long nowNanos, Outbox out) {
     if (!orders.boot().equals(boot)) {
       return voided(orders, out);
     }
     known = true;
     if (orders.revision() != revision) {
-      revise(orders.revision(), now);
+      revise(orders.revision(), nowNanos);
     }
     planVersion = orders.planVersion();
     former.removeIf(group -> orders.of(group).isEmpty());
@@ -93,12 +94,12 @@ final class AcceptedOrders {
    *
    * @return whether there were orders before, which means the node was forgotten
    */
-  boolean forgotten(long now, Outbox out) {
+  boolean forgotten(long nowNanos, Outbox out) {
     if (revision == Long.MIN_VALUE) {
       return false;
     }
     out.warn("the controller has forgotten this node: everything stays as it is");
-    revise(Long.MIN_VALUE, now);
+    revise(Long.MIN_VALUE, nowNanos);
     former.addAll(accepted.keySet());
     return true;
   }
@@ -126,10 +127,10 @@ final class AcceptedOrders {
     return revision;
   }
 
-  private void revise(long next, long now) {
+  private void revise(long next, long nowNanos) {
     revision = next;
     highest = Math.max(highest, next);
-    changed = now;
+    changedAtNanos = nowNanos;
   }
 
   private boolean voided(Orders orders, Outbox out) {

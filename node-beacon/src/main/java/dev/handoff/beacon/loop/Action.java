@@ -50,11 +50,11 @@ public sealed interface Action {
    * Keep an address on its interface until this loop time, even if the beacon dies. The maximum
    * value means forever.
    */
-  record RenewLease(Service service, long until) implements Action {
+  record RenewLease(Service service, long untilNanos) implements Action {
 
     /** Returns whether the lease never expires. */
     public boolean isPermanent() {
-      return until == Nanos.NEVER;
+      return untilNanos == Nanos.NEVER;
     }
   }
 

@@ -34,13 +34,13 @@ final class AddressLeases {
   private final Map<String, Long> expiries = new HashMap<>();
 
   /** Lease length from a beat's send time; NEVER if the timeout is too short for a lease. */
-  private long length = Nanos.NEVER;
+  private long lengthNanos = Nanos.NEVER;
 
   /** The smallest extension that is worth a kernel call. */
-  private long step;
+  private long stepNanos;
 
   /** When the last acknowledged beat was sent; NEVER if there is none. */
-  private long lastAckedSentAt = Nanos.NEVER;
+  private long lastAckedSentAtNanos = Nanos.NEVER;
 
   /** Applies a plan's groups and timing. */
   void follow(List<Group> groups, Isolation isolation, Duration timeout) {
@@ -53,15 +53,18 @@ final class AddressLeases {
       }
     }
     addresses = found;
-    length = isolation.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
-    long shortest = Nanos.of(isolation.after().plus(Isolation.KERNEL_SECOND));
+    lengthNanos = isolation.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
+    long shortestNanos = Nanos.of(isolation.after().plus(Isolation.KERNEL_SECOND));
     // Renew rarely, but leave time to restart a dead beacon.
-    step = Math.max(0, length - shortest) / 2;
+    stepNanos = Math.max(0, lengthNanos - shortestNanos) / 2;
   }
 
   /** Records the acknowledgement of a beat sent at this time. */
-  void acknowledged(long sentAt) {
-    lastAckedSentAt = lastAckedSentAt == Nanos.NEVER ? sentAt : Math.max(lastAckedSentAt, sentAt);
+  void acknowledged(long sentAtNanos) {
+    lastAckedSentAtNanos =
+        lastAckedSentAtNanos == Nanos.NEVER
+            ? sentAtNanos
+            : Math.max(lastAckedSentAtNanos, sentAtNanos);
   }
 
   /** Sends changed leases to the kernel. */
@@ -69,26 +72,26 @@ final class AddressLeases {
     for (Leased leased : addresses) {
       if (!leased.machine().isRunning()) {
         expiries.remove(leased.name());
-      } else if (!isolation.isArmed() || length == Nanos.NEVER || !isManaged(leased)) {
+      } else if (!isolation.isArmed() || lengthNanos == Nanos.NEVER || !isManaged(leased)) {
         setExpiry(leased, Nanos.NEVER, out);
-      } else if (lastAckedSentAt != Nanos.NEVER
+      } else if (lastAckedSentAtNanos != Nanos.NEVER
           && !isolation.holdsDown(leased.group().spec().name())) {
-        renew(leased, Nanos.after(lastAckedSentAt, length), out);
+        renew(leased, Nanos.after(lastAckedSentAtNanos, lengthNanos), out);
       }
     }
   }
 
-  private void renew(Leased leased, long until, Outbox out) {
-    long before = expiries.getOrDefault(leased.name(), Nanos.NEVER);
-    if (before == Nanos.NEVER || until - before >= step) {
-      setExpiry(leased, until, out);
+  private void renew(Leased leased, long untilNanos, Outbox out) {
+    long beforeNanos = expiries.getOrDefault(leased.name(), Nanos.NEVER);
+    if (beforeNanos == Nanos.NEVER || untilNanos - beforeNanos >= stepNanos) {
+      setExpiry(leased, untilNanos, out);
     }
   }
 
-  private void setExpiry(Leased leased, long until, Outbox out) {
-    Long before = expiries.put(leased.name(), until);
-    if (before == null || before != until) {
-      out.add(new Action.RenewLease(leased.machine().spec(), until));
+  private void setExpiry(Leased leased, long untilNanos, Outbox out) {
+    Long before = expiries.put(leased.name(), untilNanos);
+    if (before == null || before != untilNanos) {
+      out.add(new Action.RenewLease(leased.machine().spec(), untilNanos));
     }
   }
 

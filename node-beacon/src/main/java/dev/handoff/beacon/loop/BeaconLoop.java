@@ -14,9 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beacon's state machine. Pass it every event, and a {@link Event.Tick} at {@link #nextWake()},
- * then run the actions it returns. It is not thread-safe and has no side effects: the same events
- * at the same times always return the same actions.
+ * The beacon's state machine. Pass it every event, and a {@link Event.Tick} at {@link
+ * #nextWakeNanos()}, then run the actions it returns. It is not thread-safe and has no side
+ * effects: the same events at the same times always return the same actions.
  *
  * <p>Time is machine uptime in nanoseconds. It is never negative and never decreases.
  */
@@ -29,7 +29,7 @@ public final class BeaconLoop {
   static final Duration FIRST_BEAT_WITHIN = Duration.ofMillis(400);
 
   private final Identity self;
-  private final long began;
+  private final long beganNanos;
   private final Outbox out = new Outbox();
   private final PlanKeeper plans = new PlanKeeper();
   private final AcceptedOrders orders;
@@ -46,12 +46,12 @@ public final class BeaconLoop {
   private final StatusTracker status;
 
   /** When the beacon resumed from a pause; NEVER once its state is confirmed. */
-  private long unsureSince = Nanos.NEVER;
+  private long unsureSinceNanos = Nanos.NEVER;
 
-  private long wake;
+  private long wakeNanos;
 
   /** When the next work is due. The pause detector may wake the loop earlier. */
-  private long due;
+  private long dueNanos;
 
   /** Whether the status has a change that the controller may need to act on. */
   private boolean hasUrgentChange;
@@ -63,7 +63,7 @@ public final class BeaconLoop {
    */
   public BeaconLoop(Identity self, Map<String, FailureRecord> remembered, long nowNanos) {
     this.self = self;
-    this.began = nowNanos;
+    this.beganNanos = nowNanos;
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(remembered);
     status = new StatusTracker(plans, registry, probes);
@@ -71,8 +71,8 @@ public final class BeaconLoop {
     pauseDetector = new PauseDetector(nowNanos);
     scheduler = new BeatScheduler(nowNanos);
     poller = new OrderPoller(scheduler);
-    wake = nowNanos;
-    due = nowNanos;
+    wakeNanos = nowNanos;
+    dueNanos = nowNanos;
   }
 
   /**
@@ -99,7 +99,7 @@ public final class BeaconLoop {
       resume(pause, nowNanos);
     }
     // Most ticks and datagrams change nothing, and then the services are not looked at.
-    boolean routine = !paused && nowNanos < due;
+    boolean routine = !paused && nowNanos < dueNanos;
     for (Event event : events) {
       routine &= event instanceof Event.Tick || event instanceof Event.PeerMessage;
       if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
@@ -119,59 +119,59 @@ public final class BeaconLoop {
       out.add(new Action.Exit());
     }
     if (!routine) {
-      due = nextDue(nowNanos);
+      dueNanos = nextDueNanos(nowNanos);
     }
-    wake = pauseDetector.expect(Math.min(due, link.nextWake()), nowNanos);
+    wakeNanos = pauseDetector.expect(Math.min(dueNanos, link.nextWakeNanos()), nowNanos);
     return out.take();
   }
 
   /** Returns when the loop needs a {@link Event.Tick} if no other event arrives. */
-  public long nextWake() {
-    return wake;
+  public long nextWakeNanos() {
+    return wakeNanos;
   }
 
   /** A datagram that every peer has promised postpones isolation like an acknowledged beat. */
   private void renewByPromises() {
-    long sentAt = link.promised(scheduler.reported().link());
-    if (sentAt != 0 && !isolation.isRecovering(orders)) {
-      isolation.acknowledged(sentAt);
-      leases.acknowledged(sentAt);
+    long sentAtNanos = link.promisedNanos(scheduler.reported().link());
+    if (sentAtNanos != 0 && !isolation.isRecovering(orders)) {
+      isolation.acknowledged(sentAtNanos);
+      leases.acknowledged(sentAtNanos);
     }
   }
 
-  private void take(Event event, long now) {
+  private void take(Event event, long nowNanos) {
     switch (event) {
       case Event.Tick _ -> {}
-      case Event.PlanArrived e -> planArrived(e.plan(), now);
-      case Event.PlanUnavailable e -> plans.unavailable(e.detail(), now, out);
-      case Event.PlanRefused e -> plans.refused(e.version(), e.why(), now, out);
-      case Event.BeatAcknowledged e -> acknowledged(e.sequence(), e.orders(), now);
+      case Event.PlanArrived e -> planArrived(e.plan(), nowNanos);
+      case Event.PlanUnavailable e -> plans.unavailable(e.detail(), nowNanos, out);
+      case Event.PlanRefused e -> plans.refused(e.version(), e.why(), nowNanos, out);
+      case Event.BeatAcknowledged e -> acknowledged(e.sequence(), e.orders(), nowNanos);
       case Event.BeatFailed e -> {
         scheduler.failed(e.sequence());
         out.warn("beat " + e.sequence() + " failed: " + e.detail());
       }
-      case Event.PeersRead e -> peers.read(e.reading(), e.beats(), now);
+      case Event.PeersRead e -> peers.read(e.reading(), e.beats(), nowNanos);
       case Event.PeersUnreadable e -> peers.unreadable(e.reading());
       case Event.LinkOpened e -> link.opened(e.endpoint());
       case Event.PeerMessage e -> {
-        if (link.receive(e, now)) {
-          poller.nudge(now);
+        if (link.receive(e, nowNanos)) {
+          poller.nudge(nowNanos);
         }
       }
       case Event.PeerRefused e -> link.refused(e.node());
       case Event.OrdersPolled e -> poller.polled(e);
       case Event.Inspected e ->
-          registry.everyMachine(m -> m.inspected(e.task(), e.finding(), now, out));
+          registry.everyMachine(m -> m.inspected(e.task(), e.finding(), nowNanos, out));
       case Event.StartEnded e ->
-          registry.everyMachine(m -> m.startEnded(e.task(), e.outcome(), now, out));
+          registry.everyMachine(m -> m.startEnded(e.task(), e.outcome(), nowNanos, out));
       case Event.StopEnded e ->
-          registry.everyMachine(m -> m.stopEnded(e.task(), e.outcome(), now, out));
+          registry.everyMachine(m -> m.stopEnded(e.task(), e.outcome(), nowNanos, out));
       case Event.Monitored e ->
-          registry.everyMachine(m -> m.monitored(e.task(), e.outcome(), now, out));
+          registry.everyMachine(m -> m.monitored(e.task(), e.outcome(), nowNanos, out));
       case Event.ProcessExited e ->
-          registry.everyMachine(m -> m.processExited(e.task(), e.detail(), now, out));
-      case Event.WentDown e -> registry.everyMachine(m -> m.wentDown(e.task(), now));
-      case Event.Probed e -> probes.measured(e.task(), e.measurement(), now, out);
+          registry.everyMachine(m -> m.processExited(e.task(), e.detail(), nowNanos, out));
+      case Event.WentDown e -> registry.everyMachine(m -> m.wentDown(e.task(), nowNanos));
+      case Event.Probed e -> probes.measured(e.task(), e.measurement(), nowNanos, out);
       case Event.ShutdownAsked e -> {
         if (e.keepServices()) {
           shutdown.atOnce();
@@ -182,14 +182,14 @@ public final class BeaconLoop {
     }
   }
 
-  private void planArrived(Plan plan, long now) {
-    if (!plans.arrived(plan, self, now, out)) {
+  private void planArrived(Plan plan, long nowNanos) {
+    if (!plans.arrived(plan, self, nowNanos, out)) {
       return;
     }
     orders.holds(plan.version());
-    registry.adopt(plan, now, out);
+    registry.adopt(plan, nowNanos, out);
     registry.forgive(orders);
-    probes.adopt(plan.probes(), now, out);
+    probes.adopt(plan.probes(), nowNanos, out);
     peers.follow(plan.watch(), plan.beat());
     isolation.follow(plan.isolation(), plan.beat().timeout());
     leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
@@ -199,95 +199,95 @@ public final class BeaconLoop {
     link.follow(plan.beat(), out);
   }
 
-  private void acknowledged(long sequence, @Nullable Orders found, long now) {
+  private void acknowledged(long sequence, @Nullable Orders found, long nowNanos) {
     Significance earlier = scheduler.reported();
-    long sentAt = scheduler.acknowledged(sequence);
-    if (sentAt == Nanos.NEVER) {
+    long sentAtNanos = scheduler.acknowledged(sequence);
+    if (sentAtNanos == Nanos.NEVER) {
       return;
     }
     shutdown.acknowledged(sequence);
-    isolation.acknowledged(sentAt);
-    leases.acknowledged(sentAt);
-    link.beatAcknowledged(sentAt, now);
+    isolation.acknowledged(sentAtNanos);
+    leases.acknowledged(sentAtNanos);
+    link.beatAcknowledged(sentAtNanos, nowNanos);
     if (scheduler.reported().expectsOrdersAfter(earlier) && link.nudge()) {
-      poller.nudge(now);
+      poller.nudge(nowNanos);
     }
-    if (unsureSince <= sentAt) {
-      unsureSince = Nanos.NEVER;
+    if (unsureSinceNanos <= sentAtNanos) {
+      unsureSinceNanos = Nanos.NEVER;
     }
-    if (!orders.isStaleReply(found, sentAt)) {
-      ordersArrived(found, sentAt, now);
+    if (!orders.isStaleReply(found, sentAtNanos)) {
+      ordersArrived(found, sentAtNanos, nowNanos);
     }
   }
 
-  private void ordersArrived(@Nullable Orders found, long sentAt, long now) {
-    poller.beatAcknowledged(found, sentAt);
+  private void ordersArrived(@Nullable Orders found, long sentAtNanos, long nowNanos) {
+    poller.beatAcknowledged(found, sentAtNanos);
     if (found == null || found.boot().equals(self.boot())) {
-      link.follow(found, peers, now, out);
+      link.follow(found, peers, nowNanos, out);
     }
     if (found == null) {
-      if (orders.forgotten(now, out)) {
+      if (orders.forgotten(nowNanos, out)) {
         isolation.suspend();
       }
       return;
     }
     long before = orders.revision();
-    if (orders.accept(found, plans.version(), now, out)) {
+    if (orders.accept(found, plans.version(), nowNanos, out)) {
       plans.want(found.planVersion());
       registry.forgive(orders);
       if (orders.revision() != before) {
         scheduler.endFastPeriod();
       }
-      isolation.releaseConfirmed(orders, sentAt);
+      isolation.releaseConfirmed(orders, sentAtNanos);
     }
   }
 
   /** Discards running measurements after a long pause and starts new ones. */
-  private void resume(Pause pause, long now) {
-    Duration length = Duration.ofNanos(pause.surely());
+  private void resume(Pause pause, long nowNanos) {
+    Duration length = Duration.ofNanos(pause.atLeastNanos());
     out.warn("this beacon was paused for " + Durations.format(length));
-    registry.everyMachine(machine -> machine.resume(now, out));
-    probes.reset(now, out);
-    peers.reset(now);
+    registry.everyMachine(machine -> machine.resume(nowNanos, out));
+    probes.reset(nowNanos, out);
+    peers.reset(nowNanos);
     link.reset();
     scheduler.reset();
-    unsureSince = now;
+    unsureSinceNanos = nowNanos;
   }
 
-  private void advance(long now) {
-    scheduler.advance(now);
+  private void advance(long nowNanos) {
+    scheduler.advance(nowNanos);
     if (scheduler.isFailing() && !scheduler.isInFlight()) {
       shutdown.failed();
-      unsureSince = Nanos.NEVER;
+      unsureSinceNanos = Nanos.NEVER;
     }
-    if (unsureSince == Nanos.NEVER) {
-      isolate(now);
+    if (unsureSinceNanos == Nanos.NEVER) {
+      isolate(nowNanos);
     }
-    registry.advance(this::steering, now, out);
+    registry.advance(this::desiredState, nowNanos, out);
     leases.advance(isolation, out);
-    probes.advance(now, out);
+    probes.advance(nowNanos, out);
     peers.skipQuiet(link);
-    peers.advance(now, out);
-    plans.advance(now, out);
+    peers.advance(nowNanos, out);
+    plans.advance(nowNanos, out);
     registry.rememberFailures(out);
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet();
     }
     status.refresh(orders, peers.missed(), link.report());
     hasUrgentChange = scheduler.isUrgent(status.significance());
-    LinkMessage.Mode mode = mode(now);
+    LinkMessage.Mode mode = mode(nowNanos);
     link.mode(mode);
     scheduler.quiet(mode == LinkMessage.Mode.QUIET);
-    beat(now);
-    poller.advance(now, out);
+    beat(nowNanos);
+    poller.advance(nowNanos, out);
   }
 
-  private LinkMessage.Mode mode(long now) {
+  private LinkMessage.Mode mode(long nowNanos) {
     if (!status.usesLink() || shutdown.isUnderWay() || isolation.isRecovering(orders)) {
       return LinkMessage.Mode.NORMAL;
     }
     if (scheduler.isFailing()) {
-      return !scheduler.hasFailedForAnInterval(now)
+      return !scheduler.hasFailedForAnInterval(nowNanos)
               || status.significance().needsPlacementAfter(scheduler.reported())
           ? LinkMessage.Mode.NORMAL
           : LinkMessage.Mode.FAILSAFE;
@@ -297,9 +297,9 @@ public final class BeaconLoop {
         : LinkMessage.Mode.NORMAL;
   }
 
-  private void isolate(long now) {
+  private void isolate(long nowNanos) {
     Iterable<String> names = () -> registry.groups().stream().map(g -> g.spec().name()).iterator();
-    Isolation.Action action = isolation.advance(names, orders, now);
+    Isolation.Action action = isolation.advance(names, orders, nowNanos);
     if (action == null) {
       return;
     }
@@ -318,13 +318,13 @@ public final class BeaconLoop {
     }
   }
 
-  private Group.Desired steering(String group) {
+  private Group.Desired desiredState(String group) {
     boolean everywhereDown = shutdown.stage() == ShutdownSequence.Stage.CLEARING;
     Order order = orders.of(group);
     return new Group.Desired(
         targetState(group),
         everywhereDown,
-        unsureSince != Nanos.NEVER,
+        unsureSinceNanos != Nanos.NEVER,
         order == null ? List.of() : order.stopped());
   }
 
@@ -339,36 +339,36 @@ public final class BeaconLoop {
     return order != null && order.role() == Role.ACTIVE ? TargetState.UP : TargetState.DOWN;
   }
 
-  private void beat(long now) {
+  private void beat(long nowNanos) {
     switch (shutdown.stage()) {
       case RUNNING, STOPPING -> {
-        if (now >= firstBeat(now)) {
-          publishIfDue(now);
+        if (nowNanos >= firstBeatNanos(nowNanos)) {
+          publishIfDue(nowNanos);
         }
       }
       case ANNOUNCING -> {
-        if (scheduler.isDue(true, now)) {
-          shutdown.attempted(publish(true, true, now));
+        if (scheduler.isDue(true, nowNanos)) {
+          shutdown.attempted(publish(true, true, nowNanos));
         }
       }
       case CLEARING, GONE -> {}
     }
   }
 
-  private void publishIfDue(long now) {
-    if (scheduler.isDue(hasUrgentChange, now)) {
-      boolean ordinary = scheduler.isIntervalOver(now);
-      publish(hasUrgentChange, false, now);
+  private void publishIfDue(long nowNanos) {
+    if (scheduler.isDue(hasUrgentChange, nowNanos)) {
+      boolean ordinary = scheduler.isIntervalOver(nowNanos);
+      publish(hasUrgentChange, false, nowNanos);
       if (ordinary) {
-        peers.accompanyBeat(now, out);
+        peers.accompanyBeat(nowNanos, out);
       }
     }
   }
 
-  private long publish(boolean urgent, boolean leaving, long now) {
-    long sequence = scheduler.send(status.significance(), now);
+  private long publish(boolean urgent, boolean leaving, long nowNanos) {
+    long sequence = scheduler.send(status.significance(), nowNanos);
     link.beatSent(sequence);
-    Duration uptime = Duration.ofNanos(now);
+    Duration uptime = Duration.ofNanos(nowNanos);
     out.add(
         new Action.Publish(
             new BeatDraft(self, sequence, uptime, urgent, leaving, status.publish())));
@@ -376,26 +376,32 @@ public final class BeaconLoop {
   }
 
   /** Returns the earliest time for the first beat. */
-  private long firstBeat(long now) {
-    long latest = Nanos.after(began, FIRST_BEAT_WITHIN);
-    return now >= latest || (registry.isLearned() && probes.isLearned()) ? began : latest;
+  private long firstBeatNanos(long nowNanos) {
+    long latestNanos = Nanos.after(beganNanos, FIRST_BEAT_WITHIN);
+    return nowNanos >= latestNanos || (registry.isInspected() && probes.isMeasured())
+        ? beganNanos
+        : latestNanos;
   }
 
-  private long nextBeat(long now) {
+  private long nextBeatNanos(long nowNanos) {
     return switch (shutdown.stage()) {
-      case RUNNING, STOPPING -> Math.max(scheduler.nextWake(hasUrgentChange), firstBeat(now));
-      case ANNOUNCING -> scheduler.nextWake(true);
+      case RUNNING, STOPPING ->
+          Math.max(scheduler.nextWakeNanos(hasUrgentChange), firstBeatNanos(nowNanos));
+      case ANNOUNCING -> scheduler.nextWakeNanos(true);
       case CLEARING, GONE -> Nanos.NEVER;
     };
   }
 
-  private long nextDue(long now) {
+  private long nextDueNanos(long nowNanos) {
     if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
       return Nanos.NEVER;
     }
-    long beat = Math.min(nextBeat(now), poller.nextWake());
-    long silence = unsureSince == Nanos.NEVER ? isolation.nextWake() : Nanos.NEVER;
-    long watching = Math.min(Math.min(peers.nextWake(), probes.nextWake()), plans.nextWake());
-    return Math.min(Math.min(beat, silence), Math.min(watching, registry.nextWake(now)));
+    long beatNanos = Math.min(nextBeatNanos(nowNanos), poller.nextWakeNanos());
+    long silenceNanos = unsureSinceNanos == Nanos.NEVER ? isolation.nextWakeNanos() : Nanos.NEVER;
+    long watchingNanos =
+        Math.min(Math.min(peers.nextWakeNanos(), probes.nextWakeNanos()), plans.nextWakeNanos());
+    return Math.min(
+        Math.min(beatNanos, silenceNanos),
+        Math.min(watchingNanos, registry.nextWakeNanos(nowNanos)));
   }
 }

@@ -34,10 +34,10 @@ final class BeatScheduler {
   private static final int MAX_UNANSWERED = 16;
 
   /** A beat that was sent. */
-  record Sent(long at, Significance reported) {}
+  record Sent(long atNanos, Significance reported) {}
 
   private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
-  private long interval = Nanos.of(BeatSpec.DEFAULT.interval());
+  private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
 
   /** Sequence of the last beat sent. */
   private long sequence;
@@ -51,27 +51,27 @@ final class BeatScheduler {
   private Significance reported = Significance.NOTHING;
   private boolean hasReported;
   private boolean dueNow;
-  private long lastSent;
+  private long lastSentNanos;
   private long failedInARow;
-  private long firstAttempt;
-  private long fastUntil;
-  private long quietDelay;
+  private long firstAttemptNanos;
+  private long fastUntilNanos;
+  private long quietDelayNanos;
   private boolean quiet;
 
   /**
    * Creates a scheduler.
    *
-   * @param now also seeds the sequence, in milliseconds. The sequence grows by less than one per
-   *     millisecond, so it keeps growing across beacon restarts
+   * @param nowNanos also seeds the sequence, in milliseconds. The sequence grows by less than one
+   *     per millisecond, so it keeps growing across beacon restarts
    */
-  BeatScheduler(long now) {
-    sequence = Duration.ofNanos(now).toMillis();
-    lastSent = now;
+  BeatScheduler(long nowNanos) {
+    sequence = Duration.ofNanos(nowNanos).toMillis();
+    lastSentNanos = nowNanos;
   }
 
   void follow(BeatSpec beat) {
-    interval = Nanos.of(beat.interval());
-    quietDelay = Nanos.of(beat.quietDelay());
+    intervalNanos = Nanos.of(beat.interval());
+    quietDelayNanos = Nanos.of(beat.quietDelay());
   }
 
   void quiet(boolean wanted) {
@@ -93,31 +93,32 @@ final class BeatScheduler {
   }
 
   /** Whether a beat with this content is due. */
-  boolean isDue(boolean urgent, long now) {
-    return now >= nextWake(urgent);
+  boolean isDue(boolean urgent, long nowNanos) {
+    return nowNanos >= nextWakeNanos(urgent);
   }
 
   /** Returns when a beat is due, or when the one in flight times out. */
-  long nextWake(boolean urgent) {
+  long nextWakeNanos(boolean urgent) {
     if (inFlight != 0) {
-      return Nanos.after(lastSent, Math.max(interval, Nanos.of(MIN_TIMEOUT)));
+      return Nanos.after(lastSentNanos, Math.max(intervalNanos, Nanos.of(MIN_TIMEOUT)));
     }
     if (dueNow) {
       return 0;
     }
     if (failedInARow > 0) {
-      return Nanos.after(lastSent, retryDelay());
+      return Nanos.after(lastSentNanos, retryDelayNanos());
     }
     if (urgent) {
       return 0;
     }
-    long ordinary = quiet ? interval + quietDelay : interval;
-    return Nanos.after(lastSent, lastSent < fastUntil ? fastInterval() : ordinary);
+    long ordinaryNanos = quiet ? intervalNanos + quietDelayNanos : intervalNanos;
+    return Nanos.after(
+        lastSentNanos, lastSentNanos < fastUntilNanos ? fastIntervalNanos() : ordinaryNanos);
   }
 
   /** Whether a whole interval has passed since the last beat was sent. */
-  boolean isIntervalOver(long now) {
-    return now >= Nanos.after(lastSent, interval);
+  boolean isIntervalOver(long nowNanos) {
+    return nowNanos >= Nanos.after(lastSentNanos, intervalNanos);
   }
 
   boolean isUrgent(Significance content) {
@@ -137,15 +138,15 @@ final class BeatScheduler {
   }
 
   /** Fails the beat in flight if it has timed out. */
-  void advance(long now) {
-    if (inFlight != 0 && now >= nextWake(false)) {
+  void advance(long nowNanos) {
+    if (inFlight != 0 && nowNanos >= nextWakeNanos(false)) {
       inFlight = 0;
       failedInARow++;
     }
   }
 
-  boolean hasFailedForAnInterval(long now) {
-    return isFailing() && now - firstAttempt >= interval;
+  boolean hasFailedForAnInterval(long nowNanos) {
+    return isFailing() && nowNanos - firstAttemptNanos >= intervalNanos;
   }
 
   boolean isInFlight() {
@@ -157,13 +158,13 @@ final class BeatScheduler {
    *
    * @return its sequence
    */
-  long send(Significance content, long now) {
+  long send(Significance content, long nowNanos) {
     sequence++;
     inFlight = sequence;
-    firstAttempt = isFailing() ? firstAttempt : now;
-    lastSent = now;
+    firstAttemptNanos = isFailing() ? firstAttemptNanos : nowNanos;
+    lastSentNanos = nowNanos;
     dueNow = false;
-    unanswered.put(sequence, new Sent(now, content));
+    unanswered.put(sequence, new Sent(nowNanos, content));
     if (unanswered.size() > MAX_UNANSWERED) {
       unanswered.remove(unanswered.keySet().iterator().next());
     }
@@ -185,12 +186,12 @@ final class BeatScheduler {
     if (answered > acknowledged) {
       acknowledged = answered;
       if (sent.reported().hasNewFailureAfter(reported)) {
-        fastUntil = Nanos.after(sent.at(), FAST_PERIOD);
+        fastUntilNanos = Nanos.after(sent.atNanos(), FAST_PERIOD);
       }
       reported = sent.reported();
       hasReported = true;
     }
-    return sent.at();
+    return sent.atNanos();
   }
 
   void failed(long answered) {
@@ -202,7 +203,7 @@ final class BeatScheduler {
 
   /** Returns to the normal interval. */
   void endFastPeriod() {
-    fastUntil = 0;
+    fastUntilNanos = 0;
   }
 
   private void ended(long answered) {
@@ -211,11 +212,11 @@ final class BeatScheduler {
     }
   }
 
-  private long fastInterval() {
-    return Math.min(interval, Math.max(Nanos.of(FAST_INTERVAL), interval / 10));
+  private long fastIntervalNanos() {
+    return Math.min(intervalNanos, Math.max(Nanos.of(FAST_INTERVAL), intervalNanos / 10));
   }
 
-  private long retryDelay() {
-    return failedInARow <= MAX_RETRIES ? fastInterval() : interval;
+  private long retryDelayNanos() {
+    return failedInARow <= MAX_RETRIES ? fastIntervalNanos() : intervalNanos;
   }
 }

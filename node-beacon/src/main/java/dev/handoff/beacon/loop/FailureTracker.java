@@ -59,13 +59,13 @@ final class FailureTracker {
     return problem == null && count() > 0 ? record.last() : problem;
   }
 
-  boolean mayTry(long now) {
-    return now >= backoff.notBefore();
+  boolean mayTry(long nowNanos) {
+    return nowNanos >= backoff.notBeforeNanos();
   }
 
   /** Returns when {@link #mayTry} becomes true; NEVER if it already is. */
-  long nextTry(long now) {
-    return mayTry(now) ? Nanos.NEVER : backoff.notBefore();
+  long nextTryNanos(long nowNanos) {
+    return mayTry(nowNanos) ? Nanos.NEVER : backoff.notBeforeNanos();
   }
 
   /** Failures up to this counter no longer count. */
@@ -91,11 +91,11 @@ final class FailureTracker {
   /**
    * Records a removal by another program.
    *
-   * @param ranFor how long it had run; {@link RestartBackoff#STABLE} resets the count
+   * @param ranForNanos how long it had run; {@link RestartBackoff#STABLE} resets the count
    * @return whether to restore it without a failure; false after too many removals in a row
    */
-  boolean removed(String detail, long ranFor) {
-    removals = ranFor >= Nanos.of(RestartBackoff.STABLE) ? 1 : removals + 1;
+  boolean removed(String detail, long ranForNanos) {
+    removals = ranForNanos >= Nanos.of(RestartBackoff.STABLE) ? 1 : removals + 1;
     if (removals > MAX_REMOVALS) {
       return false;
     }
@@ -103,19 +103,19 @@ final class FailureTracker {
     return true;
   }
 
-  void startFailed(String detail, long now) {
+  void startFailed(String detail, long nowNanos) {
     record = record.startFailed(failedStart, detail);
     problem = detail;
-    backoff.failed(now, 0);
+    backoff.failed(nowNanos, 0);
   }
 
   /**
    * Records a failure of a running service.
    *
-   * @param ranFor how long it had run
+   * @param ranForNanos how long it had run
    * @return whether it must be stopped
    */
-  boolean failed(OnFail onFail, String detail, long ranFor, long now) {
+  boolean failed(OnFail onFail, String detail, long ranForNanos, long nowNanos) {
     if (hold() == OnFail.BLOCK) {
       return false;
     }
@@ -130,7 +130,7 @@ final class FailureTracker {
       return false;
     }
     problem = detail;
-    backoff.failed(now, ranFor);
+    backoff.failed(nowNanos, ranForNanos);
     return true;
   }
 

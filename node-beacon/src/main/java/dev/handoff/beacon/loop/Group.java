@@ -49,19 +49,20 @@ final class Group {
    * @param paused leave exclusive services alone, unless forced, until the target is confirmed
    * @param stopped resources that stay down although the target is up
    */
-  record Desired(TargetState drive, boolean everywhereDown, boolean paused, List<String> stopped) {}
+  record Desired(
+      TargetState target, boolean everywhereDown, boolean paused, List<String> stopped) {}
 
   /** Takes all steps that are possible now. */
-  void advance(Desired to, long now, Outbox out) {
+  void advance(Desired to, long nowNanos, Outbox out) {
     desired = to;
     if (!managed) {
       return;
     }
     for (int i = members.size() - 1; i >= 0; i--) {
-      stopIfNeeded(i, now, out);
+      stopIfNeeded(i, nowNanos, out);
     }
     for (int i = 0; i < members.size(); i++) {
-      startIfPossible(i, now, out);
+      startIfPossible(i, nowNanos, out);
     }
   }
 
@@ -75,7 +76,7 @@ final class Group {
     if (!managed && !exclusiveAllDown()) {
       return Progress.UNMANAGED;
     }
-    return switch (drive()) {
+    return switch (target()) {
       case LEFT_ALONE -> {
         if (exclusiveAllDown()) {
           yield Progress.STANDBY;
@@ -87,7 +88,7 @@ final class Group {
         if (exclusiveAllDown()) {
           yield Progress.STANDBY;
         }
-        boolean stuck = anyExclusiveStuck() || (isBlocked() && drive() == TargetState.DOWN);
+        boolean stuck = anyExclusiveStuck() || (isBlocked() && target() == TargetState.DOWN);
         yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;
       }
     };
@@ -107,37 +108,37 @@ final class Group {
     return allServe() && !isBlocked() ? Progress.ACTIVE : Progress.STARTING;
   }
 
-  private void stopIfNeeded(int i, long now, Outbox out) {
+  private void stopIfNeeded(int i, long nowNanos, Outbox out) {
     ServiceMachine member = members.get(i);
     if (isLeftAlone(member)) {
       return;
     }
     boolean wanted = wanted(member);
     if (wanted && member.isStuck()) {
-      member.reinspect(now);
+      member.reinspect(nowNanos);
     } else if (!wanted && member.isDown()) {
       clearProblemOnStandby(member);
     } else if ((!wanted || member.mustStop() || aDependencyIsOut(i))
         && dependentsAreDown(i)
         && !isHeldUp(i)) {
-      member.stop(now, out);
+      member.stop(nowNanos, out);
     }
   }
 
   private void clearProblemOnStandby(ServiceMachine member) {
-    if (drive() == TargetState.DOWN) {
+    if (target() == TargetState.DOWN) {
       member.clearProblem();
     }
   }
 
-  private void startIfPossible(int i, long now, Outbox out) {
+  private void startIfPossible(int i, long nowNanos, Outbox out) {
     ServiceMachine member = members.get(i);
     if (!isLeftAlone(member)
         && wanted(member)
-        && member.mayStart(now)
+        && member.mayStart(nowNanos)
         && dependenciesRun(i)
         && (member.isRemoved() || dependentsAreDown(i))) {
-      member.start(now, out);
+      member.start(nowNanos, out);
     }
   }
 
@@ -146,11 +147,12 @@ final class Group {
   }
 
   private boolean isLeftAlone(ServiceMachine member) {
-    boolean blocked = member.faults().hold() == OnFail.BLOCK && drive() != TargetState.FORCED_DOWN;
+    boolean blocked =
+        member.failures().hold() == OnFail.BLOCK && target() != TargetState.FORCED_DOWN;
     if (blocked || !isManaged(member)) {
       return true;
     }
-    return switch (drive()) {
+    return switch (target()) {
       case LEFT_ALONE -> !member.isEverywhere();
       case UP, DOWN -> desired.paused() && !member.isEverywhere();
       case FORCED_DOWN -> false;
@@ -158,18 +160,18 @@ final class Group {
   }
 
   private boolean wanted(ServiceMachine member) {
-    if (member.faults().hold() == OnFail.STOP) {
+    if (member.failures().hold() == OnFail.STOP) {
       return false;
     }
     return member.isEverywhere()
         ? !desired.everywhereDown()
-        : drive() == TargetState.UP && !hasGivenUp() && !isStoppedAlone(member);
+        : target() == TargetState.UP && !hasGivenUp() && !isStoppedAlone(member);
   }
 
   /** Returns whether {@code on-fail: stop} has stopped a service that should run here. */
   private boolean isStoppedByFailure() {
     for (ServiceMachine member : members) {
-      if (member.faults().hold() == OnFail.STOP && !isStoppedAlone(member)) {
+      if (member.failures().hold() == OnFail.STOP && !isStoppedAlone(member)) {
         return true;
       }
     }
@@ -180,8 +182,8 @@ final class Group {
     return desired.stopped().contains(member.spec().name());
   }
 
-  private TargetState drive() {
-    return desired.drive();
+  private TargetState target() {
+    return desired.target();
   }
 
   /**
@@ -198,19 +200,19 @@ final class Group {
   }
 
   private boolean hasFailedPermanently(ServiceMachine member) {
-    FailureTracker faults = member.faults();
-    if (faults.hold() == OnFail.STANDBY) {
+    FailureTracker failures = member.failures();
+    if (failures.hold() == OnFail.STANDBY) {
       return true;
     }
-    if (faults.count() == 0) {
+    if (failures.count() == 0) {
       return false; // For any threshold.
     }
-    return spec.options(member.spec().name()).meta().isAtThreshold(faults.count());
+    return spec.options(member.spec().name()).meta().isAtThreshold(failures.count());
   }
 
   private boolean isBlocked() {
     for (ServiceMachine member : members) {
-      if (member.faults().hold() == OnFail.BLOCK) {
+      if (member.failures().hold() == OnFail.BLOCK) {
         return true;
       }
     }
@@ -245,7 +247,7 @@ final class Group {
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
       boolean gone =
-          dependent.isDown() || (drive() == TargetState.FORCED_DOWN && dependent.isStuck());
+          dependent.isDown() || (target() == TargetState.FORCED_DOWN && dependent.isStuck());
       if (dependsOn(j, i) && isManaged(dependent) && !gone) {
         return false;
       }
@@ -258,7 +260,7 @@ final class Group {
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
       if (dependsOn(j, i) && !isManaged(dependent) && !dependent.phase().isOut()) {
-        return drive() != TargetState.FORCED_DOWN;
+        return target() != TargetState.FORCED_DOWN;
       }
     }
     return false;

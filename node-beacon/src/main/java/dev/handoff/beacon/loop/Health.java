@@ -10,21 +10,21 @@ import org.jspecify.annotations.Nullable;
 final class Health {
 
   private final MonitorSet monitors = new MonitorSet();
-  private final FailureTracker faults;
+  private final FailureTracker failures;
 
   /** How the process exited, if no action was taken on it. */
   private @Nullable String exit;
 
   Health(FailureRecord record) {
-    faults = new FailureTracker(record);
+    failures = new FailureTracker(record);
   }
 
   MonitorSet monitors() {
     return monitors;
   }
 
-  FailureTracker faults() {
-    return faults;
+  FailureTracker failures() {
+    return failures;
   }
 
   @Nullable String exit() {
@@ -33,35 +33,35 @@ final class Health {
 
   /** Marks the service as healthy. */
   void recovered() {
-    faults.recovered();
+    failures.recovered();
     exit = null;
   }
 
-  void startFailed(String detail, long now, Outbox out) {
+  void startFailed(String detail, long nowNanos, Outbox out) {
     monitors.end(out);
-    faults.startFailed(detail, now);
+    failures.startFailed(detail, nowNanos);
   }
 
   /**
    * Records a failure of a running service.
    *
-   * @param ranFor how long it had run
+   * @param ranForNanos how long it had run
    * @return whether it must be stopped
    */
-  boolean failed(Service spec, OnFail onFail, String detail, long ranFor, long now) {
+  boolean failed(Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
     if (isExternal(spec)) {
       // An external service cannot be stopped or started, whatever on-fail says.
       if (onFail != OnFail.IGNORE) {
-        faults.counted(detail);
+        failures.counted(detail);
       }
       return false;
     }
-    return faults.failed(onFail, detail, ranFor, now);
+    return failures.failed(onFail, detail, ranForNanos, nowNanos);
   }
 
   /** Records an unexpected process exit. Returns the same as {@link #failed}. */
-  boolean exited(Service spec, String detail, long ranFor, long now) {
-    boolean down = failed(spec, onExit(spec), detail, ranFor, now);
+  boolean exited(Service spec, String detail, long ranForNanos, long nowNanos) {
+    boolean down = failed(spec, onExit(spec), detail, ranForNanos, nowNanos);
     exit = down ? null : detail;
     return down;
   }
@@ -72,8 +72,8 @@ final class Health {
    * @return whether this unblocks a service whose process has exited
    */
   boolean forgive(Service spec, long upTo) {
-    faults.forgive(upTo);
-    return exit != null && faults.hold() == null && onExit(spec) == OnFail.BLOCK;
+    failures.forgive(upTo);
+    return exit != null && failures.hold() == null && onExit(spec) == OnFail.BLOCK;
   }
 
   /** Returns why the monitors did not confirm a start. */

@@ -31,16 +31,16 @@ import org.jspecify.annotations.Nullable;
 final class IsolationGuard {
 
   private Isolation rule = Isolation.IGNORE;
-  private long timeout;
+  private long timeoutNanos;
 
   /** When the last acknowledged beat was sent. */
-  private long lastAckedSentAt;
+  private long lastAckedSentAtNanos;
 
   /** When isolation triggered; NEVER while the node is not isolated. */
-  private long triggeredAt = Nanos.NEVER;
+  private long triggeredAtNanos = Nanos.NEVER;
 
   /** Send time of the first beat acknowledged after isolation triggered. */
-  private long contact = Nanos.NEVER;
+  private long contactNanos = Nanos.NEVER;
 
   /** No controller manages this node, so none can mistake it for dead. */
   private boolean suspended;
@@ -48,20 +48,22 @@ final class IsolationGuard {
   /** Groups that are held down, with the epoch that they had. */
   private final Map<String, Long> held = new HashMap<>();
 
-  IsolationGuard(long now) {
-    lastAckedSentAt = now;
+  IsolationGuard(long nowNanos) {
+    lastAckedSentAtNanos = nowNanos;
   }
 
   void follow(Isolation isolation, Duration beatTimeout) {
     rule = isolation;
-    timeout = Nanos.of(beatTimeout);
+    timeoutNanos = Nanos.of(beatTimeout);
   }
 
   /** Records the acknowledgement of a beat sent at this time. */
-  void acknowledged(long sentAt) {
-    lastAckedSentAt = Math.max(lastAckedSentAt, sentAt);
-    if (triggeredAt != Nanos.NEVER && sentAt >= triggeredAt && contact == Nanos.NEVER) {
-      contact = sentAt;
+  void acknowledged(long sentAtNanos) {
+    lastAckedSentAtNanos = Math.max(lastAckedSentAtNanos, sentAtNanos);
+    if (triggeredAtNanos != Nanos.NEVER
+        && sentAtNanos >= triggeredAtNanos
+        && contactNanos == Nanos.NEVER) {
+      contactNanos = sentAtNanos;
     }
   }
 
@@ -71,10 +73,10 @@ final class IsolationGuard {
   }
 
   /** Releases groups confirmed by the orders read with a beat sent at this time. */
-  void releaseConfirmed(AcceptedOrders orders, long sentAt) {
+  void releaseConfirmed(AcceptedOrders orders, long sentAtNanos) {
     suspended = false;
-    if (contact != Nanos.NEVER && sentAt >= contact) {
-      held.entrySet().removeIf(e -> proves(orders.of(e.getKey()), e.getValue(), sentAt));
+    if (contactNanos != Nanos.NEVER && sentAtNanos >= contactNanos) {
+      held.entrySet().removeIf(e -> proves(orders.of(e.getKey()), e.getValue(), sentAtNanos));
     }
   }
 
@@ -83,19 +85,20 @@ final class IsolationGuard {
    *
    * @return the action to run now, or null
    */
-  Isolation.@Nullable Action advance(Iterable<String> groups, AcceptedOrders orders, long now) {
-    if (now < deadline()) {
-      if (contact != Nanos.NEVER) {
-        triggeredAt = Nanos.NEVER;
-        contact = held.isEmpty() ? Nanos.NEVER : contact;
+  Isolation.@Nullable Action advance(
+      Iterable<String> groups, AcceptedOrders orders, long nowNanos) {
+    if (nowNanos < deadlineNanos()) {
+      if (contactNanos != Nanos.NEVER) {
+        triggeredAtNanos = Nanos.NEVER;
+        contactNanos = held.isEmpty() ? Nanos.NEVER : contactNanos;
       }
       return null;
     }
-    contact = Nanos.NEVER;
-    if (triggeredAt != Nanos.NEVER || !isArmed()) {
+    contactNanos = Nanos.NEVER;
+    if (triggeredAtNanos != Nanos.NEVER || !isArmed()) {
       return null;
     }
-    triggeredAt = now;
+    triggeredAtNanos = nowNanos;
     for (String group : groups) {
       Order order = orders.of(group);
       held.put(group, order == null ? 0 : order.epoch());
@@ -105,7 +108,7 @@ final class IsolationGuard {
 
   /** Whether isolation has triggered, and the controller has not yet confirmed every group. */
   boolean isRecovering(AcceptedOrders orders) {
-    return triggeredAt != Nanos.NEVER
+    return triggeredAtNanos != Nanos.NEVER
         || (!held.isEmpty() && held.keySet().stream().anyMatch(group -> orders.of(group) != null));
   }
 
@@ -114,8 +117,8 @@ final class IsolationGuard {
   }
 
   /** Returns the deadline; NEVER if isolation has triggered or is disabled. */
-  long nextWake() {
-    return triggeredAt == Nanos.NEVER && isArmed() ? deadline() : Nanos.NEVER;
+  long nextWakeNanos() {
+    return triggeredAtNanos == Nanos.NEVER && isArmed() ? deadlineNanos() : Nanos.NEVER;
   }
 
   /** Returns whether isolation is enabled. */
@@ -123,16 +126,16 @@ final class IsolationGuard {
     return !suspended && rule.action() != Isolation.Action.IGNORE;
   }
 
-  private long deadline() {
-    return Nanos.after(lastAckedSentAt, rule.after());
+  private long deadlineNanos() {
+    return Nanos.after(lastAckedSentAtNanos, rule.after());
   }
 
-  private boolean proves(@Nullable Order order, long epochBefore, long sentAt) {
+  private boolean proves(@Nullable Order order, long epochBefore, long sentAtNanos) {
     if (order == null) {
       return false;
     }
     return order.role() == Role.STANDBY
         || order.epoch() > epochBefore
-        || sentAt - contact >= timeout;
+        || sentAtNanos - contactNanos >= timeoutNanos;
   }
 }

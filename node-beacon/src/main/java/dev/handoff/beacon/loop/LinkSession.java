@@ -15,36 +15,36 @@ final class LinkSession {
 
   private LinkPeer peer;
   private LinkMessage newest = NOTHING;
-  private long receivedAt;
+  private long receivedAtNanos;
   private State state = State.DOWN;
 
   /** The send time of the newest datagram that the peer has answered with a promise. */
-  private long promiseReceived;
+  private long promiseReceivedNanos;
 
   /** When the newest promise to the peer began. An earlier beacon may have made one just now. */
-  private long promiseGiven;
+  private long promiseGivenNanos;
 
   /** The longest beat timeout since the peer was last quiet. It may not know of a shorter one. */
-  private long promiseLength;
+  private long promiseLengthNanos;
 
   /** Since when the lost peer's last beat is known to exist. */
-  private long lostBeatKnown;
+  private long lostBeatKnownNanos;
 
   /** When the link went down without an explanation; never: it has not. */
-  private long downAt = Nanos.NEVER;
+  private long downAtNanos = Nanos.NEVER;
 
   /**
    * When the store accepted this node's report of that. The peer's time to write runs from then.
    */
-  private long downReported = Nanos.NEVER;
+  private long downReportedNanos = Nanos.NEVER;
 
   /** The peer's beacon has exited, or this one was paused. So silence proves nothing. */
   private boolean silenceExplained;
 
-  LinkSession(LinkPeer peer, long now) {
+  LinkSession(LinkPeer peer, long nowNanos) {
     this.peer = peer;
-    promiseGiven = now;
-    lostBeatKnown = now;
+    promiseGivenNanos = nowNanos;
+    lostBeatKnownNanos = nowNanos;
   }
 
   LinkPeer peer() {
@@ -52,90 +52,94 @@ final class LinkSession {
   }
 
   /** Adopts what the orders say about the peer. */
-  void follow(LinkPeer next, PeerWatch watch, long now) {
+  void follow(LinkPeer next, PeerWatch watch, long nowNanos) {
     if (!Objects.equals(next.endpoint(), peer.endpoint())) {
       newest = NOTHING;
       explainSilence();
     }
     BeatId lost = next.lost();
     if (lost != null && !lost.equals(peer.lost())) {
-      lostBeatKnown =
-          Math.min(lost.equals(announced()) ? receivedAt : now, watch.firstSeen(next.node(), lost));
+      lostBeatKnownNanos =
+          Math.min(
+              lost.equals(announced()) ? receivedAtNanos : nowNanos,
+              watch.firstSeenNanos(next.node(), lost));
     }
     peer = next;
   }
 
   /** Accepts a datagram unless it is a replay or out of order. Returns whether it is a nudge. */
-  boolean receive(LinkMessage message, long now) {
-    if (message.sentAt() <= newest.sentAt() || message.echo() < 0 || message.echo() > now) {
+  boolean receive(LinkMessage message, long nowNanos) {
+    if (message.sentAt() <= newest.sentAt() || message.echo() < 0 || message.echo() > nowNanos) {
       return false;
     }
     boolean nudge = message.nudges() > newest.nudges();
     newest = message;
-    receivedAt = now;
+    receivedAtNanos = nowNanos;
     silenceExplained = message.mode() == Mode.CLOSING;
     if (message.promise()) {
-      promiseReceived = Math.max(promiseReceived, message.echo());
+      promiseReceivedNanos = Math.max(promiseReceivedNanos, message.echo());
     }
     return nudge;
   }
 
   /** Returns the next datagram. It carries a promise unless the peer was declared lost. */
-  LinkMessage send(long beat, long nudges, Mode mode, long now) {
+  LinkMessage send(long beat, long nudges, Mode mode, long nowNanos) {
     boolean promise = peer.lost() == null;
     if (promise) {
-      promiseGiven = Math.max(promiseGiven, receivedAt);
+      promiseGivenNanos = Math.max(promiseGivenNanos, receivedAtNanos);
     }
-    return new LinkMessage(now, newest.sentAt(), promise, beat, nudges, mode);
+    return new LinkMessage(nowNanos, newest.sentAt(), promise, beat, nudges, mode);
   }
 
   void explainSilence() {
     silenceExplained = true;
   }
 
-  void beatAcknowledged(long sentAt, long now) {
-    if (sentAt >= downAt) {
-      downReported = Math.min(downReported, now);
+  void beatAcknowledged(long sentAtNanos, long nowNanos) {
+    if (sentAtNanos >= downAtNanos) {
+      downReportedNanos = Math.min(downReportedNanos, nowNanos);
     }
   }
 
   /** Updates the state, and returns when it changes next if no datagram arrives. */
-  long advance(long linkTimeout, long beatTimeout, long now) {
-    long upUntil = newest.echo() == 0 ? 0 : Nanos.after(newest.echo(), linkTimeout);
-    if (now < upUntil) {
-      downAt = Nanos.NEVER;
-      downReported = Nanos.NEVER;
+  long advance(long linkTimeoutNanos, long beatTimeoutNanos, long nowNanos) {
+    long upUntilNanos = newest.echo() == 0 ? 0 : Nanos.after(newest.echo(), linkTimeoutNanos);
+    if (nowNanos < upUntilNanos) {
+      downAtNanos = Nanos.NEVER;
+      downReportedNanos = Nanos.NEVER;
     } else if (state.isUp()) {
-      downAt = now;
+      downAtNanos = nowNanos;
     }
-    long lostAt =
+    long lostAtNanos =
         silenceExplained
             ? Nanos.NEVER
             : Nanos.after(
-                Math.max(downReported, Nanos.after(receivedAt, linkTimeout)), linkTimeout);
-    promiseLength = isQuiet() ? beatTimeout : Math.max(promiseLength, beatTimeout);
-    long releasedAt =
+                Math.max(downReportedNanos, Nanos.after(receivedAtNanos, linkTimeoutNanos)),
+                linkTimeoutNanos);
+    promiseLengthNanos =
+        isQuiet() ? beatTimeoutNanos : Math.max(promiseLengthNanos, beatTimeoutNanos);
+    long releasedAtNanos =
         peer.lost() == null
             ? Nanos.NEVER
-            : Nanos.after(Math.max(promiseGiven, lostBeatKnown), promiseLength);
-    if (now >= releasedAt) {
+            : Nanos.after(Math.max(promiseGivenNanos, lostBeatKnownNanos), promiseLengthNanos);
+    if (nowNanos >= releasedAtNanos) {
       state = State.RELEASED;
       return Nanos.NEVER;
     }
-    if (now < upUntil) {
+    if (nowNanos < upUntilNanos) {
       state = newest.mode() == Mode.FAILSAFE ? State.FAILSAFE : State.UP;
-      return Math.min(releasedAt, upUntil);
+      return Math.min(releasedAtNanos, upUntilNanos);
     }
-    state = now < lostAt ? State.DOWN : State.LOST;
-    return now < lostAt ? Math.min(releasedAt, lostAt) : releasedAt;
+    state = nowNanos < lostAtNanos ? State.DOWN : State.LOST;
+    return nowNanos < lostAtNanos ? Math.min(releasedAtNanos, lostAtNanos) : releasedAtNanos;
   }
 
   State state() {
     return state;
   }
 
-  long promiseReceived() {
-    return promiseReceived;
+  long promiseReceivedNanos() {
+    return promiseReceivedNanos;
   }
 
   /** Whether the link is up, and the peer's newest datagram carried a promise. */

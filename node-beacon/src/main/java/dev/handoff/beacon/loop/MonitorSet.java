@@ -19,33 +19,34 @@ import org.jspecify.annotations.Nullable;
 final class MonitorSet {
 
   /** Monitor interval while the service is coming up. */
-  static final Duration PROVING_INTERVAL = Duration.ofMillis(100);
+  static final Duration VERIFYING_INTERVAL = Duration.ofMillis(100);
 
   /** Result of one run. */
   record Verdict(Monitor monitor, TaskResult outcome) {}
 
   private final List<Round> rounds = new ArrayList<>();
-  private boolean proving;
+  private boolean verifying;
 
   /** Polls a newly started service at a short interval, after any start delay. */
-  void beginProving(List<Monitor> monitors, long now) {
+  void beginVerifying(List<Monitor> monitors, long nowNanos) {
     rounds.clear();
-    monitors.forEach(monitor -> rounds.add(new Round(monitor, Nanos.after(now, monitor.delay()))));
-    proving = true;
+    monitors.forEach(
+        monitor -> rounds.add(new Round(monitor, Nanos.after(nowNanos, monitor.delay()))));
+    verifying = true;
   }
 
   /** Monitors a running service, after any start delay. */
-  void beginWatching(List<Monitor> monitors, long now) {
-    beginProving(monitors, now);
-    proving = false;
+  void beginWatching(List<Monitor> monitors, long nowNanos) {
+    beginVerifying(monitors, nowNanos);
+    verifying = false;
   }
 
   /** Switches to the normal intervals once the service is up. */
-  void proven() {
-    proving = false;
+  void verified() {
+    verifying = false;
     for (Round round : rounds) {
       if (!round.isWaiting()) {
-        round.nextRun = Nanos.after(round.began, round.monitor.interval());
+        round.nextRunNanos = Nanos.after(round.beganNanos, round.monitor.interval());
       }
     }
   }
@@ -57,11 +58,11 @@ final class MonitorSet {
   }
 
   /** Abandons and repeats the checks after the beacon was paused. */
-  void reset(long now, Outbox out) {
+  void reset(long nowNanos, Outbox out) {
     for (Round round : rounds) {
       round.abandon(out);
       if (!round.isWaiting()) {
-        round.nextRun = now;
+        round.nextRunNanos = nowNanos;
       }
     }
   }
@@ -70,12 +71,12 @@ final class MonitorSet {
    * Runs the monitors now because the service has changed. A check in flight may predate the
    * change, so it is repeated.
    */
-  void runNow(long now) {
+  void runNow(long nowNanos) {
     for (Round round : rounds) {
       if (round.task != 0) {
         round.again = true;
       } else if (!round.isWaiting()) {
-        round.nextRun = now;
+        round.nextRunNanos = nowNanos;
       }
     }
   }
@@ -87,7 +88,7 @@ final class MonitorSet {
   void onPause(Pause pause) {
     for (Round round : rounds) {
       if (round.task != 0 && pause.matters(round.monitor.timeout())) {
-        round.deadline = Nanos.after(round.deadline, pause.atMost());
+        round.deadlineNanos = Nanos.after(round.deadlineNanos, pause.atMostNanos());
         round.disturbed = true;
       }
     }
@@ -98,29 +99,29 @@ final class MonitorSet {
    *
    * @return the timeout failures
    */
-  List<Verdict> advance(Service service, long now, Outbox out) {
+  List<Verdict> advance(Service service, long nowNanos, Outbox out) {
     List<Verdict> late = new ArrayList<>();
     for (Round round : rounds) {
-      if (round.task != 0 && now >= round.deadline) {
+      if (round.task != 0 && nowNanos >= round.deadlineNanos) {
         round.abandon(out);
-        Verdict verdict = conclude(round, round.timedOut(), now);
+        Verdict verdict = conclude(round, round.timedOut(), nowNanos);
         if (verdict != null) {
           late.add(verdict);
         }
       }
-      if (round.task == 0 && now >= round.nextRun) {
-        round.run(service, now, out);
+      if (round.task == 0 && nowNanos >= round.nextRunNanos) {
+        round.run(service, nowNanos, out);
       }
     }
     return late;
   }
 
   /** Records a result. Returns null if it is unexpected or the check is retried. */
-  @Nullable Verdict finished(long task, TaskResult outcome, long now) {
+  @Nullable Verdict finished(long task, TaskResult outcome, long nowNanos) {
     for (Round round : rounds) {
       if (round.task == task) {
         round.task = 0;
-        return conclude(round, outcome, now);
+        return conclude(round, outcome, nowNanos);
       }
     }
     return null;
@@ -167,27 +168,27 @@ final class MonitorSet {
     return null;
   }
 
-  long nextWake() {
-    long wake = Nanos.NEVER;
+  long nextWakeNanos() {
+    long wakeNanos = Nanos.NEVER;
     for (Round round : rounds) {
-      wake = Math.min(wake, round.task == 0 ? round.nextRun : round.deadline);
+      wakeNanos = Math.min(wakeNanos, round.task == 0 ? round.nextRunNanos : round.deadlineNanos);
     }
-    return wake;
+    return wakeNanos;
   }
 
-  private @Nullable Verdict conclude(Round round, TaskResult result, long now) {
+  private @Nullable Verdict conclude(Round round, TaskResult result, long nowNanos) {
     TaskResult outcome = round.withTarget(result);
     if (outcome instanceof TaskResult.Failed && round.disturbed && !round.repeated) {
       round.repeated = true;
-      round.nextRun = now;
+      round.nextRunNanos = nowNanos;
       return null;
     }
     round.repeated = false;
-    round.failures = outcome instanceof TaskResult.Failed && !proving ? round.failures + 1 : 0;
+    round.failures = outcome instanceof TaskResult.Failed && !verifying ? round.failures + 1 : 0;
     Monitor.Retry retry = round.monitor.retry();
     if (retry != null && round.failures > 0 && round.failures < retry.fall()) {
       round.again = false;
-      round.nextRun = Nanos.after(round.began, retry.interval());
+      round.nextRunNanos = Nanos.after(round.beganNanos, retry.interval());
       return null;
     }
     round.last = outcome;
@@ -195,14 +196,14 @@ final class MonitorSet {
     boolean again = round.again;
     round.again = false;
     if (again) {
-      round.nextRun = now;
-    } else if (!proving) {
-      round.nextRun = Nanos.after(round.began, interval);
+      round.nextRunNanos = nowNanos;
+    } else if (!verifying) {
+      round.nextRunNanos = Nanos.after(round.beganNanos, interval);
     } else if (outcome instanceof TaskResult.Ok) {
-      round.nextRun = Nanos.NEVER;
+      round.nextRunNanos = Nanos.NEVER;
     } else {
-      long pause = Math.min(Nanos.of(interval), Nanos.of(PROVING_INTERVAL));
-      round.nextRun = Nanos.after(now, pause);
+      long pauseNanos = Math.min(Nanos.of(interval), Nanos.of(VERIFYING_INTERVAL));
+      round.nextRunNanos = Nanos.after(nowNanos, pauseNanos);
     }
     return new Verdict(round.monitor, outcome);
   }
@@ -210,15 +211,15 @@ final class MonitorSet {
   /** One monitor. */
   private static final class Round {
     final Monitor monitor;
-    long nextRun;
+    long nextRunNanos;
 
     /** Start of the last run. */
-    long began;
+    long beganNanos;
 
     /** The run in flight; zero if none. */
     long task;
 
-    long deadline;
+    long deadlineNanos;
 
     /** It has run at least once: the delay of its first run is over. */
     boolean hasRun;
@@ -237,9 +238,9 @@ final class MonitorSet {
 
     @Nullable TaskResult last;
 
-    Round(Monitor monitor, long firstRun) {
+    Round(Monitor monitor, long firstRunNanos) {
       this.monitor = monitor;
-      this.nextRun = firstRun;
+      this.nextRunNanos = firstRunNanos;
     }
 
     /** Returns whether its start delay is still running. */
@@ -247,11 +248,11 @@ final class MonitorSet {
       return !hasRun && !monitor.delay().isZero();
     }
 
-    void run(Service service, long now, Outbox out) {
-      began = now;
+    void run(Service service, long nowNanos, Outbox out) {
+      beganNanos = nowNanos;
       hasRun = true;
       disturbed = false;
-      deadline = Nanos.after(now, monitor.timeout());
+      deadlineNanos = Nanos.after(nowNanos, monitor.timeout());
       task = out.nextTask();
       out.add(new Action.RunMonitor(task, service, monitor));
     }

@@ -21,13 +21,13 @@ final class Nanos {
     }
   }
 
-  /** Adds {@code delay} to {@code moment}. Both must be zero or more. */
-  static long after(long moment, long delay) {
-    long sum = moment + delay;
-    return sum < 0 ? NEVER : sum;
+  /** Adds {@code delayNanos} to {@code momentNanos}. Both must be zero or more. */
+  static long after(long momentNanos, long delayNanos) {
+    long sumNanos = momentNanos + delayNanos;
+    return sumNanos < 0 ? NEVER : sumNanos;
   }
 
-  static long after(long moment, Duration delay) {
-    return after(moment, of(delay));
+  static long after(long momentNanos, Duration delay) {
+    return after(momentNanos, of(delay));
   }
 }

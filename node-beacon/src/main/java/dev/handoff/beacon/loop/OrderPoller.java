@@ -16,16 +16,16 @@ final class OrderPoller {
   /** The first polls after a nudge are this many to an interval: 25 ms apart by default. */
   private static final int FIRST_RATE = 80;
 
-  private static final long MIN_DELAY = Duration.ofMillis(20).toNanos();
+  private static final long MIN_DELAY_NANOS = Duration.ofMillis(20).toNanos();
 
   /** Later polls wait for this fraction of the time since the nudge. */
   private static final int BACKOFF = 3;
 
   private final BeatScheduler beats;
-  private long interval = Nanos.of(BeatSpec.DEFAULT.interval());
+  private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
   private @Nullable Orders known;
-  private long nudgedAt = Nanos.NEVER;
-  private long lastRead;
+  private long nudgedAtNanos = Nanos.NEVER;
+  private long lastReadNanos;
 
   /** The open poll; zero: none. */
   private long task;
@@ -35,18 +35,18 @@ final class OrderPoller {
   }
 
   void follow(BeatSpec beat) {
-    interval = Nanos.of(beat.interval());
+    intervalNanos = Nanos.of(beat.interval());
   }
 
   /** Notes the orders that came with a beat. An open poll is obsolete. */
-  void beatAcknowledged(@Nullable Orders orders, long sentAt) {
+  void beatAcknowledged(@Nullable Orders orders, long sentAtNanos) {
     known = orders;
-    lastRead = Math.max(lastRead, sentAt);
+    lastReadNanos = Math.max(lastReadNanos, sentAtNanos);
     task = 0;
   }
 
-  void nudge(long now) {
-    nudgedAt = now;
+  void nudge(long nowNanos) {
+    nudgedAtNanos = nowNanos;
   }
 
   void polled(Event.OrdersPolled reply) {
@@ -58,8 +58,8 @@ final class OrderPoller {
     }
   }
 
-  void advance(long now, Outbox out) {
-    if (now < nextWake()) {
+  void advance(long nowNanos, Outbox out) {
+    if (nowNanos < nextWakeNanos()) {
       return;
     }
     if (task != 0) {
@@ -69,19 +69,21 @@ final class OrderPoller {
       task = out.nextTask();
       out.add(new Action.PollOrders(task));
     }
-    lastRead = now;
+    lastReadNanos = nowNanos;
   }
 
-  long nextWake() {
+  long nextWakeNanos() {
     if (beats.isInFlight() || beats.isFailing()) {
       return Nanos.NEVER;
     }
-    long delay =
-        task != 0 || nudgedAt == Nanos.NEVER
-            ? interval
-            : Math.max(Math.max(MIN_DELAY, interval / FIRST_RATE), (lastRead - nudgedAt) / BACKOFF);
-    return delay < interval || beats.isQuiet()
-        ? Nanos.after(lastRead, Math.min(delay, interval))
+    long delayNanos =
+        task != 0 || nudgedAtNanos == Nanos.NEVER
+            ? intervalNanos
+            : Math.max(
+                Math.max(MIN_DELAY_NANOS, intervalNanos / FIRST_RATE),
+                (lastReadNanos - nudgedAtNanos) / BACKOFF);
+    return delayNanos < intervalNanos || beats.isQuiet()
+        ? Nanos.after(lastReadNanos, Math.min(delayNanos, intervalNanos))
         : Nanos.NEVER;
   }
 }

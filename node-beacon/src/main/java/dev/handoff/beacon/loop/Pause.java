@@ -5,17 +5,17 @@ import java.time.Duration;
 /**
  * A late wake-up, because the machine or the beacon was stopped, suspended or starved.
  *
- * @param surely how late, in nanoseconds; zero or less if on time
- * @param atMost time since the beacon last ran. The pause may have begun at any point in it
+ * @param atLeastNanos how late, in nanoseconds; zero or less if on time
+ * @param atMostNanos time since the beacon last ran. The pause may have begun at any point in it
  */
-record Pause(long surely, long atMost) {
+record Pause(long atLeastNanos, long atMostNanos) {
 
   /** Shorter delays only mean a busy machine. */
   static final Duration MIN_LENGTH = Duration.ofMillis(200);
 
   /** Returns whether the pause is significant for this timeout. */
   boolean matters(Duration timeout) {
-    return surely > Math.min(Nanos.of(MIN_LENGTH), Nanos.of(timeout) / 4);
+    return atLeastNanos > Math.min(Nanos.of(MIN_LENGTH), Nanos.of(timeout) / 4);
   }
 
   /**
@@ -23,6 +23,6 @@ record Pause(long surely, long atMost) {
    * kept running.
    */
   boolean ranOut(Duration timeout) {
-    return surely > Nanos.of(timeout) / 4;
+    return atLeastNanos > Nanos.of(timeout) / 4;
   }
 }

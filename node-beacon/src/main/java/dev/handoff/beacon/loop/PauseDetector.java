@@ -19,19 +19,19 @@ import java.util.stream.Stream;
  */
 final class PauseDetector {
 
-  private long limit = limit(BeatSpec.DEFAULT.timeout());
+  private long limitNanos = limitNanos(BeatSpec.DEFAULT.timeout());
 
   /** The last wake-up, and the requested next one. */
-  private long awake;
+  private long awakeNanos;
 
-  private long expected;
+  private long expectedNanos;
 
   /** The previous wake-up was late too. */
   private boolean wasLate;
 
-  PauseDetector(long now) {
-    awake = now;
-    expected = now;
+  PauseDetector(long nowNanos) {
+    awakeNanos = nowNanos;
+    expectedNanos = nowNanos;
   }
 
   void follow(Plan plan) {
@@ -41,8 +41,8 @@ final class PauseDetector {
             .map(Service::monitors)
             .flatMap(list -> list.stream().map(Monitor::timeout));
     Stream<Duration> probes = plan.probes().stream().map(Probe::timing).map(Probe.Timing::timeout);
-    limit =
-        limit(
+    limitNanos =
+        limitNanos(
             Stream.concat(Stream.concat(monitors, probes), Stream.of(plan.beat().timeout()))
                 .min(Duration::compareTo)
                 .orElse(plan.beat().timeout()));
@@ -52,31 +52,31 @@ final class PauseDetector {
    * Records a wake-up. After repeated late wake-ups only the certain delay is subtracted, so
    * timeouts still expire.
    */
-  Pause wake(long now) {
-    long late = now - expected;
-    long unwatched = wasLate ? late : now - awake;
-    wasLate = late > Nanos.of(Pause.MIN_LENGTH);
-    return new Pause(late, unwatched);
+  Pause wake(long nowNanos) {
+    long lateNanos = nowNanos - expectedNanos;
+    long unwatchedNanos = wasLate ? lateNanos : nowNanos - awakeNanos;
+    wasLate = lateNanos > Nanos.of(Pause.MIN_LENGTH);
+    return new Pause(lateNanos, unwatchedNanos);
   }
 
   /** Returns whether the pause invalidates all running measurements. */
   boolean isLongPause(Pause pause) {
-    return pause.surely() > limit;
+    return pause.atLeastNanos() > limitNanos;
   }
 
   /**
    * Plans the next wake-up.
    *
-   * @param wanted when there is something to do
+   * @param wantedNanos when there is something to do
    * @return when to wake, which may be earlier
    */
-  long expect(long wanted, long now) {
-    awake = now;
-    expected = Math.min(wanted, Nanos.after(now, limit / 2));
-    return expected;
+  long expect(long wantedNanos, long nowNanos) {
+    awakeNanos = nowNanos;
+    expectedNanos = Math.min(wantedNanos, Nanos.after(nowNanos, limitNanos / 2));
+    return expectedNanos;
   }
 
-  private static long limit(Duration timeout) {
+  private static long limitNanos(Duration timeout) {
     return Math.max(Nanos.of(timeout) / 2, Nanos.of(Pause.MIN_LENGTH));
   }
 }

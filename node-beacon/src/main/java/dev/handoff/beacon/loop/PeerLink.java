@@ -21,7 +21,7 @@ final class PeerLink {
   private final Map<String, LinkSession> sessions = new LinkedHashMap<>();
   private List<LinkPeer> followed = List.of();
   private @Nullable LinkSpec spec;
-  private long beatTimeout = Nanos.of(BeatSpec.DEFAULT.timeout());
+  private long beatTimeoutNanos = Nanos.of(BeatSpec.DEFAULT.timeout());
   private Action.ConfigureLink configured = new Action.ConfigureLink(0, Map.of());
   private @Nullable LinkEndpoint endpoint;
 
@@ -29,20 +29,20 @@ final class PeerLink {
   private long nudges;
   private Mode mode = Mode.NORMAL;
 
-  private long nextSend;
-  private long nextChange = Nanos.NEVER;
+  private long nextSendNanos;
+  private long nextChangeNanos = Nanos.NEVER;
 
   /** Whether a datagram has changed what the rest of the loop reads from this class. */
   private boolean changed;
 
   void follow(BeatSpec timing, Outbox out) {
     spec = timing.link();
-    beatTimeout = Nanos.of(timing.timeout());
+    beatTimeoutNanos = Nanos.of(timing.timeout());
     configure(out);
   }
 
   /** Adopts the peers of this boot's orders; null: the controller has forgotten this node. */
-  void follow(@Nullable Orders orders, PeerWatch watch, long now, Outbox out) {
+  void follow(@Nullable Orders orders, PeerWatch watch, long nowNanos, Outbox out) {
     List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
     if (peers.equals(followed)) {
       return;
@@ -51,8 +51,8 @@ final class PeerLink {
     sessions.keySet().retainAll(peers.stream().map(LinkPeer::node).toList());
     for (LinkPeer peer : peers) {
       sessions
-          .computeIfAbsent(peer.node(), _ -> new LinkSession(peer, now))
-          .follow(peer, watch, now);
+          .computeIfAbsent(peer.node(), _ -> new LinkSession(peer, nowNanos))
+          .follow(peer, watch, nowNanos);
     }
     configure(out);
   }
@@ -71,7 +71,7 @@ final class PeerLink {
     }
     if (!wanted.equals(configured)) {
       configured = wanted;
-      nextSend = 0;
+      nextSendNanos = 0;
       out.add(wanted);
     }
   }
@@ -81,14 +81,14 @@ final class PeerLink {
   }
 
   /** Accepts a datagram. Returns whether it is a nudge. */
-  boolean receive(Event.PeerMessage event, long now) {
+  boolean receive(Event.PeerMessage event, long nowNanos) {
     LinkSession session = sessions.get(event.node());
     if (endpoint == null || session == null || !event.from().equals(session.peer().endpoint())) {
       return false;
     }
     boolean wasQuiet = session.isQuiet();
     boolean wasPromising = session.isPromising();
-    boolean nudge = session.receive(event.message(), now);
+    boolean nudge = session.receive(event.message(), nowNanos);
     changed |= nudge || wasQuiet != session.isQuiet() || wasPromising != session.isPromising();
     return nudge;
   }
@@ -108,39 +108,40 @@ final class PeerLink {
   /** Announces a beat at once, so that peers know the last one if this node dies. */
   void beatSent(long sequence) {
     beat = sequence;
-    nextSend = 0;
+    nextSendNanos = 0;
   }
 
-  void beatAcknowledged(long sentAt, long now) {
-    sessions.values().forEach(session -> session.beatAcknowledged(sentAt, now));
+  void beatAcknowledged(long sentAtNanos, long nowNanos) {
+    sessions.values().forEach(session -> session.beatAcknowledged(sentAtNanos, nowNanos));
   }
 
   /** Asks the peers to read their orders. Returns whether there are any peers. */
   boolean nudge() {
     nudges++;
-    nextSend = 0;
+    nextSendNanos = 0;
     return !sessions.isEmpty();
   }
 
   void mode(Mode next) {
     if (next != mode) {
       mode = next;
-      nextSend = 0;
+      nextSendNanos = 0;
     }
   }
 
   /** Updates the state of each peer. Returns whether anything has changed since the last call. */
-  boolean advance(long now, Outbox out) {
+  boolean advance(long nowNanos, Outbox out) {
     boolean any = changed;
     changed = false;
-    nextChange = Nanos.NEVER;
-    long timeout = spec == null ? 0 : Nanos.of(spec.timeout());
+    nextChangeNanos = Nanos.NEVER;
+    long timeoutNanos = spec == null ? 0 : Nanos.of(spec.timeout());
     for (LinkSession session : sessions.values()) {
       LinkReport.State before = session.state();
       if (spec == null) {
         session.explainSilence();
       }
-      nextChange = Math.min(nextChange, session.advance(timeout, beatTimeout, now));
+      nextChangeNanos =
+          Math.min(nextChangeNanos, session.advance(timeoutNanos, beatTimeoutNanos, nowNanos));
       if (session.state() != before) {
         any = true;
         out.log("link to " + session.peer().node() + ": " + Kebab.of(session.state()));
@@ -150,15 +151,15 @@ final class PeerLink {
   }
 
   /** Sends a datagram to each peer if one is due. */
-  void send(long now, Outbox out) {
-    if (spec == null || now < nextSend()) {
+  void send(long nowNanos, Outbox out) {
+    if (spec == null || nowNanos < nextSendNanos()) {
       return;
     }
-    nextSend = Nanos.after(now, spec.interval());
+    nextSendNanos = Nanos.after(nowNanos, spec.interval());
     for (LinkSession session : sessions.values()) {
       LinkPeer peer = session.peer();
       if (peer.endpoint() != null) {
-        out.add(new Action.SendToPeer(peer.node(), session.send(beat, nudges, mode, now)));
+        out.add(new Action.SendToPeer(peer.node(), session.send(beat, nudges, mode, nowNanos)));
       }
     }
   }
@@ -169,7 +170,7 @@ final class PeerLink {
    * @param stored the report in the store. Any peer that it lists may release this node, so each
    *     must be one whose promise is needed
    */
-  long promised(@Nullable LinkReport stored) {
+  long promisedNanos(@Nullable LinkReport stored) {
     if (stored == null || stored.peers().isEmpty()) {
       return 0;
     }
@@ -178,11 +179,11 @@ final class PeerLink {
         return 0;
       }
     }
-    long oldest = Nanos.NEVER;
+    long oldestNanos = Nanos.NEVER;
     for (LinkSession session : sessions.values()) {
-      oldest = Math.min(oldest, session.promiseReceived());
+      oldestNanos = Math.min(oldestNanos, session.promiseReceivedNanos());
     }
-    return oldest;
+    return oldestNanos;
   }
 
   /** Whether there are peers, and each keeps renewing its promise. */
@@ -212,11 +213,11 @@ final class PeerLink {
     return new LinkReport(endpoint, peers);
   }
 
-  long nextWake() {
-    return Math.min(nextSend(), nextChange);
+  long nextWakeNanos() {
+    return Math.min(nextSendNanos(), nextChangeNanos);
   }
 
-  private long nextSend() {
-    return endpoint == null || configured.peers().isEmpty() ? Nanos.NEVER : nextSend;
+  private long nextSendNanos() {
+    return endpoint == null || configured.peers().isEmpty() ? Nanos.NEVER : nextSendNanos;
   }
 }

@@ -29,27 +29,27 @@ final class PeerWatch {
   /** The planned peers that should write every interval. */
   private List<Plan.Peer> peers = List.of();
 
-  private long interval = Nanos.of(BeatSpec.DEFAULT.interval());
-  private long timeout = Nanos.of(BeatSpec.DEFAULT.timeout());
+  private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
+  private long timeoutNanos = Nanos.of(BeatSpec.DEFAULT.timeout());
   private final Map<String, LastSeen> lastSeen = new LinkedHashMap<>();
 
   /** The read in flight; zero if none. */
   private long reading;
 
-  private long requestedAt;
-  private long nextRegular;
+  private long requestedAtNanos;
+  private long nextRegularNanos;
 
   /** The last beat seen from one peer. */
-  private record LastSeen(String boot, long sequence, long since, long confirmed) {
-    long silence() {
-      return Math.max(0, confirmed - since);
+  private record LastSeen(String boot, long sequence, long sinceNanos, long confirmedNanos) {
+    long silenceNanos() {
+      return Math.max(0, confirmedNanos - sinceNanos);
     }
   }
 
   void follow(List<Plan.Peer> watched, BeatSpec beat) {
     planned = List.copyOf(watched);
-    interval = Nanos.of(beat.interval());
-    timeout = Nanos.of(beat.timeout());
+    intervalNanos = Nanos.of(beat.interval());
+    timeoutNanos = Nanos.of(beat.timeout());
     watch(planned);
   }
 
@@ -69,21 +69,21 @@ final class PeerWatch {
   }
 
   /** Returns when a beat of a peer was first read; never: it is not the newest that was read. */
-  long firstSeen(String node, BeatId beat) {
+  long firstSeenNanos(String node, BeatId beat) {
     for (Plan.Peer peer : peers) {
       LastSeen seen = lastSeen.get(peer.key());
       if (peer.node().equals(node)
           && seen != null
           && beat.equals(new BeatId(seen.boot(), seen.sequence()))) {
-        return seen.since();
+        return seen.sinceNanos();
       }
     }
     return Nanos.NEVER;
   }
 
-  void advance(long now, Outbox out) {
-    if (!peers.isEmpty() && now >= nextWake()) {
-      begin(now, out);
+  void advance(long nowNanos, Outbox out) {
+    if (!peers.isEmpty() && nowNanos >= nextWakeNanos()) {
+      begin(nowNanos, out);
     }
   }
 
@@ -91,20 +91,20 @@ final class PeerWatch {
    * Starts a read with an ordinary beat, so that they can share a call, unless one is in flight.
    * Later reads stay aligned with the beats.
    */
-  void accompanyBeat(long now, Outbox out) {
+  void accompanyBeat(long nowNanos, Outbox out) {
     if (!peers.isEmpty() && reading == 0) {
-      begin(now, out);
+      begin(nowNanos, out);
     }
   }
 
-  private void begin(long now, Outbox out) {
+  private void begin(long nowNanos, Outbox out) {
     reading = out.nextTask();
-    requestedAt = now;
-    nextRegular = Nanos.after(now, interval);
+    requestedAtNanos = nowNanos;
+    nextRegularNanos = Nanos.after(nowNanos, intervalNanos);
     out.add(new Action.ReadPeers(reading, peers));
   }
 
-  void read(long answered, List<PeerBeat> beats, long now) {
+  void read(long answered, List<PeerBeat> beats, long nowNanos) {
     if (answered != reading) {
       return;
     }
@@ -114,7 +114,8 @@ final class PeerWatch {
       if (beat == null) {
         lastSeen.remove(peer.key());
       } else {
-        lastSeen.merge(peer.key(), seenFirst(beat, now), (old, fresh) -> seenAgain(old, fresh));
+        lastSeen.merge(
+            peer.key(), seenFirst(beat, nowNanos), (old, fresh) -> seenAgain(old, fresh));
       }
     }
   }
@@ -126,10 +127,10 @@ final class PeerWatch {
   }
 
   /** Discards measurements after a pause and reads again. */
-  void reset(long now) {
+  void reset(long nowNanos) {
     lastSeen.clear();
     reading = 0;
-    nextRegular = now;
+    nextRegularNanos = nowNanos;
   }
 
   /** Returns the peers whose beats have stopped. */
@@ -137,8 +138,8 @@ final class PeerWatch {
     List<MissedBeat> missed = new ArrayList<>();
     for (Plan.Peer peer : peers) {
       LastSeen seen = lastSeen.get(peer.key());
-      if (seen != null && seen.silence() >= timeout) {
-        Duration silence = Duration.ofNanos(seen.silence());
+      if (seen != null && seen.silenceNanos() >= timeoutNanos) {
+        Duration silence = Duration.ofNanos(seen.silenceNanos());
         missed.add(new MissedBeat(peer.node(), seen.boot(), seen.sequence(), silence));
       }
     }
@@ -146,35 +147,37 @@ final class PeerWatch {
   }
 
   /** Returns when the next read is due. */
-  long nextWake() {
+  long nextWakeNanos() {
     if (peers.isEmpty()) {
       return Nanos.NEVER;
     }
     if (reading != 0) {
-      return Nanos.after(requestedAt, Math.max(interval, Nanos.of(MIN_READ_TIMEOUT)));
+      return Nanos.after(requestedAtNanos, Math.max(intervalNanos, Nanos.of(MIN_READ_TIMEOUT)));
     }
-    return Math.min(nextRegular, nextProof());
+    return Math.min(nextRegularNanos, nextProofNanos());
   }
 
   /** Returns the earliest time at which a read could prove a new timeout. */
-  private long nextProof() {
-    long first = Nanos.NEVER;
+  private long nextProofNanos() {
+    long firstNanos = Nanos.NEVER;
     for (LastSeen seen : lastSeen.values()) {
-      long moment = Nanos.after(seen.since(), timeout);
-      if (moment > requestedAt) {
-        first = Math.min(first, moment);
+      long momentNanos = Nanos.after(seen.sinceNanos(), timeoutNanos);
+      if (momentNanos > requestedAtNanos) {
+        firstNanos = Math.min(firstNanos, momentNanos);
       }
     }
-    return first;
+    return firstNanos;
   }
 
-  private LastSeen seenFirst(PeerBeat beat, long now) {
-    return new LastSeen(beat.boot(), beat.sequence(), now, requestedAt);
+  private LastSeen seenFirst(PeerBeat beat, long nowNanos) {
+    return new LastSeen(beat.boot(), beat.sequence(), nowNanos, requestedAtNanos);
   }
 
   private static LastSeen seenAgain(LastSeen old, LastSeen fresh) {
     boolean moved = !old.boot().equals(fresh.boot()) || old.sequence() != fresh.sequence();
-    return moved ? fresh : new LastSeen(old.boot(), old.sequence(), old.since(), fresh.confirmed());
+    return moved
+        ? fresh
+        : new LastSeen(old.boot(), old.sequence(), old.sinceNanos(), fresh.confirmedNanos());
   }
 
   private static @Nullable PeerBeat beatOf(Plan.Peer peer, List<PeerBeat> beats) {

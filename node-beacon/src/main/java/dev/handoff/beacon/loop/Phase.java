@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * A service's lifecycle state. Times are in the loop's nanoseconds.
  *
  * <pre>
- * Unlearned ⇄ Inspecting ──────────────┐
+ * Unknown ⇄ Inspecting ──────────────┐
  *                 │ stopped            │ runs
  *                 ▼                    ▼
- *              Stopped → Launching → Proving → Running
+ *              Stopped → Launching → Verifying → Running
  *                 ▲          │          │         │   failed
  *                 │          └────────► Broken ◄──┘
  *                 │                       │
@@ -64,22 +64,22 @@ sealed interface Phase {
    *
    * @param tried an inspection was inconclusive
    */
-  record Unlearned(long tryAt, boolean tried) implements Phase {}
+  record Unknown(long tryAtNanos, boolean tried) implements Phase {}
 
-  record Inspecting(long task, long deadline) implements Timed {
+  record Inspecting(long task, long deadlineNanos) implements Timed {
     @Override
     public Duration limit(Service spec) {
       return inspectionLimit(spec);
     }
 
     /** Whether a stop need not wait for the answer any longer. */
-    boolean isSlow(Service spec, long now) {
-      return deadline - now <= Nanos.of(limit(spec).minus(INSPECTION_LIMIT));
+    boolean isSlow(Service spec, long nowNanos) {
+      return deadlineNanos - nowNanos <= Nanos.of(limit(spec).minus(INSPECTION_LIMIT));
     }
 
     @Override
     public Inspecting without(Pause pause, Service spec) {
-      return new Inspecting(task, Nanos.after(deadline, pause.atMost()));
+      return new Inspecting(task, Nanos.after(deadlineNanos, pause.atMostNanos()));
     }
   }
 
@@ -103,7 +103,8 @@ sealed interface Phase {
    *     have timed out the start
    * @param putBack it was {@link Removed}
    */
-  record Launching(long task, long deadline, boolean killed, boolean disturbed, boolean putBack)
+  record Launching(
+      long task, long deadlineNanos, boolean killed, boolean disturbed, boolean putBack)
       implements Timed {
     @Override
     public Duration limit(Service spec) {
@@ -115,9 +116,10 @@ sealed interface Phase {
 
     @Override
     public Launching without(Pause pause, Service spec) {
-      long length = killed ? pause.surely() : pause.atMost();
+      long lengthNanos = killed ? pause.atLeastNanos() : pause.atMostNanos();
       boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
-      return new Launching(task, Nanos.after(deadline, length), killed, mayHaveRunOut, putBack);
+      return new Launching(
+          task, Nanos.after(deadlineNanos, lengthNanos), killed, mayHaveRunOut, putBack);
     }
   }
 
@@ -126,15 +128,15 @@ sealed interface Phase {
    *
    * @param instance the start that brought it up
    */
-  record Proving(long instance, long deadline) implements Timed {
+  record Verifying(long instance, long deadlineNanos) implements Timed {
     @Override
     public Duration limit(Service spec) {
       return spec.startTimeout();
     }
 
     @Override
-    public Proving without(Pause pause, Service spec) {
-      return new Proving(instance, Nanos.after(deadline, pause.atMost()));
+    public Verifying without(Pause pause, Service spec) {
+      return new Verifying(instance, Nanos.after(deadlineNanos, pause.atMostNanos()));
     }
   }
 
@@ -143,7 +145,7 @@ sealed interface Phase {
    *
    * @param instance the start that brought it up, or the inspection that found it
    */
-  record Running(long instance, long since) implements Phase {}
+  record Running(long instance, long sinceNanos) implements Phase {}
 
   /**
    * Another program removed it, or its lease expired. It is restored as soon as its group may start
@@ -159,7 +161,7 @@ sealed interface Phase {
    *
    * @param failure why the graceful stop failed and it is being killed; null before that
    */
-  record Stopping(long task, long deadline, @Nullable String failure) implements Timed {
+  record Stopping(long task, long deadlineNanos, @Nullable String failure) implements Timed {
     @Override
     public Duration limit(Service spec) {
       return failure != null ? KILL_LIMIT : spec.stopTimeout();
@@ -168,17 +170,17 @@ sealed interface Phase {
     /** Adds only the certain part of the pause, because others may be waiting for the stop. */
     @Override
     public Stopping without(Pause pause, Service spec) {
-      return new Stopping(task, Nanos.after(deadline, pause.surely()), failure);
+      return new Stopping(task, Nanos.after(deadlineNanos, pause.atLeastNanos()), failure);
     }
   }
 
   /** It did not stop, even when killed. */
-  record Stuck(long retryAt) implements Phase {}
+  record Stuck(long retryAtNanos) implements Phase {}
 
   /** A phase with a timeout. Time during which the machine was paused does not count. */
   sealed interface Timed extends Phase {
 
-    long deadline();
+    long deadlineNanos();
 
     /** Returns the timeout. */
     Duration limit(Service spec);
@@ -190,18 +192,18 @@ sealed interface Phase {
      * Returns the next wake-up. It is soon, because a pause before it still counts against the
      * timeout.
      */
-    default long nextPoll(Service spec, long now) {
-      long soon = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(limit(spec)) / 4);
-      return Math.min(deadline(), Nanos.after(now, soon));
+    default long nextPollNanos(Service spec, long nowNanos) {
+      long soonNanos = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(limit(spec)) / 4);
+      return Math.min(deadlineNanos(), Nanos.after(nowNanos, soonNanos));
     }
   }
 
   /** Whether the service runs, and this start or inspection is the one that brought it up. */
   default boolean isInstance(long task) {
     return switch (this) {
-      case Proving p -> p.instance == task;
+      case Verifying p -> p.instance == task;
       case Running p -> p.instance == task;
-      case Unlearned _, Inspecting _, Idle _, Launching _ -> false;
+      case Unknown _, Inspecting _, Idle _, Launching _ -> false;
       case Removed _, Broken _, Stopping _, Stuck _ -> false;
     };
   }
@@ -209,18 +211,18 @@ sealed interface Phase {
   /** Whether it is known that the service does not run as it should. */
   default boolean isOut() {
     return switch (this) {
-      case Unlearned _, Inspecting _, Proving _, Running _, Removed _, InTransition _ -> false;
+      case Unknown _, Inspecting _, Verifying _, Running _, Removed _, InTransition _ -> false;
       case Launching p -> !p.putBack;
       case Stopped _, Unresponsive _, Broken _, Stopping _, Stuck _ -> true;
     };
   }
 
   /** Returns whether it was inspected since the beacon started. */
-  default boolean isLearned() {
+  default boolean isInspected() {
     return switch (this) {
-      case Unlearned p -> p.tried;
+      case Unknown p -> p.tried;
       case Inspecting _ -> false;
-      case Idle _, Launching _, Proving _, Running _, Removed _ -> true;
+      case Idle _, Launching _, Verifying _, Running _, Removed _ -> true;
       case Broken _, Stopping _, Stuck _ -> true;
     };
   }

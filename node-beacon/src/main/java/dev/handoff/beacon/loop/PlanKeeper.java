@@ -19,7 +19,7 @@ final class PlanKeeper {
   private @Nullable Plan held;
   private @Nullable String wanted;
   private boolean fetching;
-  private long nextFetch;
+  private long nextFetchNanos;
 
   /** Why the newest plan was refused; null: it was not. */
   private @Nullable String refusal;
@@ -38,15 +38,15 @@ final class PlanKeeper {
   /** Sets the version that the orders name. */
   void want(String version) {
     if (!version.equals(wanted) && !fetching) {
-      nextFetch = 0;
+      nextFetchNanos = 0;
     }
     wanted = version;
   }
 
-  void advance(long now, Outbox out) {
-    if (wanted != null && now >= nextWake()) {
+  void advance(long nowNanos, Outbox out) {
+    if (wanted != null && nowNanos >= nextWakeNanos()) {
       fetching = true;
-      nextFetch = Nanos.after(now, FETCH_TIMEOUT);
+      nextFetchNanos = Nanos.after(nowNanos, FETCH_TIMEOUT);
       out.add(new Action.FetchPlan(wanted));
     }
   }
@@ -56,8 +56,8 @@ final class PlanKeeper {
    *
    * @return whether to adopt it
    */
-  boolean arrived(Plan plan, Identity self, long now, Outbox out) {
-    ended(now);
+  boolean arrived(Plan plan, Identity self, long nowNanos, Outbox out) {
+    ended(nowNanos);
     if (!plan.cluster().equals(self.cluster()) || !plan.node().equals(self.node())) {
       out.warn(
           "ignored a plan for node %s of cluster %s: this is %s of %s"
@@ -77,10 +77,10 @@ final class PlanKeeper {
    * Handles an invalid plan and keeps the current one. If the orders have named a newer plan
    * meanwhile, that is fetched soon.
    */
-  void refused(String version, String why, long now, Outbox out) {
-    ended(now);
+  void refused(String version, String why, long nowNanos, Outbox out) {
+    ended(nowNanos);
     if (version.equals(wanted)) {
-      nextFetch = Nanos.after(now, REFUSED_INTERVAL);
+      nextFetchNanos = Nanos.after(nowNanos, REFUSED_INTERVAL);
     }
     String then = held == null ? "" : ", and keeps plan " + held.version();
     log("refused plan %s%s: %s".formatted(version, then, why), out);
@@ -88,8 +88,8 @@ final class PlanKeeper {
   }
 
   /** Handles a plan that could not be fetched or parsed. */
-  void unavailable(String why, long now, Outbox out) {
-    ended(now);
+  void unavailable(String why, long nowNanos, Outbox out) {
+    ended(nowNanos);
     log("the plan could not be fetched: " + why, out);
   }
 
@@ -105,14 +105,14 @@ final class PlanKeeper {
     return version().equals(wanted) ? null : refusal;
   }
 
-  private void ended(long now) {
+  private void ended(long nowNanos) {
     if (fetching) {
       fetching = false;
-      nextFetch = Nanos.after(now, RETRY_INTERVAL);
+      nextFetchNanos = Nanos.after(nowNanos, RETRY_INTERVAL);
     }
   }
 
-  long nextWake() {
-    return wanted == null || wanted.equals(version()) ? Nanos.NEVER : nextFetch;
+  long nextWakeNanos() {
+    return wanted == null || wanted.equals(version()) ? Nanos.NEVER : nextFetchNanos;
   }
 }

@@ -31,7 +31,7 @@ final class ProbeSet {
    * Applies a plan's probes. Unchanged probes continue. A changed probe keeps its value until its
    * next result.
    */
-  void adopt(List<Probe> probes, long now, Outbox out) {
+  void adopt(List<Probe> probes, long nowNanos, Outbox out) {
     List<Round> former = rounds;
     List<Round> next = new ArrayList<>();
     for (Probe probe : probes) {
@@ -40,34 +40,35 @@ final class ProbeSet {
               .filter(round -> round.probe.name().equals(probe.name()))
               .findFirst()
               .orElse(null);
-      next.add(known != null && known.probe.equals(probe) ? known : new Round(probe, known, now));
+      next.add(
+          known != null && known.probe.equals(probe) ? known : new Round(probe, known, nowNanos));
     }
     former.stream().filter(round -> !next.contains(round)).forEach(round -> round.abandon(out));
     rounds = next;
   }
 
   /** Abandons and repeats the probes after the beacon was paused. */
-  void reset(long now, Outbox out) {
+  void reset(long nowNanos, Outbox out) {
     for (Round round : rounds) {
       round.abandon(out);
-      round.nextRun = now;
+      round.nextRunNanos = nowNanos;
       round.candidate = null;
     }
   }
 
   /** Records a result. Ignores unexpected ones. */
-  void measured(long task, Measurement measurement, long now, Outbox out) {
+  void measured(long task, Measurement measurement, long nowNanos, Outbox out) {
     for (Round round : rounds) {
       if (round.task == task) {
-        round.conclude(measurement, now, out);
+        round.conclude(measurement, nowNanos, out);
       }
     }
   }
 
   /** Runs due probes, abandons those that timed out, and publishes dampened values. */
-  void advance(long now, Outbox out) {
+  void advance(long nowNanos, Outbox out) {
     for (Round round : rounds) {
-      round.advance(now, out);
+      round.advance(nowNanos, out);
     }
   }
 
@@ -93,27 +94,27 @@ final class ProbeSet {
   }
 
   /** Whether every probe has ended once. */
-  boolean isLearned() {
+  boolean isMeasured() {
     return rounds.stream().allMatch(round -> round.hasEnded);
   }
 
-  long nextWake() {
-    long wake = Nanos.NEVER;
+  long nextWakeNanos() {
+    long wakeNanos = Nanos.NEVER;
     for (Round round : rounds) {
-      wake = Math.min(wake, round.nextWake());
+      wakeNanos = Math.min(wakeNanos, round.nextWakeNanos());
     }
-    return wake;
+    return wakeNanos;
   }
 
   /** One probe. */
   private static final class Round {
     final Probe probe;
-    long nextRun;
+    long nextRunNanos;
 
     /** The round in flight; zero if none. */
     long task;
 
-    long deadline;
+    long deadlineNanos;
     boolean hasEnded;
     boolean hasMeasured;
     @Nullable String published;
@@ -121,67 +122,68 @@ final class ProbeSet {
     /** A new value that is published if it lasts; null if none. */
     @Nullable String candidate;
 
-    long candidateDue;
+    long candidateDueNanos;
 
     /** When the last value becomes stale. */
-    long stale = Nanos.NEVER;
+    long staleNanos = Nanos.NEVER;
 
     private @Nullable String lastError;
 
-    Round(Probe probe, @Nullable Round former, long firstRun) {
+    Round(Probe probe, @Nullable Round former, long firstRunNanos) {
       this.probe = probe;
-      this.nextRun = firstRun;
+      this.nextRunNanos = firstRunNanos;
       if (former != null) {
         published = former.published;
-        stale = former.stale;
+        staleNanos = former.staleNanos;
       }
     }
 
-    long nextWake() {
-      long round = task == 0 ? nextRun : deadline;
-      return Math.min(Math.min(round, stale), candidate == null ? Nanos.NEVER : candidateDue);
+    long nextWakeNanos() {
+      long round = task == 0 ? nextRunNanos : deadlineNanos;
+      return Math.min(
+          Math.min(round, staleNanos), candidate == null ? Nanos.NEVER : candidateDueNanos);
     }
 
-    void advance(long now, Outbox out) {
-      if (task != 0 && now >= deadline) {
+    void advance(long nowNanos, Outbox out) {
+      if (task != 0 && nowNanos >= deadlineNanos) {
         abandon(out);
         String roundTimeout = Durations.format(probe.timing().timeout());
-        conclude(new Measurement.Unknown("no result within " + roundTimeout), now, out);
+        conclude(new Measurement.Unknown("no result within " + roundTimeout), nowNanos, out);
       }
-      if (candidate != null && now >= candidateDue) {
+      if (candidate != null && nowNanos >= candidateDueNanos) {
         published = candidate;
         candidate = null;
       }
-      if (now >= stale) {
-        stale = Nanos.NEVER;
+      if (nowNanos >= staleNanos) {
+        staleNanos = Nanos.NEVER;
         published = null;
         candidate = null;
         out.warn("%s is not defined any more: it could not be measured".formatted(probe.name()));
       }
-      if (task == 0 && now >= nextRun) {
-        run(now, out);
+      if (task == 0 && nowNanos >= nextRunNanos) {
+        run(nowNanos, out);
       }
     }
 
-    private void run(long now, Outbox out) {
-      nextRun = Nanos.after(now, probe.timing().interval());
-      deadline = Nanos.after(now, roundTimeout(probe));
+    private void run(long nowNanos, Outbox out) {
+      nextRunNanos = Nanos.after(nowNanos, probe.timing().interval());
+      deadlineNanos = Nanos.after(nowNanos, roundTimeout(probe));
       task = out.nextTask();
       out.add(new Action.RunProbe(task, probe));
     }
 
-    void conclude(Measurement measurement, long now, Outbox out) {
+    void conclude(Measurement measurement, long nowNanos, Outbox out) {
       task = 0;
       hasEnded = true;
       switch (measurement) {
         case Measurement.Value measured -> {
           lastError = null;
-          take(measured.value(), now, true);
+          take(measured.value(), nowNanos, true);
         }
         case Measurement.Level level -> {
           lastError = null;
           String before = hasMeasured ? published : null;
-          take(LevelBuckets.attribute(probe, level.percent(), before), now, false);
+          take(LevelBuckets.attribute(probe, level.percent(), before), nowNanos, false);
         }
         case Measurement.Unknown unknown -> {
           if (!unknown.detail().equals(lastError)) {
@@ -199,8 +201,8 @@ final class ProbeSet {
      *     that the published value does not return: a steadily falling level never stays the same
      *     for long
      */
-    private void take(String value, long now, boolean restartDampening) {
-      stale = Nanos.after(now, hold(probe.timing().interval()));
+    private void take(String value, long nowNanos, boolean restartDampening) {
+      staleNanos = Nanos.after(nowNanos, hold(probe.timing().interval()));
       if (published == null || !hasMeasured) {
         published = value;
         hasMeasured = true;
@@ -208,7 +210,7 @@ final class ProbeSet {
         candidate = null;
       } else if (!value.equals(candidate)) {
         if (candidate == null || restartDampening) {
-          candidateDue = Nanos.after(now, probe.timing().dampen());
+          candidateDueNanos = Nanos.after(nowNanos, probe.timing().dampen());
         }
         candidate = value;
       }

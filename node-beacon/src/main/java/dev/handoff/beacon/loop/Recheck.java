@@ -26,12 +26,12 @@ final class Recheck {
   private long task;
 
   /** When the current inspection times out, or else when the next one begins. */
-  private long due = Nanos.NEVER;
+  private long dueNanos = Nanos.NEVER;
 
   private Duration beatInterval = Duration.ZERO;
   private @Nullable String obstacle;
   private int foreignStarts;
-  private long reportedUntil;
+  private long reportedUntilNanos;
 
   /** A cluster that beats slowly is not inspected more often than it beats. */
   void follow(BeatSpec beat) {
@@ -39,34 +39,34 @@ final class Recheck {
   }
 
   /** Schedules, begins or gives up an inspection. */
-  void advance(Service spec, long now, Outbox out) {
-    if (now >= reportedUntil) {
+  void advance(Service spec, long nowNanos, Outbox out) {
+    if (nowNanos >= reportedUntilNanos) {
       foreignStarts = 0;
     }
-    if (now >= due && task == 0) {
+    if (nowNanos >= dueNanos && task == 0) {
       task = out.nextTask();
-      due = Nanos.after(now, Phase.inspectionLimit(spec));
+      dueNanos = Nanos.after(nowNanos, Phase.inspectionLimit(spec));
       out.add(new Action.Inspect(task, spec, true));
-    } else if (now >= due || due == Nanos.NEVER) {
+    } else if (nowNanos >= dueNanos || dueNanos == Nanos.NEVER) {
       cancel(out);
-      due = next(spec, now);
+      dueNanos = nextNanos(spec, nowNanos);
     }
   }
 
-  private long next(Service spec, long now) {
+  private long nextNanos(Service spec, long nowNanos) {
     return switch (spec.kind()) {
-      case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultiple(INTERVAL, now);
-      case Kind.Ocf _, Kind.Command _ -> nextMultiple(SCRIPT_INTERVAL, now);
+      case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultipleNanos(INTERVAL, nowNanos);
+      case Kind.Ocf _, Kind.Command _ -> nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
       case Kind.Supervised _ when obstacle != null || !spec.standbyCheck().isEmpty() ->
-          nextMultiple(SCRIPT_INTERVAL, now);
+          nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
       // Only the beacon starts the first kind, and it never stops the second.
       case Kind.Supervised _, Kind.External _ -> Nanos.NEVER;
     };
   }
 
-  private long nextMultiple(Duration min, long now) {
+  private long nextMultipleNanos(Duration min, long nowNanos) {
     Duration interval = min.compareTo(beatInterval) < 0 ? beatInterval : min;
-    return Nanos.after(now - now % Nanos.of(interval), interval);
+    return Nanos.after(nowNanos - nowNanos % Nanos.of(interval), interval);
   }
 
   /** Closes the open inspection if this is its task, and returns whether it is. */
@@ -75,7 +75,7 @@ final class Recheck {
       return false;
     }
     task = 0;
-    due = Nanos.NEVER;
+    dueNanos = Nanos.NEVER;
     return true;
   }
 
@@ -85,7 +85,7 @@ final class Recheck {
       out.add(new Action.Abandon(task));
     }
     task = 0;
-    due = Nanos.NEVER;
+    dueNanos = Nanos.NEVER;
   }
 
   /** Records any obstacle to a start that an inspection found. */
@@ -98,14 +98,14 @@ final class Recheck {
     return obstacle;
   }
 
-  long nextWake() {
-    return due;
+  long nextWakeNanos() {
+    return dueNanos;
   }
 
   /** Records a start outside the cluster. */
-  void foundStarted(Service spec, long now, Outbox out) {
+  void foundStarted(Service spec, long nowNanos, Outbox out) {
     foreignStarts++;
-    reportedUntil = Nanos.after(now, REPORTED_FOR);
+    reportedUntilNanos = Nanos.after(nowNanos, REPORTED_FOR);
     out.warn(spec.name() + " " + warning());
   }
 

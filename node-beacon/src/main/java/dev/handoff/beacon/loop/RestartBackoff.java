@@ -13,35 +13,35 @@ final class RestartBackoff {
   static final Duration STABLE = Duration.ofSeconds(60);
 
   private int inARow;
-  private long notBefore;
+  private long notBeforeNanos;
 
   /**
    * Notes a failure.
    *
-   * @param ranFor how long the service had run, in nanoseconds; zero if it never did
+   * @param ranForNanos how long the service had run, in nanoseconds; zero if it never did
    */
-  void failed(long now, long ranFor) {
-    inARow = ranFor >= Nanos.of(STABLE) ? 1 : inARow + 1;
-    notBefore = Nanos.after(now, delay(inARow));
+  void failed(long nowNanos, long ranForNanos) {
+    inARow = ranForNanos >= Nanos.of(STABLE) ? 1 : inARow + 1;
+    notBeforeNanos = Nanos.after(nowNanos, delayNanos(inARow));
   }
 
   /** Resets the backoff after a cleanup or a deliberate stop. */
   void reset() {
     inARow = 0;
-    notBefore = 0;
+    notBeforeNanos = 0;
   }
 
   /** Returns the earliest time for the next attempt. */
-  long notBefore() {
-    return notBefore;
+  long notBeforeNanos() {
+    return notBeforeNanos;
   }
 
-  private static long delay(int failures) {
+  private static long delayNanos(int failures) {
     if (failures <= 1) {
       return 0;
     }
     // A shift of 10 already exceeds the maximum delay.
-    long doubled = Nanos.of(FIRST_DELAY) << Math.min(failures - 2, 10);
-    return Math.min(doubled, Nanos.of(MAX_DELAY));
+    long doubledNanos = Nanos.of(FIRST_DELAY) << Math.min(failures - 2, 10);
+    return Math.min(doubledNanos, Nanos.of(MAX_DELAY));
   }
 }

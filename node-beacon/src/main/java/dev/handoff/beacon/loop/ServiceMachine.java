@@ -31,23 +31,23 @@ final class ServiceMachine {
   private final Health health;
   private final Recheck recheck = new Recheck();
 
-  ServiceMachine(Service spec, FailureRecord record, long now) {
+  ServiceMachine(Service spec, FailureRecord record, long nowNanos) {
     this.spec = spec;
     this.health = new Health(record);
-    this.phase = new Phase.Unlearned(now, false);
+    this.phase = new Phase.Unknown(nowNanos, false);
   }
 
   Service spec() {
     return spec;
   }
 
-  FailureTracker faults() {
-    return health.faults();
+  FailureTracker failures() {
+    return health.failures();
   }
 
   /** Applies a plan's settings for all services. */
   void follow(Plan plan) {
-    faults().startFailureIsFatal(plan.startFailureIsFatal());
+    failures().startFailureIsFatal(plan.startFailureIsFatal());
     recheck.follow(plan.beat());
   }
 
@@ -83,8 +83,9 @@ final class ServiceMachine {
         || (successor != null && !isDown());
   }
 
-  boolean mayStart(long now) {
-    return (isDown() || isRemoved() || phase instanceof Phase.InTransition) && faults().mayTry(now);
+  boolean mayStart(long nowNanos) {
+    return (isDown() || isRemoved() || phase instanceof Phase.InTransition)
+        && failures().mayTry(nowNanos);
   }
 
   /** Returns whether it only needs restoring, while its dependents keep running. */
@@ -98,7 +99,7 @@ final class ServiceMachine {
   }
 
   /** Applies a new definition: at once, unless a different one started the running service. */
-  void redefine(Service next, long now, Outbox out) {
+  void redefine(Service next, long nowNanos, Outbox out) {
     if (!next.kind().equals(spec.kind()) && !isDown()) {
       successor = next.equals(successor) ? successor : next;
       return;
@@ -111,7 +112,7 @@ final class ServiceMachine {
     spec = next;
     if (restartMonitors) {
       health.monitors().end(out);
-      health.monitors().beginWatching(spec.monitors(), now);
+      health.monitors().beginWatching(spec.monitors(), nowNanos);
     }
   }
 
@@ -125,158 +126,160 @@ final class ServiceMachine {
   /** Clears the current problem, because the group is not wanted here. */
   void clearProblem() {
     if (isDown()) {
-      faults().settled();
+      failures().settled();
     }
   }
 
   /** Starts it. Requires {@link #mayStart}. */
-  void start(long now, Outbox out) {
+  void start(long nowNanos, Outbox out) {
     recheck.cancel(out);
     long task = out.nextTask();
     Duration limit = isRemoved() ? Phase.PUT_BACK_LIMIT : spec.startTimeout();
-    phase = new Phase.Launching(task, Nanos.after(now, limit), false, false, isRemoved());
+    phase = new Phase.Launching(task, Nanos.after(nowNanos, limit), false, false, isRemoved());
     out.add(new Action.Start(task, spec));
   }
 
   /** Takes the next step towards stopped. Does nothing while a step is running. */
-  void stop(long now, Outbox out) {
+  void stop(long nowNanos, Outbox out) {
     switch (phase) {
       case Phase.Launching p -> {
         if (!p.killed()) {
-          kill(p.task(), now, out);
+          kill(p.task(), nowNanos, out);
         }
       }
-      case Phase.Unlearned p -> {
+      case Phase.Unknown p -> {
         if (p.tried()) {
-          beginStop(now, out);
+          beginStop(nowNanos, out);
         }
       }
       case Phase.Stuck p -> {
-        if (now >= p.retryAt()) {
-          beginStop(now, out);
+        if (nowNanos >= p.retryAtNanos()) {
+          beginStop(nowNanos, out);
         }
       }
       case Phase.Inspecting p -> {
-        if (p.isSlow(spec, now)) {
+        if (p.isSlow(spec, nowNanos)) {
           out.add(new Action.Abandon(p.task()));
-          beginStop(now, out);
+          beginStop(nowNanos, out);
         }
       }
-      case Phase.Broken _, Phase.InTransition _, Phase.Unresponsive _ -> beginStop(now, out);
-      case Phase.Proving _, Phase.Running _, Phase.Removed _ -> {
-        faults().settled();
-        beginStop(now, out);
+      case Phase.Broken _, Phase.InTransition _, Phase.Unresponsive _ -> beginStop(nowNanos, out);
+      case Phase.Verifying _, Phase.Running _, Phase.Removed _ -> {
+        failures().settled();
+        beginStop(nowNanos, out);
       }
       case Phase.Stopped _, Phase.Stopping _ -> {}
     }
   }
 
   /** Inspects it again, because it is wanted after a failed stop. */
-  void reinspect(long now) {
-    phase = new Phase.Unlearned(now, false);
+  void reinspect(long nowNanos) {
+    phase = new Phase.Unknown(nowNanos, false);
   }
 
-  private void beginStop(long now, Outbox out) {
+  private void beginStop(long nowNanos, Outbox out) {
     recheck.cancel(out);
     health.monitors().end(out);
     long task = out.nextTask();
-    phase = new Phase.Stopping(task, Nanos.after(now, spec.stopTimeout()), null);
+    phase = new Phase.Stopping(task, Nanos.after(nowNanos, spec.stopTimeout()), null);
     out.add(new Action.Stop(task, spec));
   }
 
-  private void kill(long launch, long now, Outbox out) {
+  private void kill(long launch, long nowNanos, Outbox out) {
     out.add(new Action.Kill(launch, spec));
-    phase = new Phase.Launching(launch, Nanos.after(now, Phase.KILL_LIMIT), true, false, false);
+    phase =
+        new Phase.Launching(launch, Nanos.after(nowNanos, Phase.KILL_LIMIT), true, false, false);
   }
 
-  void inspected(long task, InspectionResult finding, long now, Outbox out) {
+  void inspected(long task, InspectionResult finding, long nowNanos, Outbox out) {
     if (phase instanceof Phase.Inspecting p && p.task() == task) {
       recheck.note(finding);
-      learn(task, finding, now);
+      adoptFinding(task, finding, nowNanos);
     } else if (recheck.accept(task) && !(finding instanceof InspectionResult.Unclear)) {
       recheck.note(finding);
       if (!isDown()) {
-        learn(task, finding, now);
+        adoptFinding(task, finding, nowNanos);
       } else if (!(finding instanceof InspectionResult.IsStopped)) {
-        recheck.foundStarted(spec, now, out);
-        learn(task, finding, now);
+        recheck.foundStarted(spec, nowNanos, out);
+        adoptFinding(task, finding, nowNanos);
       }
     }
   }
 
-  private void learn(long task, InspectionResult finding, long now) {
+  private void adoptFinding(long task, InspectionResult finding, long nowNanos) {
     switch (finding) {
       case InspectionResult.Runs _ -> {
-        phase = new Phase.Running(task, now);
+        phase = new Phase.Running(task, nowNanos);
         health.recovered();
-        health.monitors().beginWatching(spec.monitors(), now);
+        health.monitors().beginWatching(spec.monitors(), nowNanos);
       }
       case InspectionResult.IsStopped _ -> {
         down();
         health.recovered();
       }
       case InspectionResult.InTransition _ -> phase = new Phase.InTransition();
-      case InspectionResult.Unclear f -> unclear(f.detail(), now);
+      case InspectionResult.Unclear f -> unclear(f.detail(), nowNanos);
     }
   }
 
-  void startEnded(long task, TaskResult outcome, long now, Outbox out) {
+  void startEnded(long task, TaskResult outcome, long nowNanos, Outbox out) {
     if (!(phase instanceof Phase.Launching p) || p.task() != task) {
       return;
     }
     if (p.killed()) {
       broken();
     } else if (outcome instanceof TaskResult.Ok) {
-      phase = new Phase.Proving(task, p.deadline());
-      health.monitors().beginProving(spec.monitors(), now);
-      proveIfAllOk(now);
-    } else if (p.disturbed() && faults().excuse()) {
+      phase = new Phase.Verifying(task, p.deadlineNanos());
+      health.monitors().beginVerifying(spec.monitors(), nowNanos);
+      runningIfAllOk(nowNanos);
+    } else if (p.disturbed() && failures().excuse()) {
       out.warn(
           "%s did not start (%s), but the machine was paused meanwhile: retrying"
               .formatted(spec.name(), outcome.detail()));
       broken();
     } else {
-      launchFailed(p, outcome.detail(), now, out);
+      launchFailed(p, outcome.detail(), nowNanos, out);
     }
   }
 
-  void stopEnded(long task, TaskResult outcome, long now, Outbox out) {
+  void stopEnded(long task, TaskResult outcome, long nowNanos, Outbox out) {
     if (!(phase instanceof Phase.Stopping p) || p.task() != task) {
       return;
     }
     if (outcome instanceof TaskResult.Ok) {
       down();
     } else {
-      notStopped(p, outcome.detail(), now, out);
+      notStopped(p, outcome.detail(), nowNanos, out);
     }
   }
 
-  void monitored(long task, TaskResult outcome, long now, Outbox out) {
+  void monitored(long task, TaskResult outcome, long nowNanos, Outbox out) {
     String known = health.monitors().warning();
-    MonitorSet.Verdict verdict = health.monitors().finished(task, outcome, now);
+    MonitorSet.Verdict verdict = health.monitors().finished(task, outcome, nowNanos);
     String warning = health.monitors().warning();
     if (warning != null && !warning.equals(known)) {
       out.warn(spec.name() + ": " + warning);
     }
     if (verdict != null) {
-      applyVerdict(verdict, now, out);
+      applyVerdict(verdict, nowNanos, out);
     }
   }
 
-  void processExited(long task, String detail, long now, Outbox out) {
+  void processExited(long task, String detail, long nowNanos, Outbox out) {
     switch (phase) {
       case Phase.Launching p -> {
         if (p.task() == task && !p.killed()) {
-          startFailed(detail + " while it started", now, out);
+          startFailed(detail + " while it started", nowNanos, out);
         }
       }
-      case Phase.Proving p -> {
+      case Phase.Verifying p -> {
         if (p.instance() == task) {
-          startFailed(detail + " while it started", now, out);
+          startFailed(detail + " while it started", nowNanos, out);
         }
       }
       case Phase.Running p -> {
-        if (p.instance() == task && health.exited(spec, detail, now - p.since(), now)) {
+        if (p.instance() == task
+            && health.exited(spec, detail, nowNanos - p.sinceNanos(), nowNanos)) {
           health.monitors().end(out);
           broken();
         }
@@ -284,59 +287,59 @@ final class ServiceMachine {
       case Phase.Inspecting p -> {
         if (p.task() == task) {
           // The process exited before the inspection reported it.
-          phase = new Phase.Unlearned(now, false);
+          phase = new Phase.Unknown(nowNanos, false);
         }
       }
-      case Phase.Unlearned _, Phase.Idle _, Phase.Removed _, Phase.Broken _ -> {}
+      case Phase.Unknown _, Phase.Idle _, Phase.Removed _, Phase.Broken _ -> {}
       case Phase.Stopping _, Phase.Stuck _ -> {}
     }
   }
 
   /** Runs the monitors to confirm that it is down, as its supervisor reports. */
-  void wentDown(long task, long now) {
+  void wentDown(long task, long nowNanos) {
     if (phase.isInstance(task)) {
-      health.monitors().runNow(now);
+      health.monitors().runNow(nowNanos);
     }
   }
 
   /** Runs due work and handles timeouts. */
-  void advance(long now, Outbox out) {
+  void advance(long nowNanos, Outbox out) {
     switch (phase) {
-      case Phase.Unlearned p -> {
-        if (now >= p.tryAt()) {
+      case Phase.Unknown p -> {
+        if (nowNanos >= p.tryAtNanos()) {
           long task = out.nextTask();
-          phase = new Phase.Inspecting(task, Nanos.after(now, Phase.inspectionLimit(spec)));
+          phase = new Phase.Inspecting(task, Nanos.after(nowNanos, Phase.inspectionLimit(spec)));
           out.add(new Action.Inspect(task, spec, false));
         }
       }
-      case Phase.Proving _, Phase.Running _ -> advanceMonitors(now, out);
+      case Phase.Verifying _, Phase.Running _ -> advanceMonitors(nowNanos, out);
       case Phase.Inspecting _, Phase.Launching _, Phase.Stopping _ -> {}
-      case Phase.Idle _ -> recheck.advance(spec, now, out);
+      case Phase.Idle _ -> recheck.advance(spec, nowNanos, out);
       case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
     }
-    if (phase instanceof Phase.Timed p && now >= p.deadline()) {
-      timedOut(p, now, out);
+    if (phase instanceof Phase.Timed p && nowNanos >= p.deadlineNanos()) {
+      timedOut(p, nowNanos, out);
     }
   }
 
-  private void timedOut(Phase.Timed late, long now, Outbox out) {
+  private void timedOut(Phase.Timed late, long nowNanos, Outbox out) {
     String limit = Durations.format(late.limit(spec));
     switch (late) {
       case Phase.Inspecting p -> {
         out.add(new Action.Abandon(p.task()));
-        unclear("no answer within " + limit, now);
+        unclear("no answer within " + limit, nowNanos);
         if (Health.mayStopOnFailure(spec)) {
           phase = new Phase.Unresponsive();
         }
       }
       case Phase.Launching p when p.killed() -> broken();
       case Phase.Launching p -> {
-        launchFailed(p, "did not start within " + limit + SLOW_START, now, out);
-        kill(p.task(), now, out);
+        launchFailed(p, "did not start within " + limit + SLOW_START, nowNanos, out);
+        kill(p.task(), nowNanos, out);
       }
-      case Phase.Proving _ -> provingTimedOut(limit, now, out);
-      case Phase.Stopping(_, _, String failure) when failure != null -> stuck(failure, now);
-      case Phase.Stopping p -> notStopped(p, "did not stop within " + limit, now, out);
+      case Phase.Verifying _ -> verifyingTimedOut(limit, nowNanos, out);
+      case Phase.Stopping(_, _, String failure) when failure != null -> stuck(failure, nowNanos);
+      case Phase.Stopping p -> notStopped(p, "did not stop within " + limit, nowNanos, out);
     }
   }
 
@@ -349,97 +352,99 @@ final class ServiceMachine {
   }
 
   /** Repeats the checks after a long pause, and allows time for them. */
-  void resume(long now, Outbox out) {
-    health.monitors().reset(now, out);
-    if (phase instanceof Phase.Proving p) {
-      phase = new Phase.Proving(p.instance(), Nanos.after(now, spec.startTimeout()));
+  void resume(long nowNanos, Outbox out) {
+    health.monitors().reset(nowNanos, out);
+    if (phase instanceof Phase.Verifying p) {
+      phase = new Phase.Verifying(p.instance(), Nanos.after(nowNanos, spec.startTimeout()));
     }
   }
 
   /** When it next needs {@link #advance}, {@link #start} or {@link #stop}. */
-  long nextWake(long now) {
+  long nextWakeNanos(long nowNanos) {
     return switch (phase) {
-      case Phase.Unlearned p -> p.tryAt();
-      case Phase.Idle _ -> Math.min(faults().nextTry(now), recheck.nextWake());
-      case Phase.Removed _ -> faults().nextTry(now);
-      case Phase.Proving p -> Math.min(p.nextPoll(spec, now), health.monitors().nextWake());
-      case Phase.Running _ -> health.monitors().nextWake();
+      case Phase.Unknown p -> p.tryAtNanos();
+      case Phase.Idle _ -> Math.min(failures().nextTryNanos(nowNanos), recheck.nextWakeNanos());
+      case Phase.Removed _ -> failures().nextTryNanos(nowNanos);
+      case Phase.Verifying p ->
+          Math.min(p.nextPollNanos(spec, nowNanos), health.monitors().nextWakeNanos());
+      case Phase.Running _ -> health.monitors().nextWakeNanos();
       case Phase.Broken _ -> Nanos.NEVER;
-      case Phase.Timed p -> p.nextPoll(spec, now);
-      case Phase.Stuck p -> p.retryAt() > now ? p.retryAt() : Nanos.NEVER;
+      case Phase.Timed p -> p.nextPollNanos(spec, nowNanos);
+      case Phase.Stuck p -> p.retryAtNanos() > nowNanos ? p.retryAtNanos() : Nanos.NEVER;
     };
   }
 
-  private void advanceMonitors(long now, Outbox out) {
-    for (MonitorSet.Verdict late : health.monitors().advance(spec, now, out)) {
-      applyVerdict(late, now, out);
+  private void advanceMonitors(long nowNanos, Outbox out) {
+    for (MonitorSet.Verdict late : health.monitors().advance(spec, nowNanos, out)) {
+      applyVerdict(late, nowNanos, out);
     }
   }
 
-  private void applyVerdict(MonitorSet.Verdict verdict, long now, Outbox out) {
-    if (phase instanceof Phase.Proving) {
-      proveIfAllOk(now);
+  private void applyVerdict(MonitorSet.Verdict verdict, long nowNanos, Outbox out) {
+    if (phase instanceof Phase.Verifying) {
+      runningIfAllOk(nowNanos);
     } else if (phase instanceof Phase.Running p
         && verdict.outcome() instanceof TaskResult.Failed failed) {
-      long ranFor = now - p.since();
-      if (failed.removed() && faults().removed(failed.detail(), ranFor)) {
+      long ranForNanos = nowNanos - p.sinceNanos();
+      if (failed.removed() && failures().removed(failed.detail(), ranForNanos)) {
         out.warn("%s: %s, and is put back".formatted(spec.name(), failed.detail()));
         health.monitors().end(out);
         phase = new Phase.Removed();
-      } else if (health.failed(spec, verdict.monitor().onFail(), failed.detail(), ranFor, now)) {
+      } else if (health.failed(
+          spec, verdict.monitor().onFail(), failed.detail(), ranForNanos, nowNanos)) {
         health.monitors().end(out);
         broken();
       }
     }
   }
 
-  private void proveIfAllOk(long now) {
+  private void runningIfAllOk(long nowNanos) {
     if (health.monitors().allOk()) {
-      proven(now);
+      verified(nowNanos);
     }
   }
 
-  private void proven(long now) {
-    if (phase instanceof Phase.Proving p) {
-      phase = new Phase.Running(p.instance(), now);
+  private void verified(long nowNanos) {
+    if (phase instanceof Phase.Verifying p) {
+      phase = new Phase.Running(p.instance(), nowNanos);
       health.recovered();
-      health.monitors().proven();
+      health.monitors().verified();
     }
   }
 
-  private void provingTimedOut(String limit, long now, Outbox out) {
+  private void verifyingTimedOut(String limit, long nowNanos, Outbox out) {
     if (health.monitors().noneFailed()) {
       // A check cannot run. This is not a failure: the service counts as up and shows as
       // unknown.
-      proven(now);
+      verified(nowNanos);
       return;
     }
     String detail = "not up within " + limit + SLOW_START + ": " + health.whyNotUp();
     if (Health.isExternal(spec)) {
-      proven(now);
-      faults().counted(detail);
+      verified(nowNanos);
+      failures().counted(detail);
     } else {
-      startFailed(detail, now, out);
+      startFailed(detail, nowNanos, out);
     }
   }
 
-  private void unclear(String detail, long now) {
-    faults().setProblem(detail);
-    phase = new Phase.Unlearned(Nanos.after(now, INSPECTION_INTERVAL), true);
+  private void unclear(String detail, long nowNanos) {
+    failures().setProblem(detail);
+    phase = new Phase.Unknown(Nanos.after(nowNanos, INSPECTION_INTERVAL), true);
   }
 
   /** Counts a failed restore as one normal failure: a start after a stop may still work. */
-  private void launchFailed(Phase.Launching p, String detail, long now, Outbox out) {
+  private void launchFailed(Phase.Launching p, String detail, long nowNanos, Outbox out) {
     if (p.putBack()) {
-      health.failed(spec, OnFail.RESTART, detail, 0, now);
+      health.failed(spec, OnFail.RESTART, detail, 0, nowNanos);
       broken();
     } else {
-      startFailed(detail, now, out);
+      startFailed(detail, nowNanos, out);
     }
   }
 
-  private void startFailed(String detail, long now, Outbox out) {
-    health.startFailed(detail, now, out);
+  private void startFailed(String detail, long nowNanos, Outbox out) {
+    health.startFailed(detail, nowNanos, out);
     broken();
   }
 
@@ -447,18 +452,18 @@ final class ServiceMachine {
     phase = new Phase.Broken();
   }
 
-  private void notStopped(Phase.Stopping p, String detail, long now, Outbox out) {
+  private void notStopped(Phase.Stopping p, String detail, long nowNanos, Outbox out) {
     if (p.failure() != null) {
-      stuck(p.failure() + ": " + detail, now);
+      stuck(p.failure() + ": " + detail, nowNanos);
     } else {
       out.add(new Action.Kill(p.task(), spec));
-      phase = new Phase.Stopping(p.task(), Nanos.after(now, Phase.KILL_LIMIT), detail);
+      phase = new Phase.Stopping(p.task(), Nanos.after(nowNanos, Phase.KILL_LIMIT), detail);
     }
   }
 
-  private void stuck(String detail, long now) {
-    faults().setProblem(detail);
-    phase = new Phase.Stuck(Nanos.after(now, STUCK_INTERVAL));
+  private void stuck(String detail, long nowNanos) {
+    failures().setProblem(detail);
+    phase = new Phase.Stuck(Nanos.after(nowNanos, STUCK_INTERVAL));
   }
 
   private void down() {
@@ -467,7 +472,7 @@ final class ServiceMachine {
     if (successor != null) {
       spec = successor;
       successor = null;
-      faults().settled();
+      failures().settled();
     }
   }
 }

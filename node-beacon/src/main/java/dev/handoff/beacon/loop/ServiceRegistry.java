@@ -45,13 +45,13 @@ final class ServiceRegistry {
   }
 
   /** Applies a plan. */
-  void adopt(Plan plan, long now, Outbox out) {
+  void adopt(Plan plan, long nowNanos, Outbox out) {
     Map<String, ServiceMachine> spare = new LinkedHashMap<>(machines);
     retired.forEach(group -> group.members().forEach(m -> spare.put(m.spec().name(), m)));
     List<Group> former = Stream.concat(groups.stream(), retired.stream()).toList();
     machines = new LinkedHashMap<>();
     groups.clear();
-    plan.groups().forEach(spec -> groups.add(group(spec, spare, now, out)));
+    plan.groups().forEach(spec -> groups.add(group(spec, spare, nowNanos, out)));
     Stream.concat(machines.values().stream(), spare.values().stream())
         .forEach(machine -> machine.follow(plan));
     retire(
@@ -69,24 +69,24 @@ final class ServiceRegistry {
   }
 
   /** Takes all steps that are possible now. */
-  void advance(Function<String, Group.Desired> desired, long now, Outbox out) {
-    advanceMachines(now, out);
+  void advance(Function<String, Group.Desired> desired, long nowNanos, Outbox out) {
+    advanceMachines(nowNanos, out);
     for (Group group : groups) {
-      group.advance(desired.apply(group.spec().name()), now, out);
+      group.advance(desired.apply(group.spec().name()), nowNanos, out);
     }
     for (Group group : retired) {
-      group.advance(RETIRING, now, out);
+      group.advance(RETIRING, nowNanos, out);
     }
     if (!retired.isEmpty()) {
       retire(retired.stream().filter(group -> !allDown(group)).toList());
     }
     // New inspections and monitors are due immediately.
-    advanceMachines(now, out);
+    advanceMachines(nowNanos, out);
   }
 
-  private void advanceMachines(long now, Outbox out) {
+  private void advanceMachines(long nowNanos, Outbox out) {
     for (ServiceMachine machine : all) {
-      machine.advance(now, out);
+      machine.advance(nowNanos, out);
     }
   }
 
@@ -121,15 +121,15 @@ final class ServiceRegistry {
   }
 
   /** Returns whether every service was inspected since the beacon started. */
-  boolean isLearned() {
-    return machines.values().stream().allMatch(machine -> machine.phase().isLearned());
+  boolean isInspected() {
+    return machines.values().stream().allMatch(machine -> machine.phase().isInspected());
   }
 
   /** Logs new failures, and writes them to disk. */
   void rememberFailures(Outbox out) {
     boolean changed = false;
     for (ServiceMachine machine : all) {
-      FailureRecord record = machine.faults().record();
+      FailureRecord record = machine.failures().record();
       if (!record.equals(records.getOrDefault(name(machine), FailureRecord.NONE))) {
         records.put(name(machine), record);
         out.error("%s failed: %s".formatted(name(machine), record.last()));
@@ -167,12 +167,12 @@ final class ServiceRegistry {
     return reports;
   }
 
-  long nextWake(long now) {
-    long wake = Nanos.NEVER;
+  long nextWakeNanos(long nowNanos) {
+    long wakeNanos = Nanos.NEVER;
     for (ServiceMachine machine : all) {
-      wake = Math.min(wake, machine.nextWake(now));
+      wakeNanos = Math.min(wakeNanos, machine.nextWakeNanos(nowNanos));
     }
-    return wake;
+    return wakeNanos;
   }
 
   private static GroupReport report(Group group, @Nullable Order order) {
@@ -180,15 +180,16 @@ final class ServiceRegistry {
         group.spec().name(), order == null ? 0 : order.epoch(), group.progress());
   }
 
-  private Group group(GroupSpec spec, Map<String, ServiceMachine> spare, long now, Outbox out) {
+  private Group group(
+      GroupSpec spec, Map<String, ServiceMachine> spare, long nowNanos, Outbox out) {
     List<ServiceMachine> members = new ArrayList<>();
     for (Service service : spec.services()) {
       ServiceMachine machine = spare.remove(service.name());
       if (machine == null) {
         FailureRecord record = records.getOrDefault(service.name(), FailureRecord.NONE);
-        machine = new ServiceMachine(service, record, now);
+        machine = new ServiceMachine(service, record, nowNanos);
       } else {
-        machine.redefine(service, now, out);
+        machine.redefine(service, nowNanos, out);
       }
       machines.put(service.name(), machine);
       members.add(machine);

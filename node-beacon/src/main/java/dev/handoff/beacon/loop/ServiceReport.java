@@ -20,17 +20,17 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
     return new ResourceReport(
         spec.name(),
         state(),
-        health.faults().record().failures(),
+        health.failures().record().failures(),
         brief,
-        health.faults().onFailAction(),
+        health.failures().onFailAction(),
         phase instanceof Phase.Stopped ? recheck.obstacle() : null);
   }
 
   private State state() {
     return switch (phase) {
-      case Phase.Unlearned _, Phase.Inspecting _, Phase.Unresponsive _ -> State.UNKNOWN;
-      case Phase.Stopped _ -> health.faults().problem() == null ? State.STOPPED : State.FAILED;
-      case Phase.Launching _, Phase.Proving _, Phase.InTransition _ -> State.STARTING;
+      case Phase.Unknown _, Phase.Inspecting _, Phase.Unresponsive _ -> State.UNKNOWN;
+      case Phase.Stopped _ -> health.failures().problem() == null ? State.STOPPED : State.FAILED;
+      case Phase.Launching _, Phase.Verifying _, Phase.InTransition _ -> State.STARTING;
       case Phase.Running _ -> runningState();
       case Phase.Stopping _ -> State.STOPPING;
       case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> State.FAILED;
@@ -53,7 +53,7 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
       return failure.detail();
     }
     TaskResult.Unknown unknown = health.monitors().unknown();
-    String problem = unknown == null ? health.faults().detail() : unknown.detail();
+    String problem = unknown == null ? health.failures().detail() : unknown.detail();
     if (problem != null) {
       return problem;
     }

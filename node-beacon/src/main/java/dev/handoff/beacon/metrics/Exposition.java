@@ -20,17 +20,17 @@ final class Exposition {
   private final Meter meter;
   private final String version;
   private final @Nullable ProcessUse use;
-  private final long now;
+  private final long nowNanos;
   private final OpenMetrics out = new OpenMetrics();
 
   /**
    * @param use null: not known
    */
-  Exposition(Meter meter, String version, @Nullable ProcessUse use, long now) {
+  Exposition(Meter meter, String version, @Nullable ProcessUse use, long nowNanos) {
     this.meter = meter;
     this.version = version;
     this.use = use;
-    this.now = now;
+    this.nowNanos = nowNanos;
   }
 
   String text() {
@@ -63,7 +63,7 @@ final class Exposition {
     out.gauge(
             "handoff_acknowledged_beat_age_seconds",
             "Time since the newest acknowledged beat was sent; before the first, since the start.")
-        .seconds(since(meter.heardAt));
+        .seconds(sinceNanos(meter.heardAtNanos));
   }
 
   private void peers() {
@@ -71,7 +71,7 @@ final class Exposition {
         "handoff_peer_beat_age_seconds",
         "Time since a watched peer's newest beat was first seen; absent if it never "
             + "sent one.");
-    meter.peers.forEach((peer, sight) -> out.seconds(since(sight.since()), "peer", peer));
+    meter.peers.forEach((peer, sight) -> out.seconds(sinceNanos(sight.sinceNanos()), "peer", peer));
     out.counter("handoff_peer_readings", "Reads of the peers' beats.")
         .value(meter.peersRead, "result", "ok")
         .value(meter.peersUnreadable, "result", "failed");
@@ -184,8 +184,8 @@ final class Exposition {
   }
 
   /** The loop may have advanced since the time was read. */
-  private long since(long moment) {
-    return Math.max(0, now - moment);
+  private long sinceNanos(long momentNanos) {
+    return Math.max(0, nowNanos - momentNanos);
   }
 
   private String group(String service) {

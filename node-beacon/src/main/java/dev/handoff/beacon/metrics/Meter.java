@@ -31,7 +31,7 @@ public final class Meter {
   long failed;
 
   /** When the last acknowledged beat was sent; initially the start time. */
-  long heardAt;
+  long heardAtNanos;
 
   long peersRead;
   long peersUnreadable;
@@ -49,7 +49,7 @@ public final class Meter {
   @Nullable Orders orders;
 
   /** When the orders arrived. */
-  private long orderedAt;
+  private long orderedAtNanos;
 
   final Map<String, ServiceCount> services = new TreeMap<>();
   final Map<String, String> groups = new HashMap<>();
@@ -64,20 +64,20 @@ public final class Meter {
   private long reading;
 
   /** A monitor that has not answered yet. */
-  private record Run(MonitorCount count, long began, long timeout) {}
+  private record Run(MonitorCount count, long beganNanos, long timeoutNanos) {}
 
   /** The newest beat of a peer, and when it was first seen. */
-  record PeerLastSeen(String boot, long sequence, long since) {}
+  record PeerLastSeen(String boot, long sequence, long sinceNanos) {}
 
   /**
    * Creates a meter.
    *
    * @param failures earlier failures of this boot
    */
-  public Meter(Identity self, Map<String, FailureRecord> failures, long now) {
+  public Meter(Identity self, Map<String, FailureRecord> failures, long nowNanos) {
     this.self = self;
     this.failures = Map.copyOf(failures);
-    this.heardAt = now;
+    this.heardAtNanos = nowNanos;
   }
 
   /**
@@ -86,9 +86,9 @@ public final class Meter {
    * @param events its input
    * @param actions its output
    */
-  public synchronized void note(List<Event> events, List<Action> actions, long now) {
+  public synchronized void note(List<Event> events, List<Action> actions, long nowNanos) {
     for (Event event : events) {
-      onEvent(event, now);
+      onEvent(event, nowNanos);
     }
     for (Action action : actions) {
       if (action instanceof Action.Remember remember) {
@@ -96,7 +96,7 @@ public final class Meter {
       }
     }
     for (Action action : actions) {
-      onAction(action, now);
+      onAction(action, nowNanos);
     }
   }
 
@@ -110,14 +110,14 @@ public final class Meter {
    *
    * @param version of the beacon
    */
-  public String text(String version, long now) {
+  public String text(String version, long nowNanos) {
     ProcessUse use = ProcessUse.now(); // reads files, so it must not block the loop
     synchronized (this) {
-      return new Exposition(this, version, use, now).text();
+      return new Exposition(this, version, use, nowNanos).text();
     }
   }
 
-  private void onEvent(Event event, long now) {
+  private void onEvent(Event event, long nowNanos) {
     switch (event) {
       case Event.PeerMessage _ -> datagramsAccepted++;
       case Event.PeerRefused _ -> datagramsRefused++;
@@ -125,8 +125,8 @@ public final class Meter {
       case Event.BeatAcknowledged e -> {
         acknowledged++;
         Long sentAt = beats.remove(e.sequence());
-        heardAt = sentAt == null ? heardAt : Math.max(heardAt, sentAt);
-        ordered(e.orders(), sentAt, now);
+        heardAtNanos = sentAt == null ? heardAtNanos : Math.max(heardAtNanos, sentAt);
+        ordered(e.orders(), sentAt, nowNanos);
       }
       case Event.BeatFailed e -> {
         failed++;
@@ -135,11 +135,11 @@ public final class Meter {
       case Event.PeersRead e -> {
         peersRead++;
         if (e.reading() == reading) {
-          onPeersRead(e.beats(), now);
+          onPeersRead(e.beats(), nowNanos);
         }
       }
       case Event.PeersUnreadable _ -> peersUnreadable++;
-      case Event.Monitored e -> ended(e.task(), e.outcome(), now);
+      case Event.Monitored e -> ended(e.task(), e.outcome(), nowNanos);
       case Event.Tick _,
           Event.LinkOpened _,
           Event.OrdersPolled _,
@@ -155,13 +155,13 @@ public final class Meter {
     }
   }
 
-  private void onAction(Action action, long now) {
+  private void onAction(Action action, long nowNanos) {
     switch (action) {
       case Action.SendToPeer _ -> datagramsSent++;
       case Action.PollOrders _ -> orderPolls++;
       case Action.Publish a -> {
         sent++;
-        beats.put(a.draft().sequence(), now);
+        beats.put(a.draft().sequence(), nowNanos);
         status = a.draft().status();
       }
       case Action.ReadPeers a -> {
@@ -180,9 +180,9 @@ public final class Meter {
             service(a.service().name())
                 .monitors
                 .computeIfAbsent(place, _ -> new MonitorCount(Kebab.of(check)));
-        runs.put(a.task(), new Run(count, now, a.monitor().timeout().toNanos()));
+        runs.put(a.task(), new Run(count, nowNanos, a.monitor().timeout().toNanos()));
       }
-      case Action.Abandon a -> abandoned(a.task(), now);
+      case Action.Abandon a -> abandoned(a.task(), nowNanos);
       case Action.FetchPlan _,
           Action.ConfigureLink _,
           Action.Inspect _,
@@ -207,17 +207,17 @@ public final class Meter {
   }
 
   /** Ignores out-of-order replies and orders for an earlier boot. */
-  private void ordered(@Nullable Orders found, @Nullable Long sentAt, long now) {
+  private void ordered(@Nullable Orders found, @Nullable Long sentAt, long nowNanos) {
     if (found == null || sentAt == null || !found.boot().equals(self.boot())) {
       return;
     }
-    if (orders == null || sentAt >= orderedAt || found.revision() >= orders.revision()) {
+    if (orders == null || sentAt >= orderedAtNanos || found.revision() >= orders.revision()) {
       orders = found;
-      orderedAt = now;
+      orderedAtNanos = nowNanos;
     }
   }
 
-  private void onPeersRead(List<PeerBeat> newest, long now) {
+  private void onPeersRead(List<PeerBeat> newest, long nowNanos) {
     Map<String, PeerLastSeen> seen = new HashMap<>();
     for (PeerBeat beat : newest) {
       String peer = peerNames.get(beat.key());
@@ -225,25 +225,25 @@ public final class Meter {
         PeerLastSeen old = peers.get(peer);
         boolean same =
             old != null && old.boot().equals(beat.boot()) && old.sequence() == beat.sequence();
-        seen.put(peer, same ? old : new PeerLastSeen(beat.boot(), beat.sequence(), now));
+        seen.put(peer, same ? old : new PeerLastSeen(beat.boot(), beat.sequence(), nowNanos));
       }
     }
     peers.clear();
     peers.putAll(seen);
   }
 
-  private void ended(long task, TaskResult outcome, long now) {
+  private void ended(long task, TaskResult outcome, long nowNanos) {
     Run run = runs.remove(task);
     if (run != null) {
-      run.count().ended(outcome, now - run.began());
+      run.count().ended(outcome, nowNanos - run.beganNanos());
     }
   }
 
   /** Counts an abandoned run as failed only if it timed out. */
-  private void abandoned(long task, long now) {
+  private void abandoned(long task, long nowNanos) {
     Run run = runs.remove(task);
-    if (run != null && now - run.began() >= run.timeout()) {
-      run.count().ended(new TaskResult.Failed("too late"), now - run.began());
+    if (run != null && nowNanos - run.beganNanos() >= run.timeoutNanos()) {
+      run.count().ended(new TaskResult.Failed("too late"), nowNanos - run.beganNanos());
     }
   }
 

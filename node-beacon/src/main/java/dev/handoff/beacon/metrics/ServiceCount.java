@@ -42,13 +42,13 @@ final class ServiceCount {
       this.check = check;
     }
 
-    void ended(TaskResult outcome, long took) {
+    void ended(TaskResult outcome, long tookNanos) {
       switch (outcome) {
         case TaskResult.Ok _ -> ok++;
         case TaskResult.Failed _ -> failed++;
         case TaskResult.Unknown _ -> unknown++;
       }
-      last = took;
+      last = tookNanos;
     }
   }
 }

@@ -19,7 +19,7 @@ final class InterfaceFailover {
   private final List<String> interfaces;
   private final LongSupplier nanos;
   private int preferred;
-  private long since;
+  private long sinceNanos;
 
   /** Sends a request over one interface. */
   interface Attempt {
@@ -63,7 +63,7 @@ final class InterfaceFailover {
   }
 
   private synchronized List<Integer> order() {
-    if (preferred != 0 && nanos.getAsLong() - since > FAILBACK_DELAY.toNanos()) {
+    if (preferred != 0 && nanos.getAsLong() - sinceNanos > FAILBACK_DELAY.toNanos()) {
       preferred = 0;
     }
     List<Integer> order = new ArrayList<>(List.of(preferred));
@@ -78,7 +78,7 @@ final class InterfaceFailover {
   private synchronized void worked(int path) {
     if (path != preferred) {
       preferred = path;
-      since = nanos.getAsLong();
+      sinceNanos = nanos.getAsLong();
     }
   }
 }

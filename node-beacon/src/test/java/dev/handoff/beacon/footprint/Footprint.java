@@ -152,9 +152,9 @@ public final class Footprint {
 
   private static void awaitLink(QuietPeer peer, Process beacon)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+    long deadlineNanos = System.nanoTime() + Duration.ofMinutes(2).toNanos();
     while (peer.quietDatagrams() < SHORTEST_LINK) {
-      if (!beacon.isAlive() || System.nanoTime() > deadline) {
+      if (!beacon.isAlive() || System.nanoTime() > deadlineNanos) {
         throw new IOException("the beacon's link did not come up");
       }
       Thread.sleep(10);

@@ -40,10 +40,10 @@ class PlannedRestartTest {
   void aUnitHasJustStoppedForOneStopTimeout(String state, int seconds, boolean expected) {
     PlannedRestart restart = new PlannedRestart(0, () -> false);
     UnitProperties unit = UnitProperties.parse("ActiveState=" + state);
-    long now = Duration.ofSeconds(seconds).toNanos();
+    long nowNanos = Duration.ofSeconds(seconds).toNanos();
     restart.observe(WEB, unit, 0);
-    restart.observe(WEB, unit, now);
+    restart.observe(WEB, unit, nowNanos);
 
-    assertEquals(expected, restart.hasJustStopped(WEB, now));
+    assertEquals(expected, restart.hasJustStopped(WEB, nowNanos));
   }
 }

@@ -212,7 +212,7 @@ class LinkSocketTest {
     return messages;
   }
 
-  private static LinkMessage message(long sentAt) {
-    return new LinkMessage(sentAt, 0, true, 1, 0, LinkMessage.Mode.NORMAL);
+  private static LinkMessage message(long sentAtNanos) {
+    return new LinkMessage(sentAtNanos, 0, true, 1, 0, LinkMessage.Mode.NORMAL);
   }
 }

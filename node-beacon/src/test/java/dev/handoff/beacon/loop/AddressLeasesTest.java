@@ -49,7 +49,7 @@ class AddressLeasesTest {
 
     world.run(Duration.ofSeconds(10));
 
-    assertEquals(LEASE, Duration.ofNanos(until(leases(world).getLast()) - last));
+    assertEquals(LEASE, Duration.ofNanos(untilNanos(leases(world).getLast()) - last));
   }
 
   @Test
@@ -60,7 +60,8 @@ class AddressLeasesTest {
     world.run(Duration.ofSeconds(1));
 
     LoopHarness.Done start = done(world, Action.Start.class).getFirst();
-    assertTrue(leases(world).getFirst().at() - start.at() <= Duration.ofMillis(100).toNanos());
+    assertTrue(
+        leases(world).getFirst().atNanos() - start.atNanos() <= Duration.ofMillis(100).toNanos());
   }
 
   @Test
@@ -165,7 +166,7 @@ class AddressLeasesTest {
 
     world.run(Duration.ofMillis(delay));
     LoopHarness.Done loan = leases(world).getLast();
-    long earliest = loan.at() + left(loan) / 1_000_000_000 * 1_000_000_000;
+    long earliest = loan.atNanos() + left(loan) / 1_000_000_000 * 1_000_000_000;
     long latest = earliest + 1_000_000_000;
 
     assertFalse(lease(loan).isPermanent());
@@ -209,19 +210,19 @@ class AddressLeasesTest {
     return (Action.RenewLease) done.action();
   }
 
-  private static long until(LoopHarness.Done done) {
-    return lease(done).until();
+  private static long untilNanos(LoopHarness.Done done) {
+    return lease(done).untilNanos();
   }
 
   private static long left(LoopHarness.Done done) {
-    return until(done) - done.at();
+    return untilNanos(done) - done.atNanos();
   }
 
   /** Returns when the last acknowledged beat was sent. */
   private static long lastAcknowledged(LoopHarness world) {
     return done(world, Action.Publish.class).stream()
-        .mapToLong(LoopHarness.Done::at)
-        .filter(at -> at + world.storeDelay.toNanos() / 2 <= world.now())
+        .mapToLong(LoopHarness.Done::atNanos)
+        .filter(atNanos -> atNanos + world.storeDelay.toNanos() / 2 <= world.nowNanos())
         .max()
         .orElseThrow();
   }

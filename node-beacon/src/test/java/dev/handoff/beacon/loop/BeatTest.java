@@ -81,7 +81,7 @@ class BeatTest {
     List<Long> sequences = world.beats().stream().map(Beat::sequence).toList();
 
     long first = sequences.getFirst();
-    assertTrue(first > Duration.ofNanos(LoopHarness.START).toMillis());
+    assertTrue(first > Duration.ofNanos(LoopHarness.START_NANOS).toMillis());
     assertEquals(IntStream.range(0, sequences.size()).mapToObj(i -> first + i).toList(), sequences);
   }
 
@@ -106,7 +106,7 @@ class BeatTest {
 
     world.run(Duration.ofMillis(1));
 
-    assertEquals(Duration.ofNanos(LoopHarness.START), world.lastBeat().uptime());
+    assertEquals(Duration.ofNanos(LoopHarness.START_NANOS), world.lastBeat().uptime());
   }
 
   @Test
@@ -194,14 +194,14 @@ class BeatTest {
     world.done.clear();
     world.storeAway = true;
 
-    long began = world.now();
+    long beganNanos = world.nowNanos();
     world.measure("a", "1");
     world.run(Duration.ofSeconds(8));
 
     List<Long> at =
         world.done.stream()
             .filter(d -> d.action() instanceof Action.Publish)
-            .map(d -> Duration.ofNanos(d.at() - began).toMillis())
+            .map(d -> Duration.ofNanos(d.atNanos() - beganNanos).toMillis())
             .toList();
     List<Long> quick = LongStream.rangeClosed(0, 25).mapToObj(i -> i * 200).toList();
     assertEquals(quick, at.subList(0, 26));
@@ -268,7 +268,7 @@ class BeatTest {
   void neverAsksToBeWokenLaterThanTheNextBeat() {
     LoopHarness world = LoopHarness.active(PLAN);
 
-    assertTrue(world.nextWake() - world.now() <= Plans.BEAT.interval().toNanos());
+    assertTrue(world.nextWakeNanos() - world.nowNanos() <= Plans.BEAT.interval().toNanos());
   }
 
   private static String progress(Beat beat) {

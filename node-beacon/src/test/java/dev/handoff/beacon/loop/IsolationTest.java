@@ -63,7 +63,7 @@ class IsolationTest {
     LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.storeDelay = Duration.ofMillis(600);
     world.run(Duration.ofSeconds(10));
-    long lastSent = lastAcknowledged(world);
+    long lastSentNanos = lastAcknowledged(world);
     world.done.clear();
     world.storeAway = true;
 
@@ -74,7 +74,7 @@ class IsolationTest {
             .filter(d -> d.action() instanceof Action.Stop)
             .findFirst()
             .orElseThrow();
-    assertEquals(Duration.ofSeconds(2), Duration.ofNanos(stop.at() - lastSent));
+    assertEquals(Duration.ofSeconds(2), Duration.ofNanos(stop.atNanos() - lastSentNanos));
   }
 
   @Test
@@ -112,7 +112,7 @@ class IsolationTest {
   void startsAgainWhenTheSameOrderStillStandsATimeoutAfterContact() {
     LoopHarness world = cutOff();
     world.storeAway = false;
-    long contact = world.now();
+    long contact = world.nowNanos();
 
     world.run(Duration.ofSeconds(10));
 
@@ -122,7 +122,7 @@ class IsolationTest {
             .filter(d -> d.action() instanceof Action.Start)
             .findFirst()
             .orElseThrow();
-    Duration waited = Duration.ofNanos(start.at() - contact);
+    Duration waited = Duration.ofNanos(start.atNanos() - contact);
     assertTrue(waited.compareTo(Plans.BEAT.timeout()) >= 0, () -> "waited only " + waited);
     assertEquals("ACTIVE 1", world.progress());
   }
@@ -255,8 +255,9 @@ class IsolationTest {
   private static long lastAcknowledged(LoopHarness world) {
     long roundTrip = Duration.ofMillis(600).toNanos();
     return world.done.stream()
-        .filter(d -> d.action() instanceof Action.Publish && d.at() + roundTrip <= world.now())
-        .mapToLong(LoopHarness.Done::at)
+        .filter(d ->
+            d.action() instanceof Action.Publish && d.atNanos() + roundTrip <= world.nowNanos())
+        .mapToLong(LoopHarness.Done::atNanos)
         .max()
         .orElseThrow();
   }

@@ -39,19 +39,19 @@ class LinkSessionTest {
   @Test
   void promiseCountsFromTheEchoedDatagramHoweverLateItArrives() {
     session.receive(message(1, 150, true), 200);
-    assertEquals(150, session.promiseReceived());
+    assertEquals(150, session.promiseReceivedNanos());
   }
 
   @Test
   void echoWithoutAPromiseExtendsNothing() {
     session.receive(message(1, 199, false), 200);
-    assertEquals(0, session.promiseReceived());
+    assertEquals(0, session.promiseReceivedNanos());
   }
 
   @Test
   void echoFromTheFutureIsIgnored() {
     session.receive(message(1, 201, true), 200);
-    assertEquals(0, session.promiseReceived());
+    assertEquals(0, session.promiseReceivedNanos());
   }
 
   @Test
@@ -129,8 +129,8 @@ class LinkSessionTest {
     assertEquals(State.DOWN, stateAt(210));
   }
 
-  private void declareLost(BeatId beat, long now) {
-    session.follow(new LinkPeer("b", "boot", ENDPOINT, beat), new PeerWatch(), now);
+  private void declareLost(BeatId beat, long nowNanos) {
+    session.follow(new LinkPeer("b", "boot", ENDPOINT, beat), new PeerWatch(), nowNanos);
   }
 
   private void assertReleasedAt(long time) {
@@ -138,12 +138,12 @@ class LinkSessionTest {
     assertEquals(State.RELEASED, stateAt(time));
   }
 
-  private State stateAt(long now) {
-    session.advance(10, 80, now);
+  private State stateAt(long nowNanos) {
+    session.advance(10, 80, nowNanos);
     return session.state();
   }
 
-  private static LinkMessage message(long sentAt, long echo, boolean promise) {
-    return new LinkMessage(sentAt, echo, promise, 7, 0, Mode.NORMAL);
+  private static LinkMessage message(long sentAtNanos, long echo, boolean promise) {
+    return new LinkMessage(sentAtNanos, echo, promise, 7, 0, Mode.NORMAL);
   }
 }

@@ -33,7 +33,7 @@ final class LoopHarness {
   private static final Identity SELF = new Identity("web", "a", BOOT);
 
   /** The machine has been up for a while when the beacon starts. */
-  static final long START = Duration.ofSeconds(1000).toNanos();
+  static final long START_NANOS = Duration.ofSeconds(1000).toNanos();
 
   static final Duration STEP = Duration.ofMillis(10);
 
@@ -58,23 +58,23 @@ final class LoopHarness {
   Consumer<Action> onAction = action -> {};
 
   private final PriorityQueue<Due> queue =
-      new PriorityQueue<>(Comparator.comparingLong(Due::at).thenComparingLong(Due::order));
+      new PriorityQueue<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::order));
   private final Map<Long, Runnable> killable = new HashMap<>();
   private BeaconLoop loop;
   private Meter meter;
   private final Map<String, Long> openProbes = new HashMap<>();
-  private long now = START;
+  private long nowNanos = START_NANOS;
   private long order;
   private long revision;
 
   /** An action and when it was requested. */
-  record Done(long at, Action action) {}
+  record Done(long atNanos, Action action) {}
 
-  private record Due(long at, long order, Consumer<LoopHarness> what) {}
+  private record Due(long atNanos, long order, Consumer<LoopHarness> what) {}
 
   LoopHarness() {
-    loop = new BeaconLoop(SELF, disk, now);
-    meter = new Meter(SELF, disk, now);
+    loop = new BeaconLoop(SELF, disk, nowNanos);
+    meter = new Meter(SELF, disk, nowNanos);
   }
 
   /** Returns a settled node with a plan and active orders of epoch 1. */
@@ -122,8 +122,8 @@ final class LoopHarness {
   /** Restarts the beacon without touching services. */
   void restartBeacon() {
     loseEverything();
-    loop = new BeaconLoop(SELF, disk, now);
-    meter = new Meter(SELF, disk, now);
+    loop = new BeaconLoop(SELF, disk, nowNanos);
+    meter = new Meter(SELF, disk, nowNanos);
   }
 
   /** A supervised process of the service ends by itself. */
@@ -143,24 +143,24 @@ final class LoopHarness {
 
   /** Lets time pass. */
   void run(Duration duration) {
-    long end = now + duration.toNanos();
-    while (!exited && next() <= end) {
-      long at = Math.max(now, next());
-      now = at;
+    long endNanos = nowNanos + duration.toNanos();
+    while (!exited && nextNanos() <= endNanos) {
+      long atNanos = Math.max(nowNanos, nextNanos());
+      nowNanos = atNanos;
       Due due = queue.peek();
-      if (due != null && due.at <= at) {
+      if (due != null && due.atNanos <= atNanos) {
         queue.remove();
         due.what.accept(this);
       } else {
         feed(new Event.Tick());
       }
     }
-    now = Math.max(now, end);
+    nowNanos = Math.max(nowNanos, endNanos);
   }
 
   /** Pauses only the beacon for this duration. */
   void freeze(Duration duration) {
-    now += duration.toNanos();
+    nowNanos += duration.toNanos();
   }
 
   /** Drops everything in flight. */
@@ -171,7 +171,7 @@ final class LoopHarness {
 
   /** Lets the time pass until the loop wants to be woken, and wakes it. */
   void wake() {
-    now = Math.max(now, loop.nextWake());
+    nowNanos = Math.max(nowNanos, loop.nextWakeNanos());
     feed(new Event.Tick());
   }
 
@@ -182,38 +182,38 @@ final class LoopHarness {
   /** Passes these events to the loop in one batch. */
   void feed(List<Event> events) {
     events.forEach(onEvent);
-    List<Action> actions = loop.handle(events, now);
-    meter.note(events, actions, now);
-    if (!exited && loop.nextWake() < now) {
+    List<Action> actions = loop.handle(events, nowNanos);
+    meter.note(events, actions, nowNanos);
+    if (!exited && loop.nextWakeNanos() < nowNanos) {
       throw new AssertionError("wants to be woken in the past");
     }
     for (Action action : actions) {
-      done.add(new Done(now, action));
+      done.add(new Done(nowNanos, action));
       onAction.accept(action);
       perform(action);
     }
   }
 
-  long now() {
-    return now;
+  long nowNanos() {
+    return nowNanos;
   }
 
   /** Returns the beacon's current metrics. */
   Exposed metrics() {
-    return Exposed.read(meter.text("1.0", now));
+    return Exposed.read(meter.text("1.0", nowNanos));
   }
 
-  long nextWake() {
-    return loop.nextWake();
+  long nextWakeNanos() {
+    return loop.nextWakeNanos();
   }
 
-  private long next() {
+  private long nextNanos() {
     Due due = queue.peek();
-    return due == null ? loop.nextWake() : Math.min(due.at, loop.nextWake());
+    return due == null ? loop.nextWakeNanos() : Math.min(due.atNanos, loop.nextWakeNanos());
   }
 
   private void after(Duration delay, Consumer<LoopHarness> what) {
-    queue.add(new Due(now + delay.toNanos(), order++, what));
+    queue.add(new Due(nowNanos + delay.toNanos(), order++, what));
   }
 
   private void answer(Duration delay, Event event) {
@@ -408,7 +408,7 @@ final class LoopHarness {
   List<Duration> times(Class<? extends Action> type) {
     return done.stream()
         .filter(d -> type.isInstance(d.action))
-        .map(d -> Duration.ofNanos(d.at - START))
+        .map(d -> Duration.ofNanos(d.atNanos - START_NANOS))
         .toList();
   }
 }

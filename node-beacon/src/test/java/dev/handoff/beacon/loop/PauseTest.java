@@ -48,7 +48,7 @@ class PauseTest {
   }
 
   @Test
-  void pauseExtendsProvingTimeout() {
+  void pauseExtendsVerifyingTimeout() {
     LoopHarness world = starting(slowlyWatched(), Duration.ofSeconds(1));
     world.service("web").monitorDelay = Duration.ofMillis(8500 + 20_000);
     world.run(Duration.ofSeconds(3));
@@ -61,7 +61,7 @@ class PauseTest {
   }
 
   @Test
-  void provingRestartsWhenChecksAreReset() {
+  void verifyingRestartsWhenChecksAreReset() {
     LoopHarness world =
         LoopHarness.standby(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
     world.service("web").startDelay = Duration.ofSeconds(9);
@@ -82,9 +82,9 @@ class PauseTest {
     LoopHarness world = starting(BARE, Duration.ofDays(1));
     world.run(Duration.ofSeconds(4));
 
-    world.freeze(Duration.ofNanos(world.nextWake() - world.now()).plusMillis(150));
+    world.freeze(Duration.ofNanos(world.nextWakeNanos() - world.nowNanos()).plusMillis(150));
     world.feed(new Event.Tick());
-    world.run(Duration.ofNanos(startedAt(world) - world.now()).plusMillis(10_050));
+    world.run(Duration.ofNanos(startedAt(world) - world.nowNanos()).plusMillis(10_050));
 
     assertEquals(ResourceReport.FATAL, world.remembered("web").failures());
   }
@@ -104,7 +104,7 @@ class PauseTest {
   @Test
   void pauseAtDeadlineDoesNotFailStart() {
     LoopHarness world = starting(BARE, Duration.ofMillis(9900 + 20_000));
-    while (world.nextWake() < startedAt(world) + Duration.ofMillis(9500).toNanos()) {
+    while (world.nextWakeNanos() < startedAt(world) + Duration.ofMillis(9500).toNanos()) {
       world.wake();
     }
 
@@ -265,11 +265,11 @@ class PauseTest {
   void queuedResultDoesNotTimeOut() {
     LoopHarness world = starting(BARE, Duration.ofDays(1));
     long task = world.actions(Action.Start.class).getFirst().task();
-    while (world.nextWake() < startedAt(world) + Duration.ofSeconds(10).toNanos()) {
+    while (world.nextWakeNanos() < startedAt(world) + Duration.ofSeconds(10).toNanos()) {
       world.wake();
     }
 
-    world.freeze(Duration.ofNanos(world.nextWake() - world.now()).plusMillis(100));
+    world.freeze(Duration.ofNanos(world.nextWakeNanos() - world.nowNanos()).plusMillis(100));
     world.feed(List.of(new Event.Tick(), new Event.StartEnded(task, TaskResult.OK)));
 
     assertEquals(0, world.remembered("web").failures());
@@ -295,15 +295,15 @@ class PauseTest {
   /** Clears the recorded actions and runs until one of this type is requested. */
   static void untilA(LoopHarness world, Class<? extends Action> kind) {
     world.done.clear();
-    long timeout = world.now() + Duration.ofMinutes(1).toNanos();
+    long timeout = world.nowNanos() + Duration.ofMinutes(1).toNanos();
     while (world.actions(kind).isEmpty()) {
-      assertTrue(world.now() < timeout, () -> "no " + kind.getSimpleName());
+      assertTrue(world.nowNanos() < timeout, () -> "no " + kind.getSimpleName());
       world.run(LoopHarness.STEP.dividedBy(2));
     }
   }
 
   private static long startedAt(LoopHarness world) {
-    return LoopHarness.START + world.times(Action.Start.class).getFirst().toNanos();
+    return LoopHarness.START_NANOS + world.times(Action.Start.class).getFirst().toNanos();
   }
 
   static void assertServes(LoopHarness world) {

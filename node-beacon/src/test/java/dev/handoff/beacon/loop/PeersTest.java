@@ -54,7 +54,7 @@ class PeersTest {
   private static List<Long> moments(LoopHarness world, Class<? extends Action> type) {
     return world.done.stream()
         .filter(done -> type.isInstance(done.action()))
-        .map(LoopHarness.Done::at)
+        .map(LoopHarness.Done::atNanos)
         .toList();
   }
 
@@ -78,7 +78,7 @@ class PeersTest {
     storeBeat(world, 2);
     world.run(Duration.ofSeconds(1));
     world.done.clear();
-    long heard = world.now();
+    long heard = world.nowNanos();
 
     world.run(Duration.ofSeconds(5));
 
@@ -190,7 +190,7 @@ class PeersTest {
     watch.advance(0, new Outbox());
     watch.read(77, List.of(new PeerBeat("key-b", "boot-b", 1)), 1);
 
-    assertEquals(Plans.BEAT.interval().toNanos(), watch.nextWake());
+    assertEquals(Plans.BEAT.interval().toNanos(), watch.nextWakeNanos());
   }
 
   @Test

@@ -25,10 +25,10 @@ class ProbesTest {
 
     world.run(Duration.ofSeconds(3));
 
-    long began = world.times(Action.RunProbe.class).getFirst().toMillis();
+    long beganNanos = world.times(Action.RunProbe.class).getFirst().toMillis();
     assertEquals(
         LongStream.range(0, 3).map(i -> i * 1000).boxed().toList(),
-        world.times(Action.RunProbe.class).stream().map(at -> at.toMillis() - began).toList());
+        world.times(Action.RunProbe.class).stream().map(at -> at.toMillis() - beganNanos).toList());
   }
 
   @Test
@@ -61,13 +61,13 @@ class ProbesTest {
   void publishesANewValueUrgentlyOnceItHasLasted() {
     LoopHarness world = world("1000");
     world.measurements.put("ping", new Measurement.Value("0"));
-    long began = world.now();
+    long beganNanos = world.nowNanos();
 
     world.run(Duration.ofSeconds(6));
 
     Beat reported = firstWith(world, "0");
     assertTrue(reported.urgent());
-    Duration after = reported.uptime().minus(Duration.ofNanos(began));
+    Duration after = reported.uptime().minus(Duration.ofNanos(beganNanos));
     assertTrue(
         after.compareTo(Duration.ofSeconds(3)) >= 0 && after.compareTo(Duration.ofSeconds(5)) < 0,
         () -> "dampened for 3 s, told after " + after);

@@ -167,12 +167,12 @@ class RecoveryTest {
 
     for (int i = 0; i < waits.length; i++) {
       world.done.clear();
-      long crashed = world.now();
+      long crashed = world.nowNanos();
       world.crash("web");
       world.run(Duration.ofSeconds(31));
       LoopHarness.Done start =
           world.done.stream().filter(d -> d.action() instanceof Action.Start).findFirst().get();
-      waits[i] = Duration.ofNanos(start.at() - crashed).toSeconds();
+      waits[i] = Duration.ofNanos(start.atNanos() - crashed).toSeconds();
     }
 
     assertEquals("[0, 1, 2, 4, 8, 16, 30, 30]", Arrays.toString(waits));

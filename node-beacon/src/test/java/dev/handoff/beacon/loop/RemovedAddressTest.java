@@ -42,10 +42,10 @@ class RemovedAddressTest {
     return world;
   }
 
-  private static long at(LoopHarness world, Class<? extends Action> kind) {
+  private static long atNanos(LoopHarness world, Class<? extends Action> kind) {
     return world.done.stream()
         .filter(done -> kind.isInstance(done.action()))
-        .mapToLong(LoopHarness.Done::at)
+        .mapToLong(LoopHarness.Done::atNanos)
         .findFirst()
         .orElseThrow();
   }
@@ -53,13 +53,13 @@ class RemovedAddressTest {
   @Test
   void restoresAddressWhileDependentsKeepRunning() {
     LoopHarness world = active();
-    long removed = world.now();
+    long removed = world.nowNanos();
 
     world.remove("vip");
     world.run(Duration.ofSeconds(3));
 
     assertEquals("start vip", world.steps());
-    assertTrue(at(world, Action.Start.class) - removed <= Duration.ofMillis(50).toNanos());
+    assertTrue(atNanos(world, Action.Start.class) - removed <= Duration.ofMillis(50).toNanos());
   }
 
   @Test
@@ -80,7 +80,7 @@ class RemovedAddressTest {
     world.remove("vip");
     world.run(Duration.ofMillis(100));
 
-    assertTrue(at(world, Action.RenewLease.class) > at(world, Action.Start.class));
+    assertTrue(atNanos(world, Action.RenewLease.class) > atNanos(world, Action.Start.class));
   }
 
   @Test

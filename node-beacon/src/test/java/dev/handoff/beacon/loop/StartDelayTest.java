@@ -115,7 +115,7 @@ class StartDelayTest {
     long found =
         world.done.stream()
             .filter(d -> d.action() instanceof Action.Inspect)
-            .mapToLong(LoopHarness.Done::at)
+            .mapToLong(LoopHarness.Done::atNanos)
             .findFirst()
             .orElseThrow();
     assertEquals(List.of(7000L), runsAfter(world, found + LoopHarness.STEP.toNanos(), DELAYED));
@@ -136,7 +136,7 @@ class StartDelayTest {
   private static long startEnded(LoopHarness world) {
     return world.done.stream()
             .filter(d -> d.action() instanceof Action.Start)
-            .mapToLong(LoopHarness.Done::at)
+            .mapToLong(LoopHarness.Done::atNanos)
             .findFirst()
             .orElseThrow()
         + LoopHarness.STEP.toNanos();
@@ -145,7 +145,7 @@ class StartDelayTest {
   private static List<Long> runsAfter(LoopHarness world, long from, Monitor monitor) {
     return world.done.stream()
         .filter(d -> d.action() instanceof Action.RunMonitor run && run.monitor().equals(monitor))
-        .map(d -> Duration.ofNanos(d.at() - from).toMillis())
+        .map(d -> Duration.ofNanos(d.atNanos() - from).toMillis())
         .toList();
   }
 }

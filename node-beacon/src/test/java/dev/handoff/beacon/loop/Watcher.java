@@ -85,7 +85,7 @@ final class Watcher {
       }
     }
     if (isExclusive(start.service()) && isolation.action() == Isolation.Action.STOP) {
-      Duration silence = Duration.ofNanos(world.now() - heard);
+      Duration silence = Duration.ofNanos(world.nowNanos() - heard);
       check(silence.compareTo(isolation.after()) < 0, name + " starts after silence of " + silence);
     }
   }
@@ -104,7 +104,7 @@ final class Watcher {
   private void beat(Beat beat) {
     check(beat.sequence() > sequence, "sequence " + beat.sequence() + " after " + sequence);
     sequence = beat.sequence();
-    sent.put(sequence, world.now());
+    sent.put(sequence, world.nowNanos());
     for (ResourceReport report : beat.resources()) {
       long before = reported.getOrDefault(report.resource(), 0L);
       check(report.failures() >= before, report + " after " + before);

@@ -17,9 +17,9 @@ class InterfaceFailoverTest {
 
   private final Set<String> broken = new HashSet<>();
   private final List<String> tried = new ArrayList<>();
-  private long now;
+  private long nowNanos;
   private final InterfaceFailover paths =
-      new InterfaceFailover(List.of("ens6", "ens5", "ens4"), () -> now);
+      new InterfaceFailover(List.of("ens6", "ens5", "ens4"), () -> nowNanos);
 
   @Test
   void theFirstPathIsTakenWhileItWorks() throws Exception {
@@ -44,9 +44,9 @@ class InterfaceFailoverTest {
     tried.clear();
     broken.clear();
 
-    now += InterfaceFailover.FAILBACK_DELAY.toNanos();
+    nowNanos += InterfaceFailover.FAILBACK_DELAY.toNanos();
     send();
-    now += 1;
+    nowNanos += 1;
     send();
 
     assertEquals(List.of("ens5", "ens6"), tried);

@@ -12,7 +12,7 @@ import java.util.Set;
  * @param provider the simulated cloud
  * @param specs of its clusters
  * @param faults in the order of their time
- * @param safety how long faults go on, in nanoseconds
+ * @param safetyNanos how long faults go on, in nanoseconds
  * @param lost nodes that never come back, as {@code cluster/node}
  * @param repaired whether, when faults have stopped, an operator also cleans up after them
  */
@@ -21,7 +21,7 @@ public record ChaosScenario(
     Provider provider,
     List<ClusterSpec> specs,
     List<Fault> faults,
-    long safety,
+    long safetyNanos,
     Set<String> lost,
     boolean repaired) {
 
@@ -32,17 +32,17 @@ public record ChaosScenario(
 
   /** Returns a copy with other faults. */
   ChaosScenario with(List<Fault> others) {
-    return new ChaosScenario(seed, provider, specs, others, safety, lost, repaired);
+    return new ChaosScenario(seed, provider, specs, others, safetyNanos, lost, repaired);
   }
 
   /** Returns a copy with other clusters. */
   ChaosScenario of(List<ClusterSpec> others) {
-    return new ChaosScenario(seed, provider, others, faults, safety, lost, repaired);
+    return new ChaosScenario(seed, provider, others, faults, safetyNanos, lost, repaired);
   }
 
   /** Returns a copy with other permanently lost nodes. */
   ChaosScenario losing(Set<String> others) {
-    return new ChaosScenario(seed, provider, specs, faults, safety, others, repaired);
+    return new ChaosScenario(seed, provider, specs, faults, safetyNanos, others, repaired);
   }
 
   /** Returns a copy with another length of the safety phase. */
@@ -52,7 +52,7 @@ public record ChaosScenario(
 
   /** Returns a copy with or without an operator who cleans up. */
   ChaosScenario repairing(boolean byOperator) {
-    return new ChaosScenario(seed, provider, specs, faults, safety, lost, byOperator);
+    return new ChaosScenario(seed, provider, specs, faults, safetyNanos, lost, byOperator);
   }
 
   /** Whether a fault strikes the peer link of a cluster that has at least two nodes. */

@@ -56,7 +56,7 @@ final class FaultInjector {
       cloud
           .queue()
           .at(
-              fault.at(),
+              fault.atNanos(),
               () -> {
                 begin(fault);
                 schedule(faults);
@@ -80,14 +80,14 @@ final class FaultInjector {
     cloud.history().emit(new Fact.FaultBegan(spec.cluster(), fault, description));
     Active begun = new Active(fault, inject(fault, spec));
     active.add(begun);
-    cloud.queue().at(fault.until(), () -> end(begun));
+    cloud.queue().at(fault.untilNanos(), () -> end(begun));
   }
 
   private void end(Active one) {
     if (active.remove(one)) {
       ClusterSpec spec = scenario.specs().get(one.fault.cluster());
       one.end.run();
-      if (one.fault.lasting() > 0 && lasts(one.fault.kind())) {
+      if (one.fault.lastingNanos() > 0 && lasts(one.fault.kind())) {
         cloud
             .history()
             .emit(new Fact.FaultEnded(spec.cluster(), one.fault, description(one.fault, spec)));
@@ -140,7 +140,7 @@ final class FaultInjector {
         cloud
             .queue()
             .after(
-                fault.lasting() * 10,
+                fault.lastingNanos() * 10,
                 () -> {
                   if (!over) {
                     operate(spec, setAndUndo.getLast());

@@ -212,7 +212,7 @@ public final class Functions implements Machine.Controller {
         .note(
             new Violation(
                 Invariants.NOTHING_CRASHES,
-                cloud.queue().now(),
+                cloud.queue().nowNanos(),
                 cluster,
                 "function " + number + ": " + e + where));
   }

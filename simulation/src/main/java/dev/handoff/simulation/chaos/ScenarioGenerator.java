@@ -91,9 +91,9 @@ public final class ScenarioGenerator {
   private ChaosScenario calm() {
     List<ClusterSpec> specs =
         List.of(linked(Specs.calm("cluster1", provider, new SeededRandom(seed).fork("spec1"))));
-    long safety = random.between(MIN_CALM, MAX_CALM).toNanos();
-    long meanGap = random.between(Duration.ofMinutes(30), Duration.ofHours(6)).toNanos();
-    return scene(specs, safety, meanGap, true);
+    long safetyNanos = random.between(MIN_CALM, MAX_CALM).toNanos();
+    long meanGapNanos = random.between(Duration.ofMinutes(30), Duration.ofHours(6)).toNanos();
+    return scene(specs, safetyNanos, meanGapNanos, true);
   }
 
   private ChaosScenario crowded() {
@@ -102,9 +102,9 @@ public final class ScenarioGenerator {
             .mapToObj(
                 i -> Specs.calm("cluster" + i, provider, new SeededRandom(seed).fork("spec" + i)))
             .toList();
-    long safety = random.between(Duration.ofMinutes(15), Duration.ofMinutes(30)).toNanos();
-    long meanGap = random.between(Duration.ofMillis(500), Duration.ofSeconds(5)).toNanos();
-    return scene(specs, safety, meanGap, true);
+    long safetyNanos = random.between(Duration.ofMinutes(15), Duration.ofMinutes(30)).toNanos();
+    long meanGapNanos = random.between(Duration.ofMillis(500), Duration.ofSeconds(5)).toNanos();
+    return scene(specs, safetyNanos, meanGapNanos, true);
   }
 
   private ChaosScenario dense() {
@@ -115,25 +115,25 @@ public final class ScenarioGenerator {
                 i -> Specs.draw("cluster" + i, provider, new SeededRandom(seed).fork("spec" + i)))
             .map(this::linked)
             .toList();
-    long interval =
+    long intervalNanos =
         specs.stream().mapToLong(spec -> spec.beat().interval().toNanos()).min().orElseThrow();
     // Frequent beats cost more, so the duration is scaled to the beat interval.
-    Duration longest = Duration.ofNanos(interval).multipliedBy(1_500L / clusters + 1);
-    long safety =
+    Duration longest = Duration.ofNanos(intervalNanos).multipliedBy(1_500L / clusters + 1);
+    long safetyNanos =
         Math.clamp(
             random.between(longest.dividedBy(2), longest).toNanos(),
             Duration.ofMinutes(15).toNanos(),
             MAX_DURATION.toNanos());
-    long meanGap = random.between(Duration.ofSeconds(20), Duration.ofMinutes(6)).toNanos();
-    List<Fault> faults = faults(specs, safety, meanGap);
+    long meanGapNanos = random.between(Duration.ofSeconds(20), Duration.ofMinutes(6)).toNanos();
+    List<Fault> faults = faults(specs, safetyNanos, meanGapNanos);
     Set<String> lost = lost(specs);
-    return new ChaosScenario(seed, provider, specs, faults, safety, lost, random.chance(0.6));
+    return new ChaosScenario(seed, provider, specs, faults, safetyNanos, lost, random.chance(0.6));
   }
 
   private ChaosScenario scene(
-      List<ClusterSpec> specs, long safety, long meanGap, boolean repaired) {
-    List<Fault> faults = faults(specs, safety, meanGap);
-    return new ChaosScenario(seed, provider, specs, faults, safety, lost(specs), repaired);
+      List<ClusterSpec> specs, long safetyNanos, long meanGapNanos, boolean repaired) {
+    List<Fault> faults = faults(specs, safetyNanos, meanGapNanos);
+    return new ChaosScenario(seed, provider, specs, faults, safetyNanos, lost(specs), repaired);
   }
 
   /** Below the threshold of self-preservation. */
@@ -156,7 +156,7 @@ public final class ScenarioGenerator {
     return lost;
   }
 
-  private List<Fault> faults(List<ClusterSpec> specs, long safety, long meanGap) {
+  private List<Fault> faults(List<ClusterSpec> specs, long safetyNanos, long meanGapNanos) {
     List<FaultKind> kinds = new ArrayList<>();
     double share = 0.1 + 0.5 * random.fraction();
     double linkShare = isLinked(seed) ? 0.6 : 0;
@@ -175,20 +175,25 @@ public final class ScenarioGenerator {
       kinds.add(FaultKind.NODE_CRASH);
     }
     List<Fault> faults = new ArrayList<>();
-    long at = Duration.ofMinutes(2).toNanos();
-    while (at < safety) {
-      faults.add(fault(random.pick(kinds), at, safety, specs));
-      at += random.chance(0.2) ? random.between(0, 3_000_000_000L) : random.between(0, 2 * meanGap);
+    long atNanos = Duration.ofMinutes(2).toNanos();
+    while (atNanos < safetyNanos) {
+      faults.add(fault(random.pick(kinds), atNanos, safetyNanos, specs));
+      atNanos +=
+          random.chance(0.2)
+              ? random.between(0, 3_000_000_000L)
+              : random.between(0, 2 * meanGapNanos);
     }
-    faults.sort(Comparator.comparingLong(Fault::at));
+    faults.sort(Comparator.comparingLong(Fault::atNanos));
     return faults;
   }
 
-  private Fault fault(FaultKind kind, long at, long safety, List<ClusterSpec> specs) {
+  private Fault fault(FaultKind kind, long atNanos, long safetyNanos, List<ClusterSpec> specs) {
     int cluster = random.below(specs.size());
-    long longest =
+    long longestNanos =
         random.chance(0.7) ? Duration.ofSeconds(90).toNanos() : Duration.ofMinutes(12).toNanos();
-    long lasting = Math.min(random.between(Duration.ofSeconds(1).toNanos(), longest), safety - at);
+    long lastingNanos =
+        Math.min(
+            random.between(Duration.ofSeconds(1).toNanos(), longestNanos), safetyNanos - atNanos);
     double strength =
         switch (kind) {
           case FUNCTION_KILLED -> 0.02 + 0.3 * random.fraction();
@@ -198,8 +203,8 @@ public final class ScenarioGenerator {
         };
     return new Fault(
         kind,
-        at,
-        lasting,
+        atNanos,
+        lastingNanos,
         cluster,
         random.below(specs.get(cluster).nodes().size()),
         strength,

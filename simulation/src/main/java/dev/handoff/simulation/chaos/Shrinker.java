@@ -18,8 +18,8 @@ final class Shrinker {
   /** Maximum number of reruns of a scenario. */
   private static final int MAX_RUNS = 800;
 
-  private static final long SETTLING = Duration.ofMinutes(5).toNanos();
-  private static final long MIN_FAULT_DURATION = Duration.ofSeconds(1).toNanos();
+  private static final long SETTLING_NANOS = Duration.ofMinutes(5).toNanos();
+  private static final long MIN_FAULT_DURATION_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Chaos chaos;
   private final Violation violation;
@@ -42,8 +42,8 @@ final class Shrinker {
   }
 
   private void shrink() {
-    long broken = violation.at();
-    tryScene(best.with(best.faults().stream().filter(f -> f.at() <= broken).toList()));
+    long brokenNanos = violation.atNanos();
+    tryScene(best.with(best.faults().stream().filter(f -> f.atNanos() <= brokenNanos).toList()));
     end();
     newest();
     faults();
@@ -58,9 +58,10 @@ final class Shrinker {
 
   /** Tries to cut the time after the last fault. */
   private void end() {
-    long last = best.faults().stream().mapToLong(Fault::until).max().orElse(0) + SETTLING;
-    if (last < best.safety()) {
-      tryScene(best.lasting(last));
+    long lastNanos =
+        best.faults().stream().mapToLong(Fault::untilNanos).max().orElse(0) + SETTLING_NANOS;
+    if (lastNanos < best.safetyNanos()) {
+      tryScene(best.lasting(lastNanos));
     }
   }
 
@@ -102,8 +103,8 @@ final class Shrinker {
     for (int i = 0; i < best.faults().size(); i++) {
       int index = i;
       boolean shorter = true;
-      while (shorter && best.faults().get(i).lasting() > MIN_FAULT_DURATION) {
-        shorter = tryScene(changed(index, f -> f.lasting(f.lasting() / 2)));
+      while (shorter && best.faults().get(i).lastingNanos() > MIN_FAULT_DURATION_NANOS) {
+        shorter = tryScene(changed(index, f -> f.lasting(f.lastingNanos() / 2)));
       }
     }
   }

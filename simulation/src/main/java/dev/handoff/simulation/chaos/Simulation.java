@@ -49,7 +49,7 @@ final class Simulation {
   /** The largest error of a function's wall clock, and so of the times that it stored. */
   private static final Duration MAX_SKEW = Duration.ofMinutes(10);
 
-  private static final long A_MINUTE = Bounds.SCHEDULE.toNanos();
+  private static final long A_MINUTE_NANOS = Bounds.SCHEDULE.toNanos();
 
   private static final Duration STABLE_FOR = Duration.ofMinutes(3);
 
@@ -93,13 +93,13 @@ final class Simulation {
 
   private Result run() {
     begin();
-    queue.runUntil(scenario.safety());
+    queue.runUntil(scenario.safetyNanos());
     heal();
     checkConvergence();
     functions.end();
     return new Result(
         scenario,
-        queue.now(),
+        queue.nowNanos(),
         queue.digest(),
         history.violations(),
         history.tally(),
@@ -137,7 +137,9 @@ final class Simulation {
       case OCI ->
           functions.alarm(
               spec.cluster(),
-              () -> ofCluster.values().stream().anyMatch(machine -> machine.quietFor() > A_MINUTE));
+              () ->
+                  ofCluster.values().stream()
+                      .anyMatch(machine -> machine.quietForNanos() > A_MINUTE_NANOS));
     }
   }
 
@@ -186,13 +188,13 @@ final class Simulation {
 
   /** The clusters must converge within the bound, and then stay converged. */
   private void checkConvergence() {
-    long healed = queue.now();
+    long healedNanos = queue.nowNanos();
     Set<String> open = new TreeSet<>();
     scenario.specs().forEach(spec -> open.add(spec.cluster()));
     Set<String> undecided = new TreeSet<>();
     while (!open.isEmpty()) {
-      queue.runUntil(queue.now() + Bounds.SCHEDULE.toNanos());
-      Duration passed = Duration.ofNanos(queue.now() - healed);
+      queue.runUntil(queue.nowNanos() + Bounds.SCHEDULE.toNanos());
+      Duration passed = Duration.ofNanos(queue.nowNanos() - healedNanos);
       for (ClusterSpec spec : scenario.specs()) {
         if (open.contains(spec.cluster())) {
           if (!isInForce(spec)) {
@@ -214,17 +216,17 @@ final class Simulation {
         }
       }
     }
-    queue.runUntil(queue.now() + STABLE_FOR.toNanos());
+    queue.runUntil(queue.nowNanos() + STABLE_FOR.toNanos());
     for (ClusterSpec spec : scenario.specs()) {
       if (!isInForce(spec) && mayComeLate()) {
         // A command landed after the cluster had converged. The operator applies the spec again.
         runWithRetry(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
-        queue.runUntil(queue.now() + bound(spec).toNanos());
+        queue.runUntil(queue.nowNanos() + bound(spec).toNanos());
       }
       boolean changes = forgetsFailures(spec) || undecided.contains(spec.cluster());
       if (!problems(spec).isEmpty() && changes) {
         // An expired failure, a new report or the end of parking may have begun another handover.
-        queue.runUntil(queue.now() + Bounds.convergence(spec).toNanos());
+        queue.runUntil(queue.nowNanos() + Bounds.convergence(spec).toNanos());
       }
       List<String> problems = problems(spec);
       if (!problems.isEmpty()) {
@@ -233,7 +235,7 @@ final class Simulation {
     }
     if (history.hasPending()) {
       // Committed a moment ago.
-      queue.runUntil(queue.now() + Bounds.DELIVERY.toNanos());
+      queue.runUntil(queue.nowNanos() + Bounds.DELIVERY.toNanos());
     }
     history.end();
   }
@@ -313,6 +315,7 @@ final class Simulation {
   }
 
   private void broken(ClusterSpec spec, String message) {
-    history.note(new Violation(Invariants.ACTIVE_IN_TIME, queue.now(), spec.cluster(), message));
+    history.note(
+        new Violation(Invariants.ACTIVE_IN_TIME, queue.nowNanos(), spec.cluster(), message));
   }
 }

@@ -48,14 +48,14 @@ final class Specs {
 
   private final SeededRandom random;
   private final Provider provider;
-  private final long interval;
+  private final long intervalMillis;
   private final Isolation.Action isolation;
   private final boolean probing;
 
-  private Specs(SeededRandom random, Provider provider, long interval) {
+  private Specs(SeededRandom random, Provider provider, long intervalMillis) {
     this.random = random;
     this.provider = provider;
-    this.interval = interval;
+    this.intervalMillis = intervalMillis;
     this.probing = random.chance(0.2);
     this.isolation =
         random.pick(
@@ -89,8 +89,8 @@ final class Specs {
         IntStream.rangeClosed(1, random.pick(List.of(1, 1, 1, 2, 3)))
             .mapToObj(i -> group(cluster, "group" + i, i))
             .toList();
-    Duration after = Duration.ofMillis(interval * random.between(20, 30) / 10);
-    Duration timeout = Duration.ofMillis(interval * random.between(20, 50) / 10);
+    Duration after = Duration.ofMillis(intervalMillis * random.between(20, 30) / 10);
+    Duration timeout = Duration.ofMillis(intervalMillis * random.between(20, 50) / 10);
     Isolation rule = new Isolation(after, isolation);
     if (isolation != Isolation.Action.IGNORE) {
       for (GroupSpec group : groups) {
@@ -100,7 +100,7 @@ final class Specs {
     }
     return new ClusterSpec(
         cluster,
-        new BeatSpec(Duration.ofMillis(interval), timeout),
+        new BeatSpec(Duration.ofMillis(intervalMillis), timeout),
         rule,
         random.chance(0.25) ? Fencing.STOP : Fencing.NONE,
         new Limits((int) random.between(2, 5), Duration.ofMinutes(random.between(5, 40))),
@@ -175,7 +175,7 @@ final class Specs {
                   : List.of(table(cluster + "-1"), table(cluster + "-2")));
       case 1 ->
           new Address.PrivateIp(
-              name, subnet(cluster) + number, interval < SLOW_INTERVAL ? 24 : null);
+              name, subnet(cluster) + number, intervalMillis < SLOW_INTERVAL ? 24 : null);
       default -> {
         // One Elastic IP for each private IP of an interface: the first may have the primary one.
         String privateIp = number == FIRST_ADDRESS ? null : subnet(cluster) + (100 + number);
@@ -197,15 +197,15 @@ final class Specs {
   }
 
   private Service service(String name) {
-    long unit = Math.max(interval, 1_000);
+    long unitMillis = Math.max(intervalMillis, 1_000);
     Service.Runs runs = random.chance(0.2) ? Service.Runs.EVERYWHERE : Service.Runs.ACTIVE;
     boolean supervised = random.chance(0.6);
-    Duration every = Duration.ofMillis(unit * random.between(1, 5));
+    Duration every = Duration.ofMillis(unitMillis * random.between(1, 5));
     Monitor monitor =
         new Monitor(
             new Monitor.Check.Own(),
             every,
-            Duration.ofMillis(unit * random.between(10, 30) / 10),
+            Duration.ofMillis(unitMillis * random.between(10, 30) / 10),
             random.chance(0.85)
                 ? Monitor.OnFail.RESTART
                 : random.pick(List.of(Monitor.OnFail.values())),
@@ -224,7 +224,7 @@ final class Specs {
   }
 
   private Probe probe() {
-    Duration every = Duration.ofMillis(Math.max(interval, 1_000));
+    Duration every = Duration.ofMillis(Math.max(intervalMillis, 1_000));
     return new Probe.Ping(
         PING, List.of("192.168.0.1"), 1000, new Probe.Timing(every.multipliedBy(2), every, every));
   }

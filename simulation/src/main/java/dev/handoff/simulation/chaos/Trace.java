@@ -36,7 +36,7 @@ public final class Trace {
     lines.add("BROKEN      " + violation.invariant());
     lines.add("seed        " + smallest.seed());
     lines.add("replay      " + replay(smallest.seed(), smallest.provider()));
-    lines.add("in full     %s: %s".formatted(time(violation.at()), cut(violation.words())));
+    lines.add("in full     %s: %s".formatted(time(violation.atNanos()), cut(violation.words())));
     lines.add(
         "shrunk to   %d of %d faults: %s"
             .formatted(
@@ -80,7 +80,8 @@ public final class Trace {
   }
 
   private static List<String> timeline(List<History.Line> all, Violation violation) {
-    List<History.Line> lines = all.stream().filter(line -> line.at() <= violation.at()).toList();
+    List<History.Line> lines =
+        all.stream().filter(line -> line.atNanos() <= violation.atNanos()).toList();
     int close = Math.max(0, lines.size() - CONTEXT_LINES);
     List<String> output = new ArrayList<>();
     int leftOut = 0;
@@ -92,7 +93,7 @@ public final class Trace {
           output.add("              (%,d lines left out)".formatted(leftOut));
         }
         leftOut = 0;
-        output.add("%12s  %s".formatted(time(line.at()), cut(line.words())));
+        output.add("%12s  %s".formatted(time(line.atNanos()), cut(line.words())));
       } else {
         leftOut++;
       }

@@ -21,14 +21,14 @@ public final class GroundTruth {
   private final Map<String, NodeGroundTruth> nodes = new HashMap<>();
   private final Map<String, Seen> seen = new HashMap<>();
   private final Map<String, Long> strayed = new HashMap<>();
-  private long clocksWrong = Long.MIN_VALUE / 2;
+  private long clocksWrongNanos = Long.MIN_VALUE / 2;
   private @Nullable ClusterRecord record;
 
   /** When the record last got another start of its grace window, in nanoseconds. */
-  private long graceBegan;
+  private long graceBeganNanos;
 
   /** A node's last beat, and when it was first committed. */
-  private record Seen(LastBeat beat, long at) {}
+  private record Seen(LastBeat beat, long atNanos) {}
 
   public GroundTruth(ClusterSpec spec) {
     this.spec = spec;
@@ -49,10 +49,10 @@ public final class GroundTruth {
     return record;
   }
 
-  void committed(@Nullable ClusterRecord next, long at) {
+  void committed(@Nullable ClusterRecord next, long atNanos) {
     Instant grace = record == null ? null : record.graceSince();
     if (next != null && !Objects.equals(next.graceSince(), grace)) {
-      graceBegan = at;
+      graceBeganNanos = atNanos;
     }
     record = next;
     if (next == null) {
@@ -66,8 +66,9 @@ public final class GroundTruth {
           LastBeat lastBeat = node.lastBeat();
           if (lastBeat == null) {
             seen.remove(name);
-          } else if (!isNewest(name, seen.get(name)) || !isNewest(name, new Seen(lastBeat, at))) {
-            seen.put(name, new Seen(lastBeat, at));
+          } else if (!isNewest(name, seen.get(name))
+              || !isNewest(name, new Seen(lastBeat, atNanos))) {
+            seen.put(name, new Seen(lastBeat, atNanos));
           }
         });
   }
@@ -78,8 +79,8 @@ public final class GroundTruth {
   }
 
   /** Notes that function clocks were wrong at this time. That may only cause delays. */
-  public void clocksWrong(long at) {
-    clocksWrong = Math.max(clocksWrong, at);
+  public void clocksWrong(long atNanos) {
+    clocksWrongNanos = Math.max(clocksWrongNanos, atNanos);
   }
 
   /**
@@ -92,10 +93,11 @@ public final class GroundTruth {
     if (view.record() == null || known == null || !isNewest(node, known)) {
       return false;
     }
-    long since = Math.max(known.at, graceBegan);
+    long sinceNanos = Math.max(known.atNanos, graceBeganNanos);
     BeatSpec beat = view.record().spec().beat();
     Duration timeout = beat.timeout().plus(beat.quietDelay());
-    return view.begun() - since > timeout.plus(MARGIN).toNanos() && clocksWrong < since;
+    return view.begunNanos() - sinceNanos > timeout.plus(MARGIN).toNanos()
+        && clocksWrongNanos < sinceNanos;
   }
 
   /**
@@ -107,12 +109,12 @@ public final class GroundTruth {
     return known != null
         && known.beat.boot().equals(truth.boot())
         && known.beat.sequence() >= truth.sequence()
-        && truth.lastArrival() <= known.at;
+        && truth.lastArrivalNanos() <= known.atNanos;
   }
 
   /** An address was not at its owner, at this moment. */
-  public void strayed(String address, long at) {
-    strayed.put(address, at);
+  public void strayed(String address, long atNanos) {
+    strayed.put(address, atNanos);
   }
 
   long strayed(String address) {

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public final class History {
 
   /** A line of the timeline. A shortened timeline keeps the headlines. */
-  public record Line(long at, String cluster, String words, boolean headline) {}
+  public record Line(long atNanos, String cluster, String words, boolean headline) {}
 
   private final EventQueue queue;
   private final boolean recording;
@@ -55,7 +55,7 @@ public final class History {
             fact instanceof Fact.FaultBegan
                 || fact instanceof Fact.Healed
                 || fact instanceof Fact.Commanded;
-        lines.add(new Line(queue.now(), fact.cluster(), line, headline));
+        lines.add(new Line(queue.nowNanos(), fact.cluster(), line, headline));
       }
     }
     tally.see(fact);
@@ -65,7 +65,7 @@ public final class History {
       show(fact, fact.cluster());
     }
     if (fact instanceof Fact.Committed committed) {
-      truth(fact.cluster()).committed(committed.after(), queue.now());
+      truth(fact.cluster()).committed(committed.after(), queue.nowNanos());
       if (committed.isRestore()) {
         truth(fact.cluster()).restored();
       }
@@ -94,13 +94,13 @@ public final class History {
   private Invariant.Violations verdicts(String invariant, String cluster) {
     return new Invariant.Violations() {
       @Override
-      public long now() {
-        return queue.now();
+      public long nowNanos() {
+        return queue.nowNanos();
       }
 
       @Override
       public void report(String text) {
-        note(new Violation(invariant, queue.now(), cluster, text));
+        note(new Violation(invariant, queue.nowNanos(), cluster, text));
       }
     };
   }
@@ -110,7 +110,7 @@ public final class History {
     if (violations.putIfAbsent(violation.invariant(), violation) == null && recording) {
       lines.add(
           new Line(
-              violation.at(),
+              violation.atNanos(),
               violation.cluster(),
               "BROKEN " + violation.invariant() + ": " + violation.words(),
               true));
@@ -119,7 +119,7 @@ public final class History {
 
   public List<Violation> violations() {
     return violations.values().stream()
-        .sorted(Comparator.comparingLong(Violation::at).thenComparing(Violation::invariant))
+        .sorted(Comparator.comparingLong(Violation::atNanos).thenComparing(Violation::invariant))
         .toList();
   }
 

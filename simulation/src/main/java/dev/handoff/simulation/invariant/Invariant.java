@@ -23,7 +23,7 @@ public interface Invariant {
   interface Violations {
 
     /** The moment of the fact, in nanoseconds. */
-    long now();
+    long nowNanos();
 
     void report(String message);
   }

@@ -48,7 +48,7 @@ final class NeverTwice implements Invariant {
     for (String name : others) {
       NodeGroundTruth other = truth.node(name);
       if (Stream.of(starter, other)
-          .anyMatch(node -> wasUnresponsive(spec, node, violations.now()))) {
+          .anyMatch(node -> wasUnresponsive(spec, node, violations.nowNanos()))) {
         starter.doubled(changed.service());
         other.doubled(changed.service());
       } else if (!isUnmanaged(record, name, other, changed.service())) {
@@ -63,10 +63,11 @@ final class NeverTwice implements Invariant {
    * had no beacon or no plan, or could not kill a service, but not one that the store has lost
    * track of.
    */
-  private static boolean wasUnresponsive(ClusterSpec spec, NodeGroundTruth node, long now) {
+  private static boolean wasUnresponsive(ClusterSpec spec, NodeGroundTruth node, long nowNanos) {
     Duration catchUp = spec.beat().timeout().multipliedBy(2).plus(stopTime(spec)).plusMinutes(1);
     return node.isForgotten()
-        || (spec.fence() == Fencing.NONE && node.wasUnresponsiveSince(now - catchUp.toNanos()));
+        || (spec.fence() == Fencing.NONE
+            && node.wasUnresponsiveSince(nowNanos - catchUp.toNanos()));
   }
 
   /**

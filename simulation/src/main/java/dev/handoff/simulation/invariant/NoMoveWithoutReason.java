@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class NoMoveWithoutReason implements Invariant {
 
   /** A silence may have ended while the function that saw it was paused. */
-  private static final long RECENT = Duration.ofMinutes(4).toNanos();
+  private static final long RECENT_NANOS = Duration.ofMinutes(4).toNanos();
 
-  private static final long QUIET = Duration.ofMinutes(10).toNanos();
+  private static final long QUIET_NANOS = Duration.ofMinutes(10).toNanos();
 
-  private long lastDisturbance;
+  private long lastDisturbanceNanos;
 
   @Override
   public String name() {
@@ -30,7 +30,7 @@ final class NoMoveWithoutReason implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.FaultBegan _, Fact.FaultEnded _, Fact.Healed _, Fact.Commanded _ ->
-          lastDisturbance = violations.now();
+          lastDisturbanceNanos = violations.nowNanos();
       case Fact.Committed committed when committed.after() != null && !committed.isRestore() ->
           committed.entries().forEach(entry -> check(entry, committed, truth, violations));
       default -> {}
@@ -45,11 +45,11 @@ final class NoMoveWithoutReason implements Invariant {
       Optional<String> wrong =
           record == null
               ? Optional.empty()
-              : wrong(begun, committed, record, truth, violations.now());
+              : wrong(begun, committed, record, truth, violations.nowNanos());
       wrong.ifPresent(why -> violations.report(entry.details() + ", but " + why));
     }
     if (entry.details() instanceof ClusterEvent.NodeSilent silent
-        && !wasSilent(silent.node(), committed.after(), truth, violations.now())) {
+        && !wasSilent(silent.node(), committed.after(), truth, violations.nowNanos())) {
       violations.report(silent.node() + " was declared unreachable, but its beats came");
     }
   }
@@ -59,18 +59,20 @@ final class NoMoveWithoutReason implements Invariant {
       Fact.Committed committed,
       ClusterRecord record,
       GroundTruth truth,
-      long now) {
+      long nowNanos) {
     return switch (begun.cause()) {
-      case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, now) ->
+      case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, nowNanos) ->
           Optional.of("its beats came");
-      case Cause.NodeLeft c when truth.node(c.node()).left() < 0 -> Optional.of("it never left");
+      case Cause.NodeLeft c when truth.node(c.node()).leftNanos() < 0 ->
+          Optional.of("it never left");
       case Cause.NodeRebooted c when !hasRebooted(truth.node(c.node()), begun.group(), committed) ->
           Optional.of("it has not");
       case Cause.ServiceFailed c when !truth.node(c.node()).wasFaulted(c.resource()) ->
           Optional.of("nothing was wrong with it");
       case Cause.BetterNode _, Cause.NoEligibleNode _, Cause.StartFailed _
-          when isQuiet(begun.group(), record, now) ->
-          Optional.of("nothing had happened for " + Duration.ofNanos(now - lastDisturbance));
+          when isQuiet(begun.group(), record, nowNanos) ->
+          Optional.of(
+              "nothing had happened for " + Duration.ofNanos(nowNanos - lastDisturbanceNanos));
       default -> Optional.empty();
     };
   }
@@ -87,20 +89,20 @@ final class NoMoveWithoutReason implements Invariant {
   }
 
   private static boolean wasSilent(
-      String node, @Nullable ClusterRecord record, GroundTruth truth, long now) {
+      String node, @Nullable ClusterRecord record, GroundTruth truth, long nowNanos) {
     if (record == null) {
       return true;
     }
-    long timeout = record.spec().beat().timeout().toNanos();
+    long timeoutNanos = record.spec().beat().timeout().toNanos();
     if (truth.spec().beat().link() != null) {
       // Long gaps between beats are normal here. Faults of the link alone are no reason.
-      return truth.node(node).wasImpairedSince(now - RECENT);
+      return truth.node(node).wasImpairedSince(nowNanos - RECENT_NANOS);
     }
-    return truth.node(node).wasSilentFor(timeout / 10 * 9, now - RECENT, now);
+    return truth.node(node).wasSilentFor(timeoutNanos / 10 * 9, nowNanos - RECENT_NANOS, nowNanos);
   }
 
   /** Whether nothing has happened and nothing has expired. */
-  private boolean isQuiet(String name, ClusterRecord record, long now) {
+  private boolean isQuiet(String name, ClusterRecord record, long nowNanos) {
     Assignment group = record.group(name);
     Duration startTime = record.spec().group(name).map(GroupSpec::startTime).orElse(Duration.ZERO);
     boolean runsOut =
@@ -113,6 +115,8 @@ final class NoMoveWithoutReason implements Invariant {
         record.spec().groups().stream()
             .flatMap(g -> g.services().stream())
             .anyMatch(s -> s.runs() == Service.Runs.EVERYWHERE);
-    return !runsOut && !external && now - lastDisturbance > QUIET + 2 * startTime.toNanos();
+    return !runsOut
+        && !external
+        && nowNanos - lastDisturbanceNanos > QUIET_NANOS + 2 * startTime.toNanos();
   }
 }

@@ -15,9 +15,9 @@ public final class NodeGroundTruth {
   private static final int MAX_SILENCES = 16;
 
   /** A time in which the store got no beat of the node. */
-  record Silence(long from, long to) {}
+  record Silence(long fromNanos, long toNanos) {}
 
-  private final long minSilence;
+  private final long minSilenceNanos;
   private final Deque<Silence> silences = new ArrayDeque<>();
   private final Map<String, Integer> faults = new HashMap<>();
   private final Set<String> running = new TreeSet<>();
@@ -29,17 +29,17 @@ public final class NodeGroundTruth {
   private String lastBoot = "";
   private String boot = "";
   private long sequence;
-  private long lastArrival = -1;
-  private long left = Long.MIN_VALUE;
+  private long lastArrivalNanos = -1;
+  private long leftNanos = Long.MIN_VALUE;
   private boolean forgotten;
-  private long impairedUntil = Long.MAX_VALUE;
+  private long impairedUntilNanos = Long.MAX_VALUE;
   private int unresponsive;
   private boolean planLost;
-  private long lastUnresponsive = Long.MIN_VALUE / 2;
+  private long lastUnresponsiveNanos = Long.MIN_VALUE / 2;
 
   /** Silences shorter than {@code worthNoting} are not remembered. */
-  NodeGroundTruth(long minSilence) {
-    this.minSilence = minSilence;
+  NodeGroundTruth(long minSilenceNanos) {
+    this.minSilenceNanos = minSilenceNanos;
   }
 
   /** The machine is switched on. */
@@ -66,21 +66,21 @@ public final class NodeGroundTruth {
   }
 
   /** A beat has arrived in the store. */
-  public void arrived(String ofBoot, long ofSequence, boolean leaving, long at) {
-    if (lastArrival >= 0 && at - lastArrival >= minSilence) {
-      silences.addLast(new Silence(lastArrival, at));
+  public void arrived(String ofBoot, long ofSequence, boolean leaving, long atNanos) {
+    if (lastArrivalNanos >= 0 && atNanos - lastArrivalNanos >= minSilenceNanos) {
+      silences.addLast(new Silence(lastArrivalNanos, atNanos));
       if (silences.size() > MAX_SILENCES) {
         silences.removeFirst();
       }
     }
-    lastArrival = at;
+    lastArrivalNanos = atNanos;
     if (seenBoots.add(ofBoot) && !ofBoot.equals(lastBoot)) {
       overtaken.add(ofBoot);
     }
     boot = ofBoot;
     sequence = ofSequence;
     if (leaving) {
-      left = at;
+      leftNanos = atNanos;
     }
   }
 
@@ -94,19 +94,20 @@ public final class NodeGroundTruth {
   }
 
   /** Negative: none has ever arrived. */
-  public long lastArrival() {
-    return lastArrival;
+  public long lastArrivalNanos() {
+    return lastArrivalNanos;
   }
 
   /** Returns when the node last announced a shutdown. */
-  long left() {
-    return left;
+  long leftNanos() {
+    return leftNanos;
   }
 
   /** Whether it was silent for so long without a break, at some moment since then. */
-  boolean wasSilentFor(long nanos, long since, long now) {
-    return now - lastArrival >= nanos
-        || silences.stream().anyMatch(s -> s.to() >= since && s.to() - s.from() >= nanos);
+  boolean wasSilentFor(long nanos, long sinceNanos, long nowNanos) {
+    return nowNanos - lastArrivalNanos >= nanos
+        || silences.stream()
+            .anyMatch(s -> s.toNanos() >= sinceNanos && s.toNanos() - s.fromNanos() >= nanos);
   }
 
   /** A service was made to fail, by the plan or as a consequence of it. */
@@ -192,35 +193,35 @@ public final class NodeGroundTruth {
     unresponsive++;
   }
 
-  public void endUnresponsive(long at) {
+  public void endUnresponsive(long atNanos) {
     unresponsive--;
-    lastUnresponsive = at;
+    lastUnresponsiveNanos = atNanos;
   }
 
   /** Notes that a fault has just kept the node from stopping a service in time. */
-  public void wasUnresponsive(long at) {
-    lastUnresponsive = Math.max(lastUnresponsive, at);
+  public void wasUnresponsive(long atNanos) {
+    lastUnresponsiveNanos = Math.max(lastUnresponsiveNanos, atNanos);
   }
 
   /** Notes whether the beacon lacks the plan of running services, and so cannot stop them. */
-  public void planLost(boolean lost, long at) {
+  public void planLost(boolean lost, long atNanos) {
     if (planLost) {
-      wasUnresponsive(at);
+      wasUnresponsive(atNanos);
     }
     planLost = lost;
   }
 
   /** Whether the node was unresponsive at any time since then. */
-  boolean wasUnresponsiveSince(long since) {
-    return unresponsive > 0 || planLost || lastUnresponsive >= since;
+  boolean wasUnresponsiveSince(long sinceNanos) {
+    return unresponsive > 0 || planLost || lastUnresponsiveNanos >= sinceNanos;
   }
 
   /** Notes whether the node is down, or has a faulty connection to the store. */
-  public void impaired(boolean impaired, long at) {
-    impairedUntil = impaired ? Long.MAX_VALUE : Math.min(impairedUntil, at);
+  public void impaired(boolean impaired, long atNanos) {
+    impairedUntilNanos = impaired ? Long.MAX_VALUE : Math.min(impairedUntilNanos, atNanos);
   }
 
-  boolean wasImpairedSince(long since) {
-    return impairedUntil >= since;
+  boolean wasImpairedSince(long sinceNanos) {
+    return impairedUntilNanos >= sinceNanos;
   }
 }

@@ -29,7 +29,7 @@ final class ServedOrReported implements Invariant {
   private final Map<String, String> unresolved = new HashMap<>();
 
   private final Map<String, Long> lastServed = new HashMap<>();
-  private long quietSince;
+  private long quietSinceNanos;
 
   @Override
   public String name() {
@@ -39,10 +39,13 @@ final class ServedOrReported implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
-      case Fact.FaultBegan began -> quietSince = Math.max(quietSince, began.fault().until());
-      case Fact.Commanded _, Fact.Healed _ -> quietSince = Math.max(quietSince, violations.now());
+      case Fact.FaultBegan began ->
+          quietSinceNanos = Math.max(quietSinceNanos, began.fault().untilNanos());
+      case Fact.Commanded _, Fact.Healed _ ->
+          quietSinceNanos = Math.max(quietSinceNanos, violations.nowNanos());
       case Fact.Received received -> note(received.alert());
-      case Fact.FunctionBegan _ when violations.now() > quietSince -> check(truth, violations);
+      case Fact.FunctionBegan _ when violations.nowNanos() > quietSinceNanos ->
+          check(truth, violations);
       default -> {}
     }
   }
@@ -70,12 +73,13 @@ final class ServedOrReported implements Invariant {
       if (nodes.stream()
           .anyMatch(
               node -> services.stream().allMatch(s -> truth.node(node.name()).runs(s.name())))) {
-        lastServed.put(group.name(), violations.now());
+        lastServed.put(group.name(), violations.nowNanos());
         continue;
       }
       Duration down =
           Duration.ofNanos(
-              violations.now() - Math.max(quietSince, lastServed.getOrDefault(group.name(), 0L)));
+              violations.nowNanos()
+                  - Math.max(quietSinceNanos, lastServed.getOrDefault(group.name(), 0L)));
       if (down.compareTo(
               Bounds.convergence(record.spec()).plus(MARGIN).plus(group.meta().failureTimeout()))
           <= 0) {

@@ -4,6 +4,6 @@ package dev.handoff.simulation.invariant;
  * A violation of an invariant.
  *
  * @param invariant the name of its checker in docs/explanation/guarantees.md
- * @param at when, in nanoseconds of virtual time
+ * @param atNanos when, in nanoseconds of virtual time
  */
-public record Violation(String invariant, long at, String cluster, String words) {}
+public record Violation(String invariant, long atNanos, String cluster, String words) {}

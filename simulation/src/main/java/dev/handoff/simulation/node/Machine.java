@@ -38,7 +38,7 @@ public final class Machine {
   }
 
   /** How late a timer fires at most. */
-  private static final long TIMER_SLACK = Duration.ofMillis(2).toNanos();
+  private static final long TIMER_SLACK_NANOS = Duration.ofMillis(2).toNanos();
 
   private final Cloud cloud;
   private final EventQueue queue;
@@ -68,7 +68,7 @@ public final class Machine {
   private @Nullable Plan keptPlan;
   private boolean planOnDisk;
   private int diskFaults;
-  private long alarm = Long.MAX_VALUE;
+  private long alarmNanos = Long.MAX_VALUE;
 
   /**
    * Creates a machine that is off.
@@ -115,7 +115,8 @@ public final class Machine {
   }
 
   void noteImpairment() {
-    truth.impaired(loop == null || frozen || !uplink.returns() || uplink.slow > 0, queue.now());
+    truth.impaired(
+        loop == null || frozen || !uplink.returns() || uplink.slow > 0, queue.nowNanos());
   }
 
   PeerNetwork network() {
@@ -123,7 +124,7 @@ public final class Machine {
   }
 
   /** Returns the beat timeout of the node's plan, in nanoseconds. */
-  long beatTimeout() {
+  long beatTimeoutNanos() {
     return (keptPlan == null ? BeatSpec.DEFAULT : keptPlan.beat()).timeout().toNanos();
   }
 
@@ -157,7 +158,7 @@ public final class Machine {
     boot = name + "-boot-" + ++boots;
     truth.booted(boot);
     disk = Map.of();
-    clock.boot(queue.now(), random.between(1_000_000_000L, 20_000_000_000L));
+    clock.boot(queue.nowNanos(), random.between(1_000_000_000L, 20_000_000_000L));
     log("boots as " + boot);
     later(random.between(100_000_000L, 5_000_000_000L), this::startBeacon);
   }
@@ -177,7 +178,7 @@ public final class Machine {
       log(why);
       endBeacon();
       host.powerOff();
-      truth.planLost(false, queue.now());
+      truth.planLost(false, queue.nowNanos());
     }
   }
 
@@ -185,17 +186,19 @@ public final class Machine {
     frozenWork.clear();
     if (frozen) {
       frozen = false;
-      truth.endUnresponsive(queue.now());
+      truth.endUnresponsive(queue.nowNanos());
     }
   }
 
   void startBeacon() {
     if (on && loop == null) {
       beaconGeneration++;
-      loop = new BeaconLoop(new Identity(cluster, name, boot), disk, clock.uptime(queue.now()));
+      loop =
+          new BeaconLoop(
+              new Identity(cluster, name, boot), disk, clock.uptimeNanos(queue.nowNanos()));
       noteImpairment();
       Plan plan = planOnDisk ? keptPlan : null;
-      truth.planLost(plan == null && host.runsAnything(), queue.now());
+      truth.planLost(plan == null && host.runsAnything(), queue.nowNanos());
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
     }
   }
@@ -204,7 +207,7 @@ public final class Machine {
   void endBeacon() {
     loop = null;
     beaconGeneration++;
-    alarm = Long.MAX_VALUE;
+    alarmNanos = Long.MAX_VALUE;
     host.orphan();
     network.close();
     noteImpairment();
@@ -222,7 +225,7 @@ public final class Machine {
       frozen = true;
       truth.beginUnresponsive();
       if (clockToo) {
-        clock.stop(queue.now());
+        clock.stop(queue.nowNanos());
       }
       log("is paused");
     }
@@ -231,8 +234,8 @@ public final class Machine {
   void resume() {
     if (frozen) {
       frozen = false;
-      truth.endUnresponsive(queue.now());
-      clock.resume(queue.now());
+      truth.endUnresponsive(queue.nowNanos());
+      clock.resume(queue.nowNanos());
       log("resumes");
       List<Runnable> work = List.copyOf(frozenWork);
       frozenWork.clear();
@@ -280,42 +283,42 @@ public final class Machine {
       });
       return;
     }
-    List<Action> actions = now.handle(event, clock.uptime(queue.now()));
+    List<Action> actions = now.handle(event, clock.uptimeNanos(queue.nowNanos()));
     queue.note(actions.size());
     for (Action action : actions) {
       perform(action);
     }
     if (loop == now) {
-      setAlarm(now.nextWake());
+      setAlarm(now.nextWakeNanos());
     }
   }
 
-  private void setAlarm(long wake) {
-    if (wake == Long.MAX_VALUE) {
+  private void setAlarm(long wakeNanos) {
+    if (wakeNanos == Long.MAX_VALUE) {
       return;
     }
-    long due = Math.max(clock.virtualTime(wake), queue.now());
-    if (due < alarm) {
-      alarm = due;
+    long dueNanos = Math.max(clock.virtualTimeNanos(wakeNanos), queue.nowNanos());
+    if (dueNanos < alarmNanos) {
+      alarmNanos = dueNanos;
       long startedIn = beaconGeneration;
-      long dueAt = due;
-      queue.at(due + random.between(0, TIMER_SLACK), () -> ring(startedIn, dueAt));
+      long dueAtNanos = dueNanos;
+      queue.at(dueNanos + random.between(0, TIMER_SLACK_NANOS), () -> ring(startedIn, dueAtNanos));
     }
   }
 
-  private void ring(long startedIn, long set) {
-    if (beaconGeneration != startedIn || alarm != set) {
+  private void ring(long startedIn, long setNanos) {
+    if (beaconGeneration != startedIn || alarmNanos != setNanos) {
       return;
     }
-    alarm = Long.MAX_VALUE;
+    alarmNanos = Long.MAX_VALUE;
     if (frozen) {
       return; // Resuming wakes the loop.
     }
     BeaconLoop now = loop;
-    if (now != null && clock.uptime(queue.now()) >= now.nextWake()) {
+    if (now != null && clock.uptimeNanos(queue.nowNanos()) >= now.nextWakeNanos()) {
       feed(new Event.Tick());
     } else if (now != null) {
-      setAlarm(now.nextWake());
+      setAlarm(now.nextWakeNanos());
     }
   }
 
@@ -381,8 +384,8 @@ public final class Machine {
   }
 
   /** Returns the time since the store last accepted a beat of this machine. */
-  public long quietFor() {
-    return link.quietFor();
+  public long quietForNanos() {
+    return link.quietForNanos();
   }
 
   /** Stores the plan, which survives the beacon. */
@@ -392,7 +395,7 @@ public final class Machine {
       former.groups().forEach(group -> dropped(group, plan));
     }
     named(plan).forEach(truth::owned);
-    truth.planLost(false, queue.now());
+    truth.planLost(false, queue.nowNanos());
     keptPlan = plan;
     planOnDisk = diskFaults == 0;
   }

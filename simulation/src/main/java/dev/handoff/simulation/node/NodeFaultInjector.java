@@ -17,7 +17,7 @@ public final class NodeFaultInjector {
   /** Drift stays within what the spec of isolation allows for. */
   private static final double MAX_DRIFT = 0.04;
 
-  private static final long MAX_CLOCK_ERROR = Duration.ofMinutes(15).toMillis();
+  private static final long MAX_CLOCK_ERROR_MILLIS = Duration.ofMinutes(15).toMillis();
 
   private final Machine machine;
   private final Cloud cloud;
@@ -40,7 +40,7 @@ public final class NodeFaultInjector {
         machine.powerOn();
       }
       case NODE_LEAVE -> {
-        machine.truth().wasUnresponsive(queue.now());
+        machine.truth().wasUnresponsive(queue.nowNanos());
         machine.leave();
       }
       case NODE_FREEZE -> machine.freeze(false);
@@ -50,9 +50,11 @@ public final class NodeFaultInjector {
         machine.endBeacon();
       }
       case NODE_CLOCK_JUMP ->
-          machine.clock().setWallError((long) ((fault.strength() * 2 - 1) * MAX_CLOCK_ERROR));
+          machine
+              .clock()
+              .setWallError((long) ((fault.strength() * 2 - 1) * MAX_CLOCK_ERROR_MILLIS));
       case NODE_CLOCK_DRIFT ->
-          machine.clock().rate(1 + (fault.strength() * 2 - 1) * MAX_DRIFT, queue.now());
+          machine.clock().rate(1 + (fault.strength() * 2 - 1) * MAX_DRIFT, queue.nowNanos());
       case GARBLED_BEAT -> {
         cloud.mailbox(machine.key()).garble();
         boolean poweredOff = spec.fence() == Fencing.STOP;
@@ -89,11 +91,11 @@ public final class NodeFaultInjector {
       }
       case NODE_FREEZE, NODE_PAUSE -> machine.resume();
       case BEACON_CRASH -> {
-        machine.truth().endUnresponsive(queue.now());
+        machine.truth().endUnresponsive(queue.nowNanos());
         machine.startBeacon();
       }
       case NODE_CLOCK_JUMP -> machine.clock().setWallError(0);
-      case NODE_CLOCK_DRIFT -> machine.clock().rate(1, queue.now());
+      case NODE_CLOCK_DRIFT -> machine.clock().rate(1, queue.nowNanos());
       case PARTITION -> {
         machine.uplink().cut--;
         machine.network().fault(fault.kind(), -1);
@@ -174,7 +176,7 @@ public final class NodeFaultInjector {
     if (step > 0) {
       machine.truth().beginUnresponsive();
     } else {
-      machine.truth().endUnresponsive(queue.now());
+      machine.truth().endUnresponsive(queue.nowNanos());
     }
   }
 }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** A machine's end of the peer link. Faults may overlap, so they are counted. */
 final class PeerNetwork {
 
-  private static final long QUICK = Duration.ofNanos(100_000).toNanos();
-  private static final long USUAL = Duration.ofMillis(3).toNanos();
+  private static final long QUICK_NANOS = Duration.ofNanos(100_000).toNanos();
+  private static final long USUAL_NANOS = Duration.ofMillis(3).toNanos();
 
   private final Machine machine;
   private final EventQueue queue;
@@ -51,7 +51,7 @@ final class PeerNetwork {
           new LinkEndpoint(machine.name(), machine.name() + "-key-" + machine.beacon());
       endpoint = own;
       machine.later(
-          QUICK,
+          QUICK_NANOS,
           () -> {
             if (own.equals(endpoint)) {
               machine.feed(new Event.LinkOpened(own));
@@ -80,12 +80,15 @@ final class PeerNetwork {
     var event = new Event.PeerMessage(machine.name(), endpoint, action.message());
     Runnable delivery = () -> other.receive(machine, to, event);
     boolean late = strikes(FaultKind.LINK_DELAYS, other, 0.5);
-    queue.after(random.between(QUICK, late ? machine.beatTimeout() : USUAL), delivery);
+    queue.after(
+        random.between(QUICK_NANOS, late ? machine.beatTimeoutNanos() : USUAL_NANOS), delivery);
     if (strikes(FaultKind.LINK_REPLAYS, other, 0.7)) {
-      queue.after(random.between(QUICK, 4 * machine.beatTimeout()), delivery);
+      queue.after(random.between(QUICK_NANOS, 4 * machine.beatTimeoutNanos()), delivery);
     }
     if (strikes(FaultKind.LINK_FORGED, other, 0.3)) {
-      queue.after(random.between(QUICK, 4 * machine.beatTimeout()), () -> forge(other, to, event));
+      queue.after(
+          random.between(QUICK_NANOS, 4 * machine.beatTimeoutNanos()),
+          () -> forge(other, to, event));
     }
   }
 
@@ -105,8 +108,8 @@ final class PeerNetwork {
   private void forge(PeerNetwork other, LinkEndpoint to, Event.PeerMessage seen) {
     var promise =
         new LinkMessage(
-            machine.clock().uptime(queue.now()),
-            other.machine.clock().uptime(queue.now()),
+            machine.clock().uptimeNanos(queue.nowNanos()),
+            other.machine.clock().uptimeNanos(queue.nowNanos()),
             true,
             seen.message().beat(),
             0,

@@ -7,55 +7,55 @@ package dev.handoff.simulation.node;
 final class SimulatedClock {
 
   private double rate = 1;
-  private long anchor;
-  private long uptime;
+  private long anchorNanos;
+  private long uptimeNanos;
   private boolean stopped;
-  private long wallError;
+  private long wallErrorMillis;
 
   /** Restarts the uptime at a boot. */
-  void boot(long now, long firstUptime) {
-    anchor = now;
-    uptime = firstUptime;
+  void boot(long nowNanos, long firstUptimeNanos) {
+    anchorNanos = nowNanos;
+    uptimeNanos = firstUptimeNanos;
     stopped = false;
   }
 
   /** Uptime in nanoseconds, as the machine reads it; never goes back. */
-  long uptime(long now) {
-    return stopped ? uptime : uptime + (long) ((now - anchor) * rate);
+  long uptimeNanos(long nowNanos) {
+    return stopped ? uptimeNanos : uptimeNanos + (long) ((nowNanos - anchorNanos) * rate);
   }
 
   /** Returns the first virtual time at which the machine reads at least this uptime. */
-  long virtualTime(long wanted) {
-    double left = (wanted - uptime) / rate;
-    return left <= 0 ? anchor : anchor + (long) Math.ceil(left) + 1;
+  long virtualTimeNanos(long wantedNanos) {
+    double left = (wantedNanos - uptimeNanos) / rate;
+    return left <= 0 ? anchorNanos : anchorNanos + (long) Math.ceil(left) + 1;
   }
 
-  void rate(double next, long now) {
-    settle(now);
+  void rate(double next, long nowNanos) {
+    settle(nowNanos);
     rate = next;
   }
 
-  void stop(long now) {
-    settle(now);
+  void stop(long nowNanos) {
+    settle(nowNanos);
     stopped = true;
   }
 
-  void resume(long now) {
-    settle(now);
+  void resume(long nowNanos) {
+    settle(nowNanos);
     stopped = false;
   }
 
   /** Returns how far the wall clock is ahead, in milliseconds. */
-  long wallError() {
-    return wallError;
+  long wallErrorMillis() {
+    return wallErrorMillis;
   }
 
   void setWallError(long millis) {
-    wallError = millis;
+    wallErrorMillis = millis;
   }
 
-  private void settle(long now) {
-    uptime = uptime(now);
-    anchor = now;
+  private void settle(long nowNanos) {
+    uptimeNanos = uptimeNanos(nowNanos);
+    anchorNanos = nowNanos;
   }
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 final class StoreLink {
 
   /** The interval at which a beacon calls the function, where it must do so itself. */
-  private static final long CALL_INTERVAL = Duration.ofSeconds(50).toNanos();
+  private static final long CALL_INTERVAL_NANOS = Duration.ofSeconds(50).toNanos();
 
   private final Machine machine;
   private final Cloud cloud;
@@ -33,9 +33,9 @@ final class StoreLink {
   private final Map<String, PeerBeat> seen = new HashMap<>();
 
   /** When the store last accepted a beat, and when this machine last called the function. */
-  private long acceptedAt;
+  private long acceptedAtNanos;
 
-  private long calledAt = -CALL_INTERVAL;
+  private long calledAtNanos = -CALL_INTERVAL_NANOS;
 
   StoreLink(Machine machine, Cloud cloud, Machine.Controller controller, SeededRandom random) {
     this.machine = machine;
@@ -51,19 +51,22 @@ final class StoreLink {
   private long orderedBeacon = -1;
 
   /** Returns the time since the store last accepted a beat. */
-  long quietFor() {
-    return queue.now() - acceptedAt;
+  long quietForNanos() {
+    return queue.nowNanos() - acceptedAtNanos;
   }
 
   void publish(Action.Publish action) {
     Beat beat =
         action
             .draft()
-            .sentAt(Cloud.BEGINNING.plusNanos(queue.now()).plusMillis(machine.clock().wallError()));
+            .sentAt(
+                Cloud.BEGINNING
+                    .plusNanos(queue.nowNanos())
+                    .plusMillis(machine.clock().wallErrorMillis()));
     long generation = machine.beacon();
     long sequence = beat.sequence();
     queue.after(
-        uplink.delay(),
+        uplink.delayNanos(),
         () -> {
           if (!uplink.reaches()) {
             if (uplink.noticesLoss()) {
@@ -73,8 +76,8 @@ final class StoreLink {
           }
 
           mailbox.put(beat);
-          machine.truth().arrived(beat.boot(), sequence, beat.leaving(), queue.now());
-          acceptedAt = queue.now();
+          machine.truth().arrived(beat.boot(), sequence, beat.leaving(), queue.nowNanos());
+          acceptedAtNanos = queue.nowNanos();
           if (cloud.provider() != Provider.OCI && beat.urgent()) {
             controller.urgent(beat);
           }
@@ -101,18 +104,18 @@ final class StoreLink {
       return;
     }
     machine.later(
-        uplink.delay(),
+        uplink.delayNanos(),
         () -> {
           if (!machine.isBeacon(generation)) {
             return;
           }
           if (cloud.provider() == Provider.OCI
-              && (beat.urgent() || queue.now() - calledAt >= CALL_INTERVAL)) {
-            calledAt = queue.now();
-            queue.after(uplink.delay(), () -> call(beat));
+              && (beat.urgent() || queue.nowNanos() - calledAtNanos >= CALL_INTERVAL_NANOS)) {
+            calledAtNanos = queue.nowNanos();
+            queue.after(uplink.delayNanos(), () -> call(beat));
           }
           queue.after(
-              uplink.delay(),
+              uplink.delayNanos(),
               () -> {
                 if (uplink.reaches()) {
                   acknowledge(generation, beat.sequence());
@@ -136,7 +139,7 @@ final class StoreLink {
 
   private void answer(long generation, Event event) {
     machine.later(
-        uplink.delay(),
+        uplink.delayNanos(),
         () -> {
           if (machine.isBeacon(generation)) {
             machine.feed(event);

@@ -8,9 +8,9 @@ import java.time.Duration;
  */
 final class Uplink {
 
-  private static final long QUICK = Duration.ofMillis(1).toNanos();
-  private static final long USUAL = Duration.ofMillis(25).toNanos();
-  private static final long SLOW = Duration.ofSeconds(6).toNanos();
+  private static final long QUICK_NANOS = Duration.ofMillis(1).toNanos();
+  private static final long USUAL_NANOS = Duration.ofMillis(25).toNanos();
+  private static final long SLOW_NANOS = Duration.ofSeconds(6).toNanos();
 
   private final SeededRandom random;
   int cut;
@@ -38,10 +38,10 @@ final class Uplink {
   }
 
   /** How long one way takes. */
-  long delay() {
+  long delayNanos() {
     return slow > 0 && random.chance(0.4)
-        ? random.between(USUAL, SLOW)
-        : random.between(QUICK, USUAL);
+        ? random.between(USUAL_NANOS, SLOW_NANOS)
+        : random.between(QUICK_NANOS, USUAL_NANOS);
   }
 
   /** Whether a lost connection is noticed, instead of there just being no answer. */

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class AddressBook {
 
   /** For so long an eventually consistent answer may show what was before. */
-  private static final long STALE_FOR = Duration.ofSeconds(30).toNanos();
+  private static final long STALE_FOR_NANOS = Duration.ofSeconds(30).toNanos();
 
-  private record Entry(String where, String before, long since) {}
+  private record Entry(String where, String before, long sinceNanos) {}
 
   private final Map<String, Entry> entries = new HashMap<>();
   private final Set<String> known = new HashSet<>();
@@ -58,8 +58,8 @@ public final class AddressBook {
     Entry old = entries.get(slot);
     String before = old == null ? "" : old.where;
     if (!before.equals(networkInterface)) {
-      entries.put(slot, new Entry(networkInterface, before, queue.now()));
-      history.truth(cluster).strayed(address.name(), queue.now());
+      entries.put(slot, new Entry(networkInterface, before, queue.nowNanos()));
+      history.truth(cluster).strayed(address.name(), queue.nowNanos());
       history.emit(new Fact.Led(cluster, slot, networkInterface));
     }
   }
@@ -69,7 +69,7 @@ public final class AddressBook {
     return slots(address).stream()
         .map(slot -> {
           Entry entry = entries.get(slot);
-          return entry == null ? 0L : entry.since;
+          return entry == null ? 0L : entry.sinceNanos;
         })
         .toList();
   }
@@ -82,7 +82,7 @@ public final class AddressBook {
     Set<String> found = new TreeSet<>();
     for (String slot : slots(address)) {
       Entry entry = entries.get(slot);
-      boolean old = entry != null && stale && queue.now() - entry.since < STALE_FOR;
+      boolean old = entry != null && stale && queue.nowNanos() - entry.sinceNanos < STALE_FOR_NANOS;
       found.add(entry == null ? "" : old ? entry.before : entry.where);
     }
     String first = found.iterator().next();

@@ -114,6 +114,6 @@ public final class Cloud {
   }
 
   Instant wallClock() {
-    return BEGINNING.plusNanos(queue.now());
+    return BEGINNING.plusNanos(queue.nowNanos());
   }
 }

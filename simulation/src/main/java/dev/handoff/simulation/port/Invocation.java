@@ -28,14 +28,14 @@ public final class Invocation {
     }
   }
 
-  private static final long MAX_SKEW = Duration.ofMinutes(10).toMillis();
+  private static final long MAX_SKEW_MILLIS = Duration.ofMinutes(10).toMillis();
 
   private final Cloud cloud;
   private final String cluster;
   private final long number;
   private final Fiber fiber;
   private final SeededRandom random;
-  private final long begun;
+  private final long begunNanos;
   private final long skewMillis;
   private @Nullable ClusterRecord record;
   private Map<String, NodeReading> readings = Map.of();
@@ -47,12 +47,13 @@ public final class Invocation {
     this.number = number;
     this.fiber = fiber;
     this.random = random;
-    this.begun = cloud.queue().now();
+    this.begunNanos = cloud.queue().nowNanos();
     boolean wrong = cloud.faults().strikes(FaultKind.FUNCTION_CLOCK, random);
     if (wrong) {
-      truth().clocksWrong(begun + Duration.ofMillis(MAX_SKEW).toNanos());
+      truth().clocksWrong(begunNanos + Duration.ofMillis(MAX_SKEW_MILLIS).toNanos());
     }
-    this.skewMillis = wrong ? random.between(-MAX_SKEW, MAX_SKEW) : random.between(-20, 20);
+    this.skewMillis =
+        wrong ? random.between(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS) : random.between(-20, 20);
   }
 
   /** Returns the ports for the production code. */
@@ -94,7 +95,7 @@ public final class Invocation {
   }
 
   FunctionView view() {
-    return new FunctionView(number, begun, record, readings);
+    return new FunctionView(number, begunNanos, record, readings);
   }
 
   void observe(@Nullable ClusterRecord newest) {
@@ -110,15 +111,15 @@ public final class Invocation {
   }
 
   /** A suspension point: the request is in transit. */
-  void enter(String call, long min, long max) {
+  void enter(String call, long minNanos, long maxNanos) {
     calls++;
     maybeKillOrPause("before ", call);
-    sleep(random.between(min, max) / 2);
+    sleep(random.between(minNanos, maxNanos) / 2);
   }
 
   /** A suspension point: the reply is in transit. */
-  void leave(String call, long min, long max) {
-    sleep(random.between(min, max) / 2);
+  void leave(String call, long minNanos, long maxNanos) {
+    sleep(random.between(minNanos, maxNanos) / 2);
     maybeKillOrPause("after ", call);
   }
 

@@ -27,12 +27,12 @@ import java.util.function.BooleanSupplier;
 final class SimulatedAddresses implements Addresses {
 
   private static final Duration LATE = Duration.ofSeconds(12);
-  private static final long TIMEOUT = Duration.ofSeconds(8).toNanos();
-  private static final long QUICK = Duration.ofMillis(40).toNanos();
-  private static final long USUAL = Duration.ofMillis(400).toNanos();
-  private static final long SLOW = Duration.ofSeconds(3).toNanos();
-  private static final long BACKOFF = Duration.ofMillis(100).toNanos();
-  private static final long MAX_BACKOFF = Duration.ofSeconds(2).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(8).toNanos();
+  private static final long QUICK_NANOS = Duration.ofMillis(40).toNanos();
+  private static final long USUAL_NANOS = Duration.ofMillis(400).toNanos();
+  private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final Invocation function;
   private final AddressBook book;
@@ -44,7 +44,7 @@ final class SimulatedAddresses implements Addresses {
 
   @Override
   public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-    function.enter("locate", QUICK, maxLatency());
+    function.enter("locate", QUICK_NANOS, maxLatencyNanos());
     boolean down = function.strikes(FaultKind.CLOUD_DOWN);
     List<Located> located = new ArrayList<>();
     for (Address address : addresses) {
@@ -56,12 +56,12 @@ final class SimulatedAddresses implements Addresses {
                   ? new Place.Unreadable("simulated: the cloud does not answer")
                   : book.place(spec, address, stale)));
     }
-    function.leave("locate", QUICK, USUAL);
+    function.leave("locate", QUICK_NANOS, USUAL_NANOS);
     return located;
   }
 
-  private long maxLatency() {
-    return function.strikes(FaultKind.CLOUD_SLOW) ? SLOW : USUAL;
+  private long maxLatencyNanos() {
+    return function.strikes(FaultKind.CLOUD_SLOW) ? SLOW_NANOS : USUAL_NANOS;
   }
 
   /**
@@ -116,14 +116,14 @@ final class SimulatedAddresses implements Addresses {
         .equals(new Place.AtNode(target.name()))) {
       return new Moved.Accepted(address);
     }
-    long start = function.cloud().queue().now();
-    long backoff = BACKOFF;
+    long startNanos = function.cloud().queue().nowNanos();
+    long backoffNanos = BACKOFF_NANOS;
     boolean indeterminate = false;
     FunctionView permitted = first;
     while (true) {
-      function.enter("move", QUICK, maxLatency());
+      function.enter("move", QUICK_NANOS, maxLatencyNanos());
       Attempt attempt = attempt(spec, address, target, permitted);
-      function.leave("move", QUICK, USUAL);
+      function.leave("move", QUICK_NANOS, USUAL_NANOS);
       switch (attempt) {
         case DONE -> {
           return new Moved.Accepted(address);
@@ -134,12 +134,12 @@ final class SimulatedAddresses implements Addresses {
         case SILENT -> indeterminate = true;
         case TURNED_AWAY -> {}
       }
-      long pause = function.random().between(backoff / 2, backoff);
-      if (function.cloud().queue().now() - start + pause >= TIMEOUT) {
+      long pauseNanos = function.random().between(backoffNanos / 2, backoffNanos);
+      if (function.cloud().queue().nowNanos() - startNanos + pauseNanos >= TIMEOUT_NANOS) {
         return new Moved.Unknown(address, "simulated: timed out, indeterminate: " + indeterminate);
       }
-      function.sleep(pause);
-      backoff = Math.min(backoff * 2, MAX_BACKOFF);
+      function.sleep(pauseNanos);
+      backoffNanos = Math.min(backoffNanos * 2, MAX_BACKOFF_NANOS);
       Optional<FunctionView> still = permission(current);
       if (still.isEmpty()) {
         return indeterminate
@@ -232,7 +232,7 @@ final class SimulatedAddresses implements Addresses {
   private Attempt unassignThenAssign(ClusterSpec spec, Address address, String networkInterface) {
     book.assign(spec.cluster(), address, "");
     if (function.strikes(FaultKind.CLOUD_UNASSIGNS)) {
-      function.leave("poll", QUICK, USUAL);
+      function.leave("poll", QUICK_NANOS, USUAL_NANOS);
       return Attempt.TURNED_AWAY;
     }
     Runnable put = change(spec, address, networkInterface);
@@ -254,7 +254,7 @@ final class SimulatedAddresses implements Addresses {
   }
 
   private Moved released(ClusterSpec spec, Address address) {
-    function.enter("release", QUICK, maxLatency());
+    function.enter("release", QUICK_NANOS, maxLatencyNanos());
     if (!book.exists(address) || function.strikes(FaultKind.CLOUD_REFUSES)) {
       return new Moved.Refused(address, "simulated: refused");
     }
@@ -265,7 +265,7 @@ final class SimulatedAddresses implements Addresses {
       book.assign(spec.cluster(), address, "");
     }
     boolean lost = function.strikes(FaultKind.CLOUD_LOSES_REPLIES);
-    function.leave("release", QUICK, USUAL);
+    function.leave("release", QUICK_NANOS, USUAL_NANOS);
     return lost ? new Moved.Unknown(address, "simulated: no reply") : new Moved.Accepted(address);
   }
 

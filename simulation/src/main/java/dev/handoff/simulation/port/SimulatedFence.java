@@ -8,8 +8,8 @@ import java.time.Duration;
 /** The power switch as a function sees it: off is what the cloud confirms, later. */
 final class SimulatedFence implements Fence {
 
-  private static final long QUICK = Duration.ofMillis(40).toNanos();
-  private static final long USUAL = Duration.ofMillis(400).toNanos();
+  private static final long QUICK_NANOS = Duration.ofMillis(40).toNanos();
+  private static final long USUAL_NANOS = Duration.ofMillis(400).toNanos();
 
   private final Invocation function;
 
@@ -19,7 +19,7 @@ final class SimulatedFence implements Fence {
 
   @Override
   public Fenced powerOff(NodeSpec node) {
-    function.enter("power-off", QUICK, USUAL);
+    function.enter("power-off", QUICK_NANOS, USUAL_NANOS);
     if (node.instance() == null) {
       return new Fenced.Refused("node " + node.name() + " has no instance");
     }
@@ -30,7 +30,7 @@ final class SimulatedFence implements Fence {
     }
     function.cloud().power().off(function.cluster(), node.name());
     boolean off = function.cloud().power().isOff(function.cluster(), node.name());
-    function.leave("power-off", QUICK, USUAL);
+    function.leave("power-off", QUICK_NANOS, USUAL_NANOS);
     return off ? new Fenced.Off() : new Fenced.NotYet("it is stopping");
   }
 }

@@ -9,8 +9,8 @@ import java.time.Duration;
 /** The topic as a function sees it: it may fail, refuse, or deliver and lose the reply. */
 final class SimulatedNotifier implements Notifier {
 
-  private static final long QUICK = Duration.ofMillis(10).toNanos();
-  private static final long USUAL = Duration.ofMillis(60).toNanos();
+  private static final long QUICK_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long USUAL_NANOS = Duration.ofMillis(60).toNanos();
 
   private final Invocation function;
 
@@ -20,7 +20,7 @@ final class SimulatedNotifier implements Notifier {
 
   @Override
   public Delivery send(String topic, Alert alert) {
-    function.enter("notify", QUICK, USUAL);
+    function.enter("notify", QUICK_NANOS, USUAL_NANOS);
     if (function.strikes(FaultKind.NOTIFIER_FAILS)) {
       switch (function.random().below(3)) {
         case 0 -> {
@@ -32,7 +32,7 @@ final class SimulatedNotifier implements Notifier {
       return new Delivery.Failed("simulated: no reply");
     }
     receive(alert);
-    function.leave("notify", QUICK, USUAL);
+    function.leave("notify", QUICK_NANOS, USUAL_NANOS);
     return new Delivery.Delivered();
   }
 

@@ -14,9 +14,9 @@ import java.util.List;
  */
 final class SimulatedStore implements ClusterStore {
 
-  private static final long QUICK = Duration.ofMillis(2).toNanos();
-  private static final long USUAL = Duration.ofMillis(12).toNanos();
-  private static final long SLOW = Duration.ofSeconds(1).toNanos();
+  private static final long QUICK_NANOS = Duration.ofMillis(2).toNanos();
+  private static final long USUAL_NANOS = Duration.ofMillis(12).toNanos();
+  private static final long SLOW_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Invocation function;
   private final RecordStore records;
@@ -27,16 +27,16 @@ final class SimulatedStore implements ClusterStore {
   }
 
   /** Returns the current maximum duration of a store call. */
-  static long maxLatency(Invocation function) {
-    return function.strikes(FaultKind.STORE_SLOW) ? SLOW : USUAL;
+  static long maxLatencyNanos(Invocation function) {
+    return function.strikes(FaultKind.STORE_SLOW) ? SLOW_NANOS : USUAL_NANOS;
   }
 
   static void enter(Invocation function, String call) {
-    function.enter(call, QUICK, maxLatency(function));
+    function.enter(call, QUICK_NANOS, maxLatencyNanos(function));
   }
 
   static void leave(Invocation function, String call) {
-    function.leave(call, QUICK, USUAL);
+    function.leave(call, QUICK_NANOS, USUAL_NANOS);
   }
 
   @Override

@@ -20,7 +20,7 @@ final class SimulatedTime implements Time {
 
   @Override
   public long nanos() {
-    return function.cloud().queue().now();
+    return function.cloud().queue().nowNanos();
   }
 
   @Override

@@ -22,8 +22,8 @@ final class Calendar {
   }
 
   /** Aligns a virtual time with a journal time. */
-  void set(long virtualTime, Instant recorded) {
-    settings.put(virtualTime, recorded);
+  void set(long virtualTimeNanos, Instant recorded) {
+    settings.put(virtualTimeNanos, recorded);
   }
 
   /** Returns how far the simulation's clock is behind the journal's at the start. */
@@ -32,7 +32,7 @@ final class Calendar {
   }
 
   /** Converts a journal time to virtual nanoseconds, by the current alignment. */
-  long virtualTime(Instant recorded) {
+  long virtualTimeNanos(Instant recorded) {
     Map.Entry<Long, Instant> last = settings.lastEntry();
     return Math.max(0, last.getKey() + Duration.between(last.getValue(), recorded).toNanos());
   }

@@ -151,8 +151,8 @@ public final class Replay {
       }
     }
     apply();
-    long settled = setupTime.toNanos() / 3;
-    cluster.eventQueue().runUntil(settled);
+    long settledNanos = setupTime.toNanos() / 3;
+    cluster.eventQueue().runUntil(settledNanos);
     Deque<OperatorCommand> moves = new ArrayDeque<>();
     Deque<OperatorCommand> clears = new ArrayDeque<>();
     for (GroupSpec group : played.spec().groups()) {
@@ -163,7 +163,7 @@ public final class Replay {
       }
     }
     inTurn(moves);
-    cluster.eventQueue().runUntil(settled * 2);
+    cluster.eventQueue().runUntil(settledNanos * 2);
     inTurn(clears);
     cluster.eventQueue().runUntil(setupTime.toNanos() - 1);
     for (GroupSpec group : played.spec().groups()) {
@@ -300,7 +300,7 @@ public final class Replay {
     if (choice < 0) {
       return null;
     }
-    Fault fault = new Fault(kind, cluster.eventQueue().now(), 0, 0, 0, 1, choice);
+    Fault fault = new Fault(kind, cluster.eventQueue().nowNanos(), 0, 0, 0, 1, choice);
     injector(node).begin(fault);
     return fault;
   }

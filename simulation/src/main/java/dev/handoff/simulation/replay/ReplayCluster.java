@@ -34,7 +34,7 @@ final class ReplayCluster {
   /** Randomness only decides how long calls take. Every replay uses the same seed. */
   private static final long SEED = 1;
 
-  private static final long A_MINUTE = Bounds.SCHEDULE.toNanos();
+  private static final long A_MINUTE_NANOS = Bounds.SCHEDULE.toNanos();
   private static final Duration OPERATOR_RETRY = Duration.ofSeconds(5);
   private static final Duration POWER_OFF_TAKES = Duration.ofSeconds(2);
 
@@ -69,7 +69,9 @@ final class ReplayCluster {
       case OCI ->
           functions.alarm(
               spec.cluster(),
-              () -> machines.values().stream().anyMatch(machine -> machine.quietFor() > A_MINUTE));
+              () ->
+                  machines.values().stream()
+                      .anyMatch(machine -> machine.quietForNanos() > A_MINUTE_NANOS));
     }
   }
 

@@ -17,7 +17,7 @@ final class ReplayDriver {
   /** Skipped time ends this long before the next event. */
   private static final Duration AHEAD = Duration.ofMinutes(1);
 
-  private static final long POLL_INTERVAL = Duration.ofMillis(250).toNanos();
+  private static final long POLL_INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
   private static final int SETTLED_POLLS = 4;
   private static final int MAX_POLLS = 120;
 
@@ -31,7 +31,7 @@ final class ReplayDriver {
   private final List<ScheduledStep> cues = new ArrayList<>();
 
   /** When the last event was injected. It takes a moment until that is reported. */
-  private long lastEventAt = Long.MIN_VALUE / 2;
+  private long lastEventAtNanos = Long.MIN_VALUE / 2;
 
   /**
    * Creates the scheduler of a replay.
@@ -73,33 +73,35 @@ final class ReplayDriver {
       progress.accept(cue.at);
       cue.what.run();
       if (cue.waits) {
-        lastEventAt = cluster.eventQueue().now();
+        lastEventAtNanos = cluster.eventQueue().nowNanos();
       }
       before = cue.at;
     }
     goTo(before, past.to());
-    cluster.eventQueue().runUntil(cluster.eventQueue().now() + after.toNanos());
+    cluster.eventQueue().runUntil(cluster.eventQueue().nowNanos() + after.toNanos());
   }
 
   private void goTo(Instant from, Instant to) {
     if (Duration.between(from, to).compareTo(quiet.plus(AHEAD)) > 0) {
-      cluster.eventQueue().runUntil(calendar.virtualTime(from.plus(quiet)));
-      calendar.set(cluster.eventQueue().now(), to.minus(AHEAD));
+      cluster.eventQueue().runUntil(calendar.virtualTimeNanos(from.plus(quiet)));
+      calendar.set(cluster.eventQueue().nowNanos(), to.minus(AHEAD));
     }
-    cluster.eventQueue().runUntil(Math.max(cluster.eventQueue().now(), calendar.virtualTime(to)));
+    cluster
+        .eventQueue()
+        .runUntil(Math.max(cluster.eventQueue().nowNanos(), calendar.virtualTimeNanos(to)));
   }
 
   private void await(Instant recorded) {
-    long since = cluster.eventQueue().now() - lastEventAt;
-    if (since >= POLL_INTERVAL * SETTLED_POLLS && cluster.isSettled()) {
+    long sinceNanos = cluster.eventQueue().nowNanos() - lastEventAtNanos;
+    if (sinceNanos >= POLL_INTERVAL_NANOS * SETTLED_POLLS && cluster.isSettled()) {
       return;
     }
     int settledPolls = 0;
     for (int poll = 0; poll < MAX_POLLS && settledPolls < SETTLED_POLLS; poll++) {
-      cluster.eventQueue().runUntil(cluster.eventQueue().now() + POLL_INTERVAL);
+      cluster.eventQueue().runUntil(cluster.eventQueue().nowNanos() + POLL_INTERVAL_NANOS);
       settledPolls = cluster.isSettled() ? settledPolls + 1 : 0;
     }
-    calendar.set(cluster.eventQueue().now(), recorded);
+    calendar.set(cluster.eventQueue().nowNanos(), recorded);
   }
 
   /** Whether every handover and every failure in the journal had ended by then. */

@@ -9,34 +9,36 @@ import java.util.PriorityQueue;
  */
 public final class EventQueue {
 
-  private record Entry(long at, long order, Runnable what) implements Comparable<Entry> {
+  private record Entry(long atNanos, long order, Runnable what) implements Comparable<Entry> {
     @Override
     public int compareTo(Entry other) {
-      return at == other.at ? Long.compare(order, other.order) : Long.compare(at, other.at);
+      return atNanos == other.atNanos
+          ? Long.compare(order, other.order)
+          : Long.compare(atNanos, other.atNanos);
     }
   }
 
   private final PriorityQueue<Entry> queue = new PriorityQueue<>();
-  private long now;
+  private long nowNanos;
   private long orders;
-  private long horizon;
+  private long horizonNanos;
   private long digest;
 
   /** Returns the nanoseconds since the simulation began. */
-  public long now() {
-    return now;
+  public long nowNanos() {
+    return nowNanos;
   }
 
-  public void at(long when, Runnable what) {
-    queue.add(new Entry(Math.max(when, now), orders++, what));
+  public void at(long whenNanos, Runnable what) {
+    queue.add(new Entry(Math.max(whenNanos, nowNanos), orders++, what));
   }
 
   public void after(long nanos, Runnable what) {
-    at(now + nanos, what);
+    at(nowNanos + nanos, what);
   }
 
   public void after(Duration delay, Runnable what) {
-    at(now + delay.toNanos(), what);
+    at(nowNanos + delay.toNanos(), what);
   }
 
   /**
@@ -45,30 +47,30 @@ public final class EventQueue {
    * @return whether it has passed
    */
   boolean leap(long nanos) {
-    long to = now + nanos;
+    long toNanos = nowNanos + nanos;
     Entry next = queue.peek();
-    if (to > horizon || (next != null && next.at <= to)) {
+    if (toNanos > horizonNanos || (next != null && next.atNanos <= toNanos)) {
       return false;
     }
-    now = to;
+    nowNanos = toNanos;
     return true;
   }
 
   /** Runs all events up to this time, and then sets the clock to it. */
-  public void runUntil(long end) {
-    horizon = end;
-    for (Entry next = queue.peek(); next != null && next.at <= end; next = queue.peek()) {
+  public void runUntil(long endNanos) {
+    horizonNanos = endNanos;
+    for (Entry next = queue.peek(); next != null && next.atNanos <= endNanos; next = queue.peek()) {
       queue.remove();
-      now = next.at;
-      digest = SeededRandom.mix(digest ^ (now * 31 + next.order));
+      nowNanos = next.atNanos;
+      digest = SeededRandom.mix(digest ^ (nowNanos * 31 + next.order));
       next.what.run();
     }
-    now = end;
+    nowNanos = endNanos;
   }
 
   /** Mixes something that happened into the {@link #digest}. */
   public void note(long what) {
-    digest = SeededRandom.mix(digest ^ (what + now));
+    digest = SeededRandom.mix(digest ^ (what + nowNanos));
   }
 
   /** Returns a hash of all events so far, in their order. */

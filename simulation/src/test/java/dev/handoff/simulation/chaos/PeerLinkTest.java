@@ -345,7 +345,7 @@ class PeerLinkTest extends ScriptedCluster {
   }
 
   private Runnable begin(String node, FaultKind kind) {
-    Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
+    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, 1, 0);
     history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
     injector(node).begin(fault);
     return () -> injector(node).end(fault);
@@ -355,7 +355,11 @@ class PeerLinkTest extends ScriptedCluster {
   private List<String> explanation(String text) {
     Evidence evidence =
         new Evidence(
-            record(), readings(), Map.of(), Duration.ZERO, Cloud.BEGINNING.plusNanos(queue.now()));
+            record(),
+            readings(),
+            Map.of(),
+            Duration.ZERO,
+            Cloud.BEGINNING.plusNanos(queue.nowNanos()));
     return Explain.about(evidence, List.of(), "web").orElseThrow().why().stream()
         .filter(sentence -> sentence.contains(text))
         .toList();
@@ -372,8 +376,8 @@ class PeerLinkTest extends ScriptedCluster {
   }
 
   private void assertServedByAFor(Duration time) {
-    long end = queue.now() + time.toNanos();
-    while (queue.now() < end) {
+    long end = queue.nowNanos() + time.toNanos();
+    while (queue.nowNanos() < end) {
       assertTrue(runs("a") && !runs("b"), () -> events(ClusterEvent.class).toString());
       pass(Duration.ofMillis(50));
     }

@@ -82,7 +82,7 @@ abstract class ScriptedCluster {
 
   /** Begins a fault of a node or of its httpd, lets it take effect, and returns what ends it. */
   Runnable fault(String node, FaultKind kind) {
-    Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
+    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, 1, 0);
     NodeFaultInjector injector = injector(node);
     history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
     injector.begin(fault);
@@ -111,7 +111,7 @@ abstract class ScriptedCluster {
   }
 
   void pass(Duration time) {
-    queue.runUntil(queue.now() + time.toNanos());
+    queue.runUntil(queue.nowNanos() + time.toNanos());
   }
 
   NodeFaultInjector injector(String node) {

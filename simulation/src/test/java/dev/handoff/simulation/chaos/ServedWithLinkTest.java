@@ -104,12 +104,12 @@ class ServedWithLinkTest extends ScriptedCluster {
             record(),
             readings(),
             Map.of("ip", new Place.AtNode("a")),
-            Cloud.BEGINNING.plusNanos(queue.now()))
+            Cloud.BEGINNING.plusNanos(queue.nowNanos()))
         .of(record().spec().groups().getFirst());
   }
 
   private void begin(String node, FaultKind kind) {
-    Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
+    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, 1, 0);
     history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
     injector(node).begin(fault);
   }

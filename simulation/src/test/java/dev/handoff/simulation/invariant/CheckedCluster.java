@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A healthy cluster of two nodes in which node-a owns the group web under epoch 2, and what one
- * checker reports of the facts that a test adds. Facts happen at {@link #now}.
+ * checker reports of the facts that a test adds. Facts happen at {@link #nowNanos}.
  */
 final class CheckedCluster {
 
-  static final long SECOND = Duration.ofSeconds(1).toNanos();
+  static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final String SPEC =
       """
@@ -52,7 +52,7 @@ final class CheckedCluster {
   private final List<String> broken = new ArrayList<>();
   final GroundTruth truth;
   ClusterRecord record;
-  long now;
+  long nowNanos;
 
   CheckedCluster(Invariant checker) {
     this(checker, "");
@@ -109,7 +109,7 @@ final class CheckedCluster {
   /** Commits {@code after}. Function 0 is a restore from a backup. */
   void commits(@Nullable ClusterRecord after, long function) {
     see(new Fact.Committed("shop", 2, record, after, function));
-    truth.committed(after, now);
+    truth.committed(after, nowNanos);
     if (after != null) {
       record = after;
     }
@@ -123,7 +123,7 @@ final class CheckedCluster {
   void asksFor(String node, @Nullable ClusterRecord read, Map<String, NodeReading> readings) {
     see(
         new Fact.MoveRequested(
-            "shop", "web", "eip", node, new FunctionView(1, now, read, readings)));
+            "shop", "web", "eip", node, new FunctionView(1, nowNanos, read, readings)));
   }
 
   void see(Fact fact) {
@@ -143,8 +143,8 @@ final class CheckedCluster {
   private Invariant.Violations verdicts() {
     return new Invariant.Violations() {
       @Override
-      public long now() {
-        return now;
+      public long nowNanos() {
+        return nowNanos;
       }
 
       @Override

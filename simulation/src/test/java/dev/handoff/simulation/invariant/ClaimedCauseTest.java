@@ -24,7 +24,7 @@ class ClaimedCauseTest {
   @Test
   void aSilenceOfATimeoutIsACause() {
     cluster.truth.node("node-a").arrived("boot", 1, false, 0);
-    cluster.now = 8 * CheckedCluster.SECOND;
+    cluster.nowNanos = 8 * CheckedCluster.SECOND_NANOS;
 
     assertEquals(List.of(), begins(new Cause.NodeSilent("node-a")));
   }
@@ -48,13 +48,13 @@ class ClaimedCauseTest {
 
   @Test
   void aMoveToABetterNodeAfterALongQuietTimeIsReported() {
-    cluster.now = LONG_AFTER;
+    cluster.nowNanos = LONG_AFTER;
     assertReported(new Cause.BetterNode("node-b"), "nothing had happened for PT1H");
   }
 
   @Test
   void moveToABetterNodeSoonAfterAFaultIsAccepted() {
-    cluster.now = LONG_AFTER;
+    cluster.nowNanos = LONG_AFTER;
     cluster.see(new Fact.Healed("shop", "all is repaired"));
 
     assertEquals(List.of(), begins(new Cause.BetterNode("node-b")));
@@ -70,7 +70,7 @@ class ClaimedCauseTest {
   }
 
   private void beats() {
-    cluster.truth.node("node-a").arrived("boot", 1, false, cluster.now);
+    cluster.truth.node("node-a").arrived("boot", 1, false, cluster.nowNanos);
   }
 
   private void assertReported(Cause cause, String why) {

@@ -92,7 +92,7 @@ class EligibleTargetOnlyTest {
   @Test
   void aNodeWhoseNewestBeatHasBeenKnownForLongerThanTheTimeoutIsReported() {
     silent("node-b");
-    cluster.now = 14 * CheckedCluster.SECOND;
+    cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
 
@@ -102,7 +102,7 @@ class EligibleTargetOnlyTest {
   @Test
   void silentNodeIsAcceptedWithinTheTimeout() {
     silent("node-b");
-    cluster.now = 12 * CheckedCluster.SECOND;
+    cluster.nowNanos = 12 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
 
@@ -112,10 +112,10 @@ class EligibleTargetOnlyTest {
   @Test
   void afterAHoldANodeHasTheTimeoutAgain() {
     silent("node-b");
-    cluster.now = 10 * CheckedCluster.SECOND;
+    cluster.nowNanos = 10 * CheckedCluster.SECOND_NANOS;
     cluster.record = cluster.record.graceSince(Instant.EPOCH.plusSeconds(10));
-    cluster.truth.committed(cluster.record, cluster.now);
-    cluster.now = 14 * CheckedCluster.SECOND;
+    cluster.truth.committed(cluster.record, cluster.nowNanos);
+    cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
 
@@ -125,8 +125,8 @@ class EligibleTargetOnlyTest {
   @Test
   void aFunctionWithAWrongClockIsExcused() {
     silent("node-b");
-    cluster.truth.clocksWrong(CheckedCluster.SECOND);
-    cluster.now = 14 * CheckedCluster.SECOND;
+    cluster.truth.clocksWrong(CheckedCluster.SECOND_NANOS);
+    cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
 
@@ -136,8 +136,8 @@ class EligibleTargetOnlyTest {
   @Test
   void backupFromBeforeTheFirstBeatKnowsNoSilence() {
     silent("node-b");
-    cluster.now = 14 * CheckedCluster.SECOND;
-    cluster.truth.committed(cluster.record.withNodes(Map.of()), cluster.now);
+    cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
+    cluster.truth.committed(cluster.record.withNodes(Map.of()), cluster.nowNanos);
     cluster.commits();
 
     cluster.asksFor("node-b");
@@ -150,7 +150,7 @@ class EligibleTargetOnlyTest {
   void silentNodeIsAcceptedOnlyIfItServesInFailsafe(
       Progress progress, LinkReport.State link, int violations) {
     silent("node-b");
-    cluster.now = 14 * CheckedCluster.SECOND;
+    cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor(
         "node-b",

@@ -56,7 +56,7 @@ class NoMoveWithoutDataTest {
   void aCallAfterTheSilenceOfAllNodesWasKnownIsReported() {
     silent("node-a");
     silent("node-b");
-    cluster.now = 14 * CheckedCluster.SECOND;
+    cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
 
@@ -66,7 +66,7 @@ class NoMoveWithoutDataTest {
   @Test
   void callIsAcceptedWhileOneNodeReports() {
     silent("node-a");
-    cluster.now = 14 * CheckedCluster.SECOND;
+    cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
 

@@ -6,7 +6,7 @@ import java.util.List;
 record Noted(List<String> broken) implements Invariant.Violations {
 
   @Override
-  public long now() {
+  public long nowNanos() {
     return 0;
   }
 

@@ -53,7 +53,7 @@ class ServedOrReportedTest {
   }
 
   private List<String> afterTwoHours() {
-    cluster.now += Duration.ofHours(2).toNanos();
+    cluster.nowNanos += Duration.ofHours(2).toNanos();
     cluster.see(new Fact.FunctionBegan("shop", 1, Trigger.SCHEDULE));
     return cluster.broken();
   }

@@ -44,7 +44,7 @@ final class ControllerTrigger {
 
   private boolean inFlight;
   private int failures;
-  private long notBefore = Long.MIN_VALUE;
+  private long notBeforeNanos = Long.MIN_VALUE;
   private long accepted;
 
   /**
@@ -67,7 +67,7 @@ final class ControllerTrigger {
     synchronized (this) {
       if (isUrgent) {
         urgentBeats++;
-        notBefore = Long.MIN_VALUE;
+        notBeforeNanos = Long.MIN_VALUE;
       }
       if (inFlight || !isDue()) {
         return;
@@ -102,10 +102,10 @@ final class ControllerTrigger {
   }
 
   private boolean isDue() {
-    long now = host.nanos().getAsLong();
+    long nowNanos = host.nanos().getAsLong();
     boolean pending =
-        urgentBeats > covered || (interval != null && now - accepted >= interval.toNanos());
-    return pending && (notBefore == Long.MIN_VALUE || now - notBefore >= 0);
+        urgentBeats > covered || (interval != null && nowNanos - accepted >= interval.toNanos());
+    return pending && (notBeforeNanos == Long.MIN_VALUE || nowNanos - notBeforeNanos >= 0);
   }
 
   /** Repeats the call while urgent beats arrive during it. */
@@ -133,30 +133,30 @@ final class ControllerTrigger {
 
   /** Returns whether to call again immediately. */
   private synchronized boolean ended(long known, @Nullable StoreUnavailableException failure) {
-    long now = host.nanos().getAsLong();
+    long nowNanos = host.nanos().getAsLong();
     if (failure == null) {
       if (failures > 0) {
         host.log().info("the function takes calls again");
       }
       failures = 0;
-      notBefore = Long.MIN_VALUE;
+      notBeforeNanos = Long.MIN_VALUE;
       covered = known;
-      accepted = now;
+      accepted = nowNanos;
       inFlight = urgentBeats > covered;
       return inFlight;
     }
     if (failures == 0) {
       host.log().warn(failure.getMessage() + "; each beat tries again");
     }
-    notBefore = now + pause(failures);
+    notBeforeNanos = nowNanos + pauseNanos(failures);
     failures++;
     inFlight = false;
     return false;
   }
 
-  private static long pause(int failures) {
-    long doubled = INITIAL_BACKOFF.toNanos() << Math.min(failures, MAX_DOUBLINGS);
-    return Math.min(doubled, MAX_BACKOFF.toNanos());
+  private static long pauseNanos(int failures) {
+    long doubledNanos = INITIAL_BACKOFF.toNanos() << Math.min(failures, MAX_DOUBLINGS);
+    return Math.min(doubledNanos, MAX_BACKOFF.toNanos());
   }
 
   /**

@@ -88,8 +88,8 @@ final class PeerStream {
       this(null, 0, -1, null, 0);
     }
 
-    Position at(CachedSignatureGet other, long now) {
-      return new Position(other, now, offset, beat, searched);
+    Position at(CachedSignatureGet other, long nowNanos) {
+      return new Position(other, nowNanos, offset, beat, searched);
     }
 
     Position withoutCursor() {
@@ -245,10 +245,10 @@ final class PeerStream {
       }
     }
     Position after = new Position(before.request, before.since, offset, beat, before.searched);
-    long now = nanos.getAsLong();
+    long nowNanos = nanos.getAsLong();
     boolean stays =
-        messages.size() < READ_AGAIN && now - before.since < CURSOR_REFRESH_INTERVAL.toNanos();
-    return stays || next == null ? after : after.at(request(next), now);
+        messages.size() < READ_AGAIN && nowNanos - before.since < CURSOR_REFRESH_INTERVAL.toNanos();
+    return stays || next == null ? after : after.at(request(next), nowNanos);
   }
 
   private @Nullable PeerBeat beat(String value) {
