@@ -1,6 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Excuse;
 import dev.handoff.simulation.invariant.RunStatistics;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -12,7 +13,7 @@ public final class Summary {
 
   private Summary() {}
 
-  /** The figures of a report: hours, failovers, faults by kind, violations. */
+  /** The figures of a report: hours, failovers, faults by kind, exceptions, violations. */
   public static List<String> lines(Report report) {
     RunStatistics tally = report.tally();
     List<String> lines = new ArrayList<>();
@@ -61,6 +62,16 @@ public final class Summary {
         .forEach((kind, count) ->
             lines.add(
                 String.format(Locale.ROOT, "  %9d  %-20s %s", count, name(kind), kind.describe())));
+    lines.add("exceptions  how often a guarantee did not apply");
+    for (Excuse excuse : Excuse.values()) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "  %9d  %-20s %s",
+              tally.excuses(excuse),
+              excuse.key(),
+              excuse.invariant()));
+    }
     lines.add(String.format(Locale.ROOT, "violations  %,d", report.violations().size()));
     return lines;
   }

@@ -34,15 +34,19 @@ final class EligibleTargetOnly implements Invariant {
       violations.report("function " + asked.view().function() + " calls without a record");
       return;
     }
-    Optional<String> unfit =
-        isPinned(record, asked.group(), asked.node())
-            ? Optional.empty()
-            : unfit(record, asked.group(), asked.node(), asked.address());
-    unfit.ifPresent(why -> violations.report(asked.line() + ", but " + why));
-    if (unfit.isEmpty()
-        && truth.wasKnownToBeSilent(asked.node(), asked.view())
-        && !servesInFailsafe(asked)) {
-      violations.report(asked.line() + ", but that node was known to be unreachable");
+    Optional<String> unfit = unfit(record, asked.group(), asked.node(), asked.address());
+    if (unfit.isPresent() && isPinned(record, asked.group(), asked.node())) {
+      violations.excuse(Excuse.BLOCKED_GROUP);
+    } else if (unfit.isPresent()) {
+      violations.report(asked.line() + ", but " + unfit.get());
+      return;
+    }
+    if (truth.wasKnownToBeSilent(asked.node(), asked.view()) && !servesInFailsafe(asked)) {
+      if (truth.wereClocksWrongDuringSilence(asked.node())) {
+        violations.excuse(Excuse.WRONG_CLOCK);
+      } else {
+        violations.report(asked.line() + ", but that node was known to be unreachable");
+      }
     }
   }
 

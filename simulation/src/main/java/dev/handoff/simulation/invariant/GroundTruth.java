@@ -86,7 +86,7 @@ public final class GroundTruth {
   /**
    * Whether a function had to know that a node is silent: the record that it read names the beat
    * that is still the newest, and has done so for more than the timeout. Every node has that time
-   * again after a hold. Functions whose clocks are wrong are excused.
+   * again after a hold.
    */
   boolean wasKnownToBeSilent(String node, FunctionView view) {
     Seen known = seen.get(node);
@@ -96,8 +96,13 @@ public final class GroundTruth {
     long sinceNanos = Math.max(known.atNanos, graceBeganNanos);
     BeatSpec beat = view.record().spec().beat();
     Duration timeout = beat.timeout().plus(beat.quietDelay());
-    return view.begunNanos() - sinceNanos > timeout.plus(MARGIN).toNanos()
-        && clocksWrongNanos < sinceNanos;
+    return view.begunNanos() - sinceNanos > timeout.plus(MARGIN).toNanos();
+  }
+
+  /** Whether a function's clock was wrong while the node's newest beat grew old. */
+  boolean wereClocksWrongDuringSilence(String node) {
+    Seen known = seen.get(node);
+    return known != null && clocksWrongNanos >= Math.max(known.atNanos, graceBeganNanos);
   }
 
   /**

@@ -102,6 +102,11 @@ public final class History {
       public void report(String text) {
         note(new Violation(invariant, queue.nowNanos(), cluster, text));
       }
+
+      @Override
+      public void excuse(Excuse excuse) {
+        tally.excused(excuse);
+      }
     };
   }
 

@@ -26,5 +26,8 @@ public interface Invariant {
     long nowNanos();
 
     void report(String message);
+
+    /** Counts one case that would be a violation without this exception. */
+    void excuse(Excuse excuse);
   }
 }

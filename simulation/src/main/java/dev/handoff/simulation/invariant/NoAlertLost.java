@@ -36,14 +36,21 @@ final class NoAlertLost implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
-      case Fact.Committed committed -> committed(committed);
+      case Fact.Committed committed -> {
+        int owed = undelivered.size();
+        dropExcused(committed);
+        if (undelivered.size() < owed) {
+          violations.excuse(committed.isRestore() ? Excuse.RESTORED_RECORD : Excuse.TOPIC_REFUSES);
+        }
+        expectEntries(committed);
+      }
       case Fact.Appended appended -> appended(appended.entry(), violations);
       case Fact.Received message -> received(message.alert(), violations);
       default -> {}
     }
   }
 
-  private void committed(Fact.Committed committed) {
+  private void dropExcused(Fact.Committed committed) {
     ClusterRecord after = committed.after();
     if (after == null) {
       // A destroyed cluster has delivered everything, except what the topic refused.
@@ -65,6 +72,13 @@ final class NoAlertLost implements Invariant {
       // Alerts that the topic refuses during a deletion are dropped, even if the deletion is
       // cancelled afterwards.
       undelivered.keySet().retainAll(ids(after));
+    }
+  }
+
+  private void expectEntries(Fact.Committed committed) {
+    ClusterRecord after = committed.after();
+    if (after == null || committed.isRestore()) {
+      return;
     }
     for (JournalEntry entry : committed.entries()) {
       unwritten.put(entry.id(), entry);

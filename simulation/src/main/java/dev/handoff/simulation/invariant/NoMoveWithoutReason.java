@@ -43,9 +43,7 @@ final class NoMoveWithoutReason implements Invariant {
       ClusterRecord before = committed.before();
       ClusterRecord record = before == null ? committed.after() : before;
       Optional<String> wrong =
-          record == null
-              ? Optional.empty()
-              : wrong(begun, committed, record, truth, violations.nowNanos());
+          record == null ? Optional.empty() : wrong(begun, committed, record, truth, violations);
       wrong.ifPresent(why -> violations.report(entry.details() + ", but " + why));
     }
     if (entry.details() instanceof ClusterEvent.NodeSilent silent
@@ -59,13 +57,15 @@ final class NoMoveWithoutReason implements Invariant {
       Fact.Committed committed,
       ClusterRecord record,
       GroundTruth truth,
-      long nowNanos) {
+      Violations violations) {
+    long nowNanos = violations.nowNanos();
     return switch (begun.cause()) {
       case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, nowNanos) ->
           Optional.of("its beats came");
       case Cause.NodeLeft c when truth.node(c.node()).leftNanos() < 0 ->
           Optional.of("it never left");
-      case Cause.NodeRebooted c when !hasRebooted(truth.node(c.node()), begun.group(), committed) ->
+      case Cause.NodeRebooted c
+          when !hasRebooted(truth.node(c.node()), begun.group(), committed, violations) ->
           Optional.of("it has not");
       case Cause.ServiceFailed c when !truth.node(c.node()).wasFaulted(c.resource()) ->
           Optional.of("nothing was wrong with it");
@@ -78,9 +78,16 @@ final class NoMoveWithoutReason implements Invariant {
   }
 
   /** Whether the node has rebooted since it got the group, or a late beat makes it seem so. */
-  private static boolean hasRebooted(NodeGroundTruth node, String group, Fact.Committed committed) {
-    return !node.lastBoot().equals(bootOfOwner(committed.before(), group))
-        || node.wasOvertaken(bootOfOwner(committed.after(), group));
+  private static boolean hasRebooted(
+      NodeGroundTruth node, String group, Fact.Committed committed, Violations violations) {
+    if (!node.lastBoot().equals(bootOfOwner(committed.before(), group))) {
+      return true;
+    }
+    boolean overtaken = node.wasOvertaken(bootOfOwner(committed.after(), group));
+    if (overtaken) {
+      violations.excuse(Excuse.OVERTAKEN_BEAT);
+    }
+    return overtaken;
   }
 
   private static String bootOfOwner(@Nullable ClusterRecord record, String group) {

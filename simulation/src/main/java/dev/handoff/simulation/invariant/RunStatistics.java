@@ -9,6 +9,7 @@ import java.util.Map;
 public final class RunStatistics {
 
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
+  private final Map<Excuse, Long> excuses = new EnumMap<>(Excuse.class);
   private long evaluations;
   private long killed;
   private long commits;
@@ -41,9 +42,14 @@ public final class RunStatistics {
     }
   }
 
+  void excused(Excuse excuse) {
+    excuses.merge(excuse, 1L, Long::sum);
+  }
+
   /** Adds the counts of another tally. */
   public void add(RunStatistics other) {
     other.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+    other.excuses.forEach((excuse, count) -> excuses.merge(excuse, count, Long::sum));
     evaluations += other.evaluations;
     killed += other.killed;
     commits += other.commits;
@@ -54,6 +60,11 @@ public final class RunStatistics {
 
   public Map<FaultKind, Long> faults() {
     return faults;
+  }
+
+  /** Returns how often a checker accepted something only because of this exception. */
+  public long excuses(Excuse excuse) {
+    return excuses.getOrDefault(excuse, 0L);
   }
 
   public long evaluations() {

@@ -151,6 +151,9 @@ final class CheckedCluster {
       public void report(String text) {
         broken.add(text);
       }
+
+      @Override
+      public void excuse(Excuse excuse) {}
     };
   }
 

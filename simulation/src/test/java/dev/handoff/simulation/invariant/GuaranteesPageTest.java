@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class GuaranteesPageTest {
@@ -48,6 +49,18 @@ class GuaranteesPageTest {
   }
 
   @Test
+  void everyExceptionOfACheckerIsNamedUnderItsGuarantee() throws IOException {
+    List<String> sections = List.of(String.join("\n", lines()).split("(?m)^(?=### )", -1));
+    for (Excuse excuse : Excuse.values()) {
+      String checker = "Checker: `" + excuse.invariant() + "`";
+      assertTrue(
+          sections.stream()
+              .anyMatch(s -> s.contains(checker) && s.contains("`" + excuse.key() + "`")),
+          excuse::key);
+    }
+  }
+
+  @Test
   void theNumbersAreInOrder() throws IOException {
     List<Integer> numbers = new ArrayList<>();
     for (String line : lines()) {
@@ -56,7 +69,7 @@ class GuaranteesPageTest {
         numbers.add(Integer.parseInt(heading.group(1)));
       }
     }
-    assertEquals(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12), numbers);
+    assertEquals(IntStream.rangeClosed(1, numbers.size()).boxed().toList(), numbers);
   }
 
   private static List<String> lines() throws IOException {

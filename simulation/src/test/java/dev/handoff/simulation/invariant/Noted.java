@@ -14,4 +14,7 @@ record Noted(List<String> broken) implements Invariant.Violations {
   public void report(String text) {
     broken.add(text);
   }
+
+  @Override
+  public void excuse(Excuse excuse) {}
 }

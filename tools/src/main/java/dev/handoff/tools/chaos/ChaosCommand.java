@@ -13,6 +13,7 @@ import dev.handoff.simulation.chaos.ScenarioGenerator;
 import dev.handoff.simulation.chaos.Summary;
 import dev.handoff.simulation.chaos.Trace;
 import dev.handoff.simulation.fault.Provider;
+import dev.handoff.simulation.invariant.Excuse;
 import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.List;
@@ -200,6 +201,10 @@ public final class ChaosCommand extends BaseCommand {
   private static JsonBuilder result(Report report) {
     JsonBuilder faults = new JsonBuilder();
     report.tally().faults().forEach((kind, n) -> faults.with(Summary.name(kind), n));
+    JsonBuilder exceptions = new JsonBuilder();
+    for (Excuse excuse : Excuse.values()) {
+      exceptions.with(excuse.key(), report.tally().excuses(excuse));
+    }
     return JsonLine.now("result")
         .with("ok", report.broken().isEmpty())
         .with("worlds", report.worlds())
@@ -208,6 +213,7 @@ public final class ChaosCommand extends BaseCommand {
         .with("failovers", report.tally().failovers())
         .with("functions", report.tally().evaluations())
         .with("faults", faults)
+        .with("exceptions", exceptions)
         .with("violations", report.violations().size());
   }
 }

@@ -1,0 +1,32 @@
+package dev.handoff.simulation.invariant;
+
+import java.util.Locale;
+
+/**
+ * An exception that docs/explanation/guarantees.md makes to a guarantee. A checker that accepts
+ * something only because of one reports that, and a run prints the counts. So nobody has to guess
+ * how much a clean run owes to its exceptions.
+ */
+public enum Excuse {
+  BLOCKED_GROUP("eligible-target-only"),
+  WRONG_CLOCK("eligible-target-only"),
+  TOPIC_REFUSES("no-alert-lost"),
+  RESTORED_RECORD("no-alert-lost"),
+  OVERTAKEN_BEAT("no-move-without-reason");
+
+  private final String invariant;
+
+  Excuse(String invariant) {
+    this.invariant = invariant;
+  }
+
+  /** Returns the name of the checker that grants it. */
+  public String invariant() {
+    return invariant;
+  }
+
+  /** Returns its name on the page and in the summary of a run, such as {@code wrong-clock}. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
