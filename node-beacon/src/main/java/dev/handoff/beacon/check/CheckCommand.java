@@ -81,19 +81,22 @@ public final class CheckCommand {
                 + " holds no plan yet: start the beacon, and apply the spec of its cluster");
         return 2;
       }
-      return new CheckCommand(plan.get(), state, config, err).table(out);
+      return new CheckCommand(plan.get(), state, config, err).table(config.reboot(), out);
     } catch (IOException e) {
       err.println("the plan in " + stateDirectory + " cannot be read: " + e);
       return 2;
     }
   }
 
-  private int table(PrintStream out) throws InterruptedException {
+  private int table(List<String> reboot, PrintStream out) throws InterruptedException {
     plan.groups().forEach(this::launch);
     plan.probes().forEach(this::launch);
     awaitResults();
     for (GroupSpec group : plan.groups()) {
       advise(group);
+    }
+    if (!reboot.isEmpty()) {
+      refuse("-", "isolation", "reboot", Host.rebootRefusal(reboot));
     }
     if (checks.isEmpty()) {
       out.println("plan " + plan.version() + " has neither monitors nor probes");
@@ -114,17 +117,20 @@ public final class CheckCommand {
 
   private void launch(GroupSpec group) {
     for (Service service : group.services()) {
-      String refusal = host.refusal(service);
-      if (refusal != null) {
-        PendingCheck start = new PendingCheck(group.name(), service.name(), "start", Duration.ZERO);
-        start.found = new Finding(false, "refused", refusal);
-        checks.add(start);
-      }
+      refuse(group.name(), service.name(), "start", host.refusal(service));
       for (Monitor monitor : service.monitors()) {
         String description = CheckText.of(monitor.check(), service.kind());
         checks.add(new PendingCheck(group.name(), service.name(), description, monitor.timeout()));
         host.monitor(new Action.RunMonitor(checks.size(), service, monitor));
       }
+    }
+  }
+
+  private void refuse(String group, String name, String action, @Nullable String refusal) {
+    if (refusal != null) {
+      PendingCheck refused = new PendingCheck(group, name, action, Duration.ZERO);
+      refused.found = new Finding(false, "refused", refusal);
+      checks.add(refused);
     }
   }
 

@@ -57,9 +57,9 @@ public record Allowed(
   /**
    * Returns whether a program may run.
    *
-   * @param program an absolute path. Links in an allowed path are not resolved, because only root
-   *     can create them. A path with {@code ..} is rejected, because it may pass through other
-   *     users' links
+   * @param program an absolute path. Links are not resolved here: who can write them is checked
+   *     when the program runs. A path with {@code ..} is rejected, because after a link it leads to
+   *     another folder than it seems to
    */
   public boolean command(Path program) {
     if (commands.any()) {

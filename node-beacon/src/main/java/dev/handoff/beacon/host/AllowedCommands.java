@@ -30,7 +30,7 @@ final class AllowedCommands {
     return refused == null ? CommandRun.runLogged(command, log, task) : new Result.NotRun(refused);
   }
 
-  /** Returns why a process must not start, or null if it is allowed and installed. */
+  /** Returns why a process must not start, or null if it is installed, allowed and safe. */
   @Nullable String refusal(String service, Kind.Supervised process) {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
       String name = variable.getKey();
@@ -43,7 +43,7 @@ final class AllowedCommands {
   }
 
   /**
-   * Returns why a command must not run, or null if it is allowed and installed.
+   * Returns why a command must not run, or null if it is installed, allowed and safe.
    *
    * @param directory base of a relative path; null: the root
    */
@@ -55,7 +55,7 @@ final class AllowedCommands {
     }
     Path path = found.get();
     if (allowed.command(path)) {
-      return null;
+      return Programs.refusal(path, directory);
     }
     return Allowed.hasParentReference(path)
         ? "the beacon.yaml of this machine does not allow '..' in the path of a program: " + path

@@ -30,7 +30,12 @@ final class CommandDriver implements ServiceDriver {
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
-    return outcome(commands.runLogged(kind(service).start(), state.log(service.name()), task));
+    // A service whose stop command is refused could never be handed over.
+    String refused = refusal(service);
+    return outcome(
+        refused == null
+            ? commands.runLogged(kind(service).start(), state.log(service.name()), task)
+            : new Result.NotRun(refused));
   }
 
   /** If the stop command fails or is killed, the service's own check decides. */

@@ -62,9 +62,6 @@ final class CommandRun {
   private static Result capture(
       List<String> command, Map<String, String> environment, Task task, Tail tail, Duration drain)
       throws InterruptedException {
-    if (Programs.find(command.getFirst(), null).isEmpty()) {
-      return missing(command);
-    }
     Process process;
     try {
       process = prepared(command, environment).start();
@@ -92,9 +89,6 @@ final class CommandRun {
   static Result runLogged(
       List<String> command, Map<String, String> environment, Path log, Task task)
       throws InterruptedException {
-    if (Programs.find(command.getFirst(), null).isEmpty()) {
-      return missing(command);
-    }
     Process process;
     ProcessBuilder.Redirect output = ServiceLog.open(log);
     long before = log.toFile().length();
@@ -109,13 +103,9 @@ final class CommandRun {
     return new Result.Exited(code, code == 0 ? "" : ServiceLog.since(log, before));
   }
 
-  /** Checked up front, because the process group leader could only report an exit code. */
-  private static Result missing(List<String> command) {
-    return new Result.NotRun("there is no program " + command.getFirst());
-  }
-
-  private static ProcessBuilder prepared(List<String> command, Map<String, String> environment) {
-    ProcessBuilder builder = CleanProcess.leader(command);
+  private static ProcessBuilder prepared(List<String> command, Map<String, String> environment)
+      throws IOException {
+    ProcessBuilder builder = CleanProcess.leader(Programs.resolve(command, null));
     builder.environment().putAll(environment);
     return builder;
   }

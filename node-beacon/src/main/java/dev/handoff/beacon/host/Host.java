@@ -12,6 +12,7 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,20 @@ public final class Host {
 
   /** Returns why this machine does not allow the service to start, or null. */
   public @Nullable String refusal(Service service) {
-    return driver(service).refusal(service);
+    String refused = driver(service).refusal(service);
+    return refused != null || service.standbyCheck().isEmpty()
+        ? refused
+        : commands.refusal(service.standbyCheck(), null);
+  }
+
+  /** Returns why {@link #reboot} would not run this command, or null. */
+  public static @Nullable String rebootRefusal(List<String> rebootCommand) {
+    try {
+      Programs.resolve(rebootCommand, null);
+      return null;
+    } catch (IOException e) {
+      return e.getMessage();
+    }
   }
 
   public void inspect(Action.Inspect action) {

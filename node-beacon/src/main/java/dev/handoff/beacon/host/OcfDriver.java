@@ -166,7 +166,8 @@ final class OcfDriver implements ServiceDriver {
             .formatted(service.name(), name, name);
       }
     }
-    return null;
+    String program = OcfAgent.of(service, allowed.agentRoot()).program().toString();
+    return Programs.find(program, null).map(path -> Programs.refusal(path, null)).orElse(null);
   }
 
   private static Answer answer(OcfAgent agent, Result result) {

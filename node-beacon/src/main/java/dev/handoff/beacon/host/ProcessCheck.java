@@ -37,7 +37,12 @@ final class ProcessCheck {
 
   private ProcessCheck() {}
 
-  /** Checks that the process in a pid file is alive and that its pid was not reused. */
+  /**
+   * Checks that the process in a pid file is alive and that its pid was not reused.
+   *
+   * <p>The result quotes nothing of the file, not even a number. A spec can name any file that root
+   * can read, a service's user can replace its pid file with a link, and all nodes read the result.
+   */
   static TaskResult pidFile(Check.PidFile check) {
     String file = check.file();
     String head;
@@ -60,11 +65,11 @@ final class ProcessCheck {
     Matcher pid = PID.matcher(head.lines().findFirst().orElse(""));
     return pid.matches()
         ? checkPid(check, Long.parseLong(pid.group(1)), written)
-        : new TaskResult.Failed(file + " names no process: '" + Tail.lastLines(head) + "'");
+        : new TaskResult.Failed(file + " names no process in its first line");
   }
 
   private static TaskResult checkPid(Check.PidFile check, long pid, Instant written) {
-    String which = "process " + pid + " of " + check.file();
+    String which = "the process of " + check.file();
     Optional<ProcessStat> found = ProcessStat.of(pid);
     if (found.isEmpty()) {
       return seesOthers()

@@ -144,8 +144,9 @@ final class SupervisedDriver implements ServiceDriver {
     return commands.refusal(service.name(), (Kind.Supervised) service.kind());
   }
 
-  private static ProcessBuilder builder(Kind.Supervised kind, ProcessMark mark) {
-    ProcessBuilder builder = CleanProcess.leader(mark.apply(kind.command()));
+  private static ProcessBuilder builder(Kind.Supervised kind, ProcessMark mark) throws IOException {
+    ProcessBuilder builder =
+        CleanProcess.leader(mark.apply(Programs.resolve(kind.command(), kind.directory())));
     builder.environment().putAll(kind.environment());
     if (kind.directory() != null) {
       builder.directory(new File(kind.directory()));

@@ -1,6 +1,7 @@
 package dev.handoff.beacon.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,14 +62,21 @@ class ProcessCheckTest {
     assertTrue(failed.detail().contains("names no process"), failed::detail);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"password", "987654321"})
+  void quotesNothingOfTheFile(String secret) throws Exception {
+    TaskResult.Failed failed = assertInstanceOf(TaskResult.Failed.class, pidFile(secret, null));
+
+    assertFalse(failed.detail().replace(file().toString(), "").contains(secret), failed::detail);
+  }
+
   @Test
   void failsWhereTheProcessIsGone() throws Exception {
     Process process = sleeper();
     process.destroyForcibly().waitFor();
 
     assertEquals(
-        new TaskResult.Failed(
-            "process %d of %s is gone: the file is stale".formatted(process.pid(), file())),
+        new TaskResult.Failed("the process of %s is gone: the file is stale".formatted(file())),
         pidFile(process.pid() + "\n", null));
   }
 
@@ -91,8 +99,8 @@ class ProcessCheckTest {
     TaskResult.Failed failed = assertInstanceOf(TaskResult.Failed.class, pidFile(null));
 
     assertEquals(
-        "process %d of %s is another one (sleep), which started after the file was written"
-            .formatted(pid, file()),
+        "the process of %s is another one (sleep), which started after the file was written"
+            .formatted(file()),
         failed.detail());
   }
 
@@ -103,8 +111,7 @@ class ProcessCheckTest {
     assertEquals(TaskResult.OK, pidFile(pid + "\n", "sleep"));
     assertEquals(
         new TaskResult.Failed(
-            "process %d of %s is another one: it is called sleep, not haproxy"
-                .formatted(pid, file())),
+            "the process of %s is another one: it is called sleep, not haproxy".formatted(file())),
         pidFile(pid + "\n", "haproxy"));
   }
 
