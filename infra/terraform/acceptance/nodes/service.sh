@@ -26,5 +26,10 @@ Description=Service of the acceptance run
 
 [Service]
 ExecStart=/usr/bin/python3 /usr/local/lib/handoff-acceptance/service.py
+# The port is open to the internet, so the service has no privilege but to bind it.
+DynamicUser=yes
+AmbientCapabilities=CAP_NET_BIND_SERVICE
+CapabilityBoundingSet=CAP_NET_BIND_SERVICE
+IPAddressDeny=169.254.169.254
 UNIT
 systemctl daemon-reload

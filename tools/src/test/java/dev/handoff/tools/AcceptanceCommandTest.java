@@ -135,10 +135,15 @@ final class AcceptanceCommandTest {
     assertTrue(err.contains("is AWS itself"), err);
   }
 
+  private void leaveUnfinishedRun() throws IOException {
+    Path run = Files.createDirectories(folder.resolve("run"));
+    Files.createFile(run.resolve("handoff-acceptance.lock"));
+    Files.writeString(run.resolve("run.json"), RUNNING);
+  }
+
   @Test
   void keepsUnfinishedRun() throws IOException {
-    Files.createDirectories(folder.resolve("run"));
-    Files.writeString(folder.resolve("run/run.json"), RUNNING);
+    leaveUnfinishedRun();
 
     assertEquals(ExitCode.BAD_INPUT, local("--yes"), err);
 
@@ -148,8 +153,7 @@ final class AcceptanceCommandTest {
 
   @Test
   void refusesToResumeOnAnotherTarget() throws IOException {
-    Files.createDirectories(folder.resolve("run"));
-    Files.writeString(folder.resolve("run/run.json"), RUNNING);
+    leaveUnfinishedRun();
 
     assertEquals(ExitCode.BAD_INPUT, handoff("--destroy", "--endpoint", "http://127.0.0.1:2"), err);
 

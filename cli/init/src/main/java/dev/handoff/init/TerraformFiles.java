@@ -61,6 +61,10 @@ record TerraformFiles(CloudName cloud, Path home) {
       notes.add(
           "Build the Lambda zip with './mvnw package -DskipTests', or set 'artifact' in terraform.tfvars.");
     }
+    if (cloud == CloudName.aws) {
+      notes.add(
+          "Terraform adds a policy to the nodes' IAM roles. Every instance with such a role can then read all heartbeats and write to their table, so give the nodes a role of their own.");
+    }
     return notes;
   }
 

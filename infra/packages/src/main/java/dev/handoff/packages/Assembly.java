@@ -65,6 +65,9 @@ public final class Assembly {
   }
 
   public static void main(String[] args) throws Exception {
+    SecurityBaseline.KNOWN
+        .check(args[1], Runtime.version(), LocalDate.now(ZoneOffset.UTC))
+        .ifPresent(warning -> System.out.println("[WARNING] " + warning));
     Assembly assembly =
         new Assembly(Path.of(args[0]), new PackageBuild(args[1], Instant.parse(args[2])));
     assembly.layOut(Stream.of(args[3].split(":", -1)).map(Path::of).sorted(byName()).toList());
@@ -75,9 +78,6 @@ public final class Assembly {
         assembly.target.resolve("handoff-beacon.cdx.json"),
         Runtime.version(),
         System.getProperty("java.vendor"));
-    SecurityBaseline.KNOWN
-        .warning(Runtime.version(), LocalDate.now(ZoneOffset.UTC))
-        .ifPresent(warning -> System.out.println("[WARNING] " + warning));
   }
 
   private static Comparator<Path> byName() {

@@ -21,11 +21,19 @@ record SecurityBaseline(Runtime.Version version, LocalDate next) {
   /**
    * Checks the runtime that goes into the packages.
    *
-   * @return what the person who builds should know, or nothing if the runtime is up to date
+   * @param projectVersion as in the POM. Any version but a {@code -SNAPSHOT} is a release
+   * @return a warning for the person who builds, or nothing if the runtime is up to date
+   * @throws IllegalStateException if a release would contain a runtime that lacks known fixes. The
+   *     date alone fails no build, so that a release can be reproduced later
    */
-  Optional<String> warning(Runtime.Version packaged, LocalDate today) {
+  Optional<String> check(String projectVersion, Runtime.Version packaged, LocalDate today) {
     // Without the build number, which would make the same update a newer one.
     int newer = Runtime.Version.parse(numbers(packaged)).compareTo(version);
+    if (newer < 0 && !projectVersion.endsWith("-SNAPSHOT")) {
+      throw new IllegalStateException(
+          "Release %s must not contain Java %s, which lacks security fixes. Build it with JDK %s or newer."
+              .formatted(projectVersion, numbers(packaged), numbers(version)));
+    }
     if (newer < 0) {
       return Optional.of(
           "The packages contain Java %s, which lacks security fixes: %s is available. Build with a newer JDK before you install them on production nodes."

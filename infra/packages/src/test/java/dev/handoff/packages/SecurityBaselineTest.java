@@ -1,6 +1,7 @@
 package dev.handoff.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
@@ -14,7 +15,7 @@ class SecurityBaselineTest {
       new SecurityBaseline(Runtime.Version.parse("25.0.5"), NEXT);
 
   private static Optional<String> warning(String packaged, LocalDate today) {
-    return BASELINE.warning(Runtime.Version.parse(packaged), today);
+    return BASELINE.check("1.0.0-SNAPSHOT", Runtime.Version.parse(packaged), today);
   }
 
   @Test
@@ -22,6 +23,18 @@ class SecurityBaselineTest {
     String warning = warning("25.0.3+9-LTS", NEXT.minusDays(1)).orElseThrow();
 
     assertTrue(warning.contains("Java 25.0.3") && warning.contains("25.0.5"), warning);
+  }
+
+  @Test
+  void releaseWithAnOlderRuntimeFails() {
+    Runtime.Version old = Runtime.Version.parse("25.0.3+9-LTS");
+
+    assertThrows(IllegalStateException.class, () -> BASELINE.check("1.0.0", old, NEXT));
+  }
+
+  @Test
+  void releaseCanBeReproducedAfterTheNextUpdate() {
+    assertTrue(BASELINE.check("1.0.0", BASELINE.version(), NEXT.plusYears(1)).isPresent());
   }
 
   @Test

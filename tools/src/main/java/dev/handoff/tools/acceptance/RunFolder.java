@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunFolder implements AutoCloseable {
 
+  /** The lock file. No other tool uses this name, so it also marks the folder as a run's. */
+  private static final String MARKER = "handoff-acceptance.lock";
+
   private final Path folder;
   private final FileChannel channel;
 
@@ -42,8 +45,8 @@ public final class RunFolder implements AutoCloseable {
     FileChannel channel = null;
     try {
       Files.createDirectories(folder);
-      Path lock = folder.resolve("lock");
-      if (!Files.exists(lock) && !Files.exists(folder.resolve("run.json")) && !isEmpty(folder)) {
+      Path lock = folder.resolve(MARKER);
+      if (!Files.exists(lock) && !isEmpty(folder)) {
         throw new InvalidInputException(
             folder + ": it holds other files than those of a run; choose a new --folder");
       }

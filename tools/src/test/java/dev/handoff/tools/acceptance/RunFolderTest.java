@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RunFolderTest {
 
@@ -43,8 +45,8 @@ final class RunFolderTest {
 
   @Test
   void invalidRunFileReportsStateLocation() throws InvalidInputException, IOException {
-    Files.writeString(folder.resolve("run.json"), "{}");
     try (RunFolder opened = RunFolder.open(folder)) {
+      Files.writeString(folder.resolve("run.json"), "{}");
       InvalidInputException refused = assertThrows(InvalidInputException.class, opened::read);
 
       assertTrue(
@@ -53,14 +55,15 @@ final class RunFolderTest {
   }
 
   /** A new run replaces the folder {@code modules}, a name that others use, too. */
-  @Test
-  void aFolderWithOtherFilesIsRefusedAndNothingIsWrittenThere() throws IOException {
-    Files.createDirectory(folder.resolve("modules"));
+  @ParameterizedTest
+  @ValueSource(strings = {"modules", "lock", "run.json"})
+  void aFolderWithOtherFilesIsRefusedAndNothingIsWrittenThere(String name) throws IOException {
+    Files.createFile(folder.resolve(name));
 
     assertThrows(InvalidInputException.class, () -> RunFolder.open(folder));
 
     try (Stream<Path> files = Files.list(folder)) {
-      assertEquals(List.of(folder.resolve("modules")), files.toList());
+      assertEquals(List.of(folder.resolve(name)), files.toList());
     }
   }
 
