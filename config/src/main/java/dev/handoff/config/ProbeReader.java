@@ -61,7 +61,11 @@ final class ProbeReader {
           case "tcp" ->
               new Probe.Tcp(entry.key(), endpoints(fields), multiplier(fields), timing(fields));
           case "command" ->
-              new Probe.Command(entry.key(), fields.command("command"), timing(fields));
+              new Probe.Command(
+                  entry.key(),
+                  fields.command("command"),
+                  timing(fields),
+                  fields.choice("result", Probe.Command.Result.OUTPUT));
           case "disk" -> new Probe.Disk(entry.key(), path(fields), timing(fields));
           case "load" -> new Probe.Load(entry.key(), minutes(fields), timing(fields));
           default ->

@@ -1,5 +1,7 @@
 package dev.handoff.importer;
 
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import java.util.LinkedHashMap;

@@ -1,5 +1,8 @@
 package dev.handoff.importer;
 
+import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.model.Configuration;
 
 /**

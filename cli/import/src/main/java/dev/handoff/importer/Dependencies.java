@@ -1,5 +1,6 @@
 package dev.handoff.importer;
 
+import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Primitive;

@@ -1,6 +1,7 @@
 package dev.handoff.importer;
 
 import dev.handoff.events.spec.Rule;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;

@@ -1,6 +1,9 @@
 package dev.handoff.importer;
 
-import dev.handoff.importer.ImportedNames.Named;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.ImportedNames.Named;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Primitive;

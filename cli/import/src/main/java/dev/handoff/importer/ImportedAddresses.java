@@ -1,5 +1,11 @@
 package dev.handoff.importer;
 
+import static dev.handoff.importer.draft.ImportedPrivateIps.IPV4;
+
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportedPrivateIps;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
 import dev.handoff.importer.model.Settings;
@@ -14,12 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Converts the agents that move addresses into spec addresses. */
 final class ImportedAddresses {
 
-  private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-
   /** The prefix length if no netmask is given. */
   private static final int HOST_PREFIX = 32;
 
-  static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9.-]+");
 
   /** This range is reserved for documentation. */

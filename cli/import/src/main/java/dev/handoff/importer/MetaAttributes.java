@@ -1,6 +1,9 @@
 package dev.handoff.importer;
 
 import dev.handoff.importer.SettingValues.Range;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.EffectiveMeta;
 import dev.handoff.importer.model.Entry.Primitive;

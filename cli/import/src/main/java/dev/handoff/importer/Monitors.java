@@ -3,6 +3,9 @@ package dev.handoff.importer;
 import static dev.handoff.importer.SettingValues.Range.OF_DAMPENING;
 import static dev.handoff.importer.SettingValues.Range.OF_MONITOR;
 
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
 import dev.handoff.importer.model.MalformedConfigurationException;

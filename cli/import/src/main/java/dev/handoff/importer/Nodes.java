@@ -1,6 +1,9 @@
 package dev.handoff.importer;
 
 import dev.handoff.config.Formats;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.Entry.Node;

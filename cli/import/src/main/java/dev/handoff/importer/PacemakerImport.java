@@ -1,5 +1,11 @@
 package dev.handoff.importer;
 
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.Remark;
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.draft.SpecWriter;
+import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.Entry;

@@ -4,6 +4,9 @@ import static dev.handoff.importer.SettingValues.Range.OF_ACTION;
 import static dev.handoff.importer.SettingValues.Range.OF_DAMPENING;
 
 import dev.handoff.config.Formats;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;

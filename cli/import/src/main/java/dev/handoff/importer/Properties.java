@@ -1,6 +1,10 @@
 package dev.handoff.importer;
 
 import dev.handoff.config.Formats;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.ClusterProperties;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Primitive;

@@ -1,6 +1,7 @@
 package dev.handoff.importer;
 
 import dev.handoff.events.spec.Score;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;

@@ -1,6 +1,10 @@
 package dev.handoff.importer;
 
 import dev.handoff.config.Formats;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.model.Agent;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;

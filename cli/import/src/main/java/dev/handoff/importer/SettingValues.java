@@ -1,6 +1,8 @@
 package dev.handoff.importer;
 
 import dev.handoff.events.text.Durations;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;

@@ -1,7 +1,8 @@
 package dev.handoff.importer;
 
 import dev.handoff.events.spec.Score;
-import dev.handoff.importer.ImportedNames.Named;
+import dev.handoff.importer.draft.ImportedNames.Named;
+import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Score;
-import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

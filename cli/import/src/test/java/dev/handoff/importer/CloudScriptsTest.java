@@ -1,11 +1,11 @@
 package dev.handoff.importer;
 
+import static dev.handoff.importer.Samples.assertNothingLost;
 import static dev.handoff.importer.Samples.assertSpecContains;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +21,6 @@ final class CloudScriptsTest {
   private static final String ROUTE =
       "aws ec2 replace-route --route-table-id rtb-1 --destination-cidr-block 10.9.0.0/24"
           + " --network-interface-id ";
-  private static final String MOVE =
-      "move() { aws ec2 ${2:-replace}-route --route-table-id $1 --destination-cidr-block 0.0.0.0/0"
-          + " --instance-id i-NODE; }\n";
 
   @TempDir Path folder = Path.of("");
 
@@ -55,34 +52,9 @@ final class CloudScriptsTest {
     return read("", "", script);
   }
 
-  private static void assertComplete(Imported imported) {
-    assertTrue(imported.complete(), imported.spec());
-  }
-
   private static void assertMarked(Imported imported, String loss) {
     assertSpecContains(imported, loss);
-    assertFalse(imported.complete());
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "case $(hostname) in *a) move rtb-1;; *b) move rtb-2;; esac",
-        "if [ $(hostname) = a ]; then move rtb-1; else move rtb-2; fi"
-      })
-  void choiceBetweenAddressesIsMarked(String choice) throws IOException {
-    assertMarked(onMaster(MOVE + choice), "the script chooses between several addresses");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "if [ $(hostname) = a ]; then move rtb-1; move rtb-2; fi",
-        "move rtb-1 || exit 1; move rtb-2",
-        "for t in rtb-1 rtb-2; do if [ $(hostname) = a ]; then move $t; else move $t create; fi; done"
-      })
-  void conditionThatChoosesNoAddressIsNoLoss(String script) throws IOException {
-    assertComplete(onMaster(MOVE + script));
+    assertTrue(imported.remarks().toString().contains(": not carried over: "));
   }
 
   @ParameterizedTest
@@ -96,7 +68,7 @@ final class CloudScriptsTest {
     String script = ids + "\n" + EIP + "$A\n" + ROUTE;
 
     assertMarked(onMaster(script + "$B"), "rtb-1: it goes to another interface than eipalloc-1");
-    assertComplete(onMaster(script + "$A"));
+    assertNothingLost(onMaster(script + "$A"));
   }
 
   @Test
@@ -104,7 +76,7 @@ final class CloudScriptsTest {
     String other = "vrrp_instance w {\ninterface eth1\nvirtual_ipaddress { 10.0.1.5 %s }\n}";
 
     assertMarked(read(other.formatted(""), "", ""), "10.0.1.5: it goes to another interface");
-    assertComplete(read(other.formatted("dev eth0"), "", ""));
+    assertNothingLost(read(other.formatted("dev eth0"), "", ""));
   }
 
   @Test
@@ -113,7 +85,7 @@ final class CloudScriptsTest {
 
     assertMarked(read("", "unicast_src_ip 172.31.0.NODE", ""), "10.0.0.5" + loss);
     assertMarked(read("", "virtual_ipaddress { 10.9.0.1 }", ROUTE + "$A"), "10.9.0.1" + loss);
-    assertComplete(read("", "unicast_src_ip 10.0.0.NODE", ROUTE + "$A"));
+    assertNothingLost(read("", "unicast_src_ip 10.0.0.NODE", ROUTE + "$A"));
   }
 
   @Test
@@ -136,7 +108,7 @@ final class CloudScriptsTest {
         "command -v jq; systemctl is-active -q a"
       })
   void loggingLockingAndLookupsAreNoLoss(String script) throws IOException {
-    assertComplete(onMaster(script));
+    assertNothingLost(onMaster(script));
   }
 
   @ParameterizedTest

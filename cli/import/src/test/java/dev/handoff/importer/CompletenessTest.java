@@ -2,7 +2,7 @@ package dev.handoff.importer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

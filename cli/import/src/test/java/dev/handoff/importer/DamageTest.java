@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.importer.ImportResult.Imported;
-import dev.handoff.importer.ImportResult.Refused;
+import dev.handoff.importer.draft.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Refused;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.ImportResult.Imported;
+import dev.handoff.importer.draft.TargetCloud;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

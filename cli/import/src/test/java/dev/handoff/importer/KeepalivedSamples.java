@@ -2,7 +2,7 @@ package dev.handoff.importer;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

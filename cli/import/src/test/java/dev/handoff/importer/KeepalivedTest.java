@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.importer.ImportResult.Imported;
-import dev.handoff.importer.ImportResult.Refused;
+import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Refused;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class KeepalivedTest {
@@ -42,7 +44,6 @@ final class KeepalivedTest {
           nginx-private-ip | resource-stickiness: INFINITY resources: health:
           nginx-private-ip | fall: 2} migration-threshold: 1 failure-timeout: 15s
           nginx-private-ip | address: 10.0.1.50 prefix: 24 constraints:
-          nat-routes | destination: "0.0.0.0/0" tables: [rtb-0aa, rtb-0bb]
           overlay-route | destination: "192.168.200.1/32" tables: [rtb-0cc] loopback: true
           oci-private-ip | address: 10.0.1.60 prefix: 24
           oci-private-ip | instance: ocid1.instance.
@@ -55,7 +56,51 @@ final class KeepalivedTest {
     Imported imported = KeepalivedSamples.imported(sample);
 
     Samples.assertSpecContains(imported, part);
-    assertTrue(imported.complete(), imported.spec());
+    Samples.assertNothingLost(imported);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.handoff.importer.KeepalivedSamples#names")
+  void marksEveryScriptForReview(String sample) {
+    Imported imported = KeepalivedSamples.imported(sample);
+    Samples.assertSpecContains(imported, ".sh: its conditions were not evaluated");
+    assertFalse(imported.complete());
+  }
+
+  @Test
+  void theTablesOfALoopAreLeftToFillIn() {
+    Imported imported = KeepalivedSamples.imported("nat-routes");
+    Samples.assertSpecContains(imported, "destination: \"0.0.0.0/0\" tables: [rtb-FILL-IN-");
+    Samples.assertSpecContains(imported, "# fill in: aws --route-table-id: its value is not");
+  }
+
+  @Test
+  void scriptSecurityIsNotCalledNeedless() {
+    String remarks = KeepalivedSamples.imported("nginx-private-ip").remarks().toString();
+    assertTrue(remarks.contains("carried over differently: enable_script_security"), remarks);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n.sh, other/n.sh", "etc, other"})
+  void followsNoLinkOutOfTheFolder(String link, String target) throws IOException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("other")).resolve("n.sh"), "private-word");
+    Path home = Files.createDirectory(folder.resolve("copy"));
+    Files.createSymbolicLink(home.resolve(link), folder.resolve(target));
+    Path file = Files.writeString(home.resolve("k.conf"), CONF);
+
+    ImportResult result = new Importer(file.toString(), "spec", null).read(file);
+
+    Samples.assertSpecContains(assertInstanceOf(Imported.class, result), "n.sh: not found");
+    assertFalse(result.toString().contains("private-word"));
+  }
+
+  @Test
+  void followsALinkWithinTheFolder() throws IOException {
+    Path script = Files.writeString(folder.resolve("real.sh"), "ip addr add 10.0.0.6/32");
+    Files.createSymbolicLink(folder.resolve("link.sh"), script);
+    ImportResult result = read(CONF.replace("n.sh", "link.sh"), "");
+    Samples.assertSpecContains(assertInstanceOf(Imported.class, result), "address: 10.0.0.6");
   }
 
   @Test
@@ -84,14 +129,12 @@ final class KeepalivedTest {
       textBlock =
           """
           if up; then A=eipalloc-1; else A=eipalloc-2; fi; aws ec2 associate-address --allocation-id $A | eipalloc-FILL-IN
-          [ $3 = BACKUP ] && aws ec2 associate-address --allocation-id eipalloc-1 | # fill in: aws ec2 associate-address:
-          case $3 in MASTER) systemctl stop a;; *) systemctl start a;; esac | # fill in: systemctl start a
           echo 1 > /proc/sys/net/ipv4/ip_forward | # fill in: echo
           gcloud compute routes create r | it needs Google Cloud
           ip addr add 203.0.113.9/32 dev eth0 | 203.0.113.9: it looks like a public address
           oci network route-table update --rt-id ocid1.routetable.a --route-rules '[{"destination": "10.9.0.0/16", "networkEntityId": "ocid1.privateip.a"}]' | "10.9.0.0/16" tables: [ocid1.routetable.a]
           """)
-  void followsWhatAScriptDoesInEachState(String script, String part) throws IOException {
+  void convertsOrMarksTheCommandsOfAScript(String script, String part) throws IOException {
     Samples.assertSpecContains(assertInstanceOf(Imported.class, read(CONF, script)), part);
   }
 
@@ -104,7 +147,6 @@ final class KeepalivedTest {
           global_defs { | true | k.conf:5: this block is not closed
           vrrp_instance w { priority high } | true | k.conf:5: priority needs a number
           include k.conf | true | does a file include itself?
-          ! | /etc/n.sh | k.conf:3: this script is recursive
           """)
   void refusesMalformedInputWithItsPlace(String line, String script, String message)
       throws IOException {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An import keeps what a configuration means, or says that it does not. */
 final class MeaningTest {
@@ -64,9 +66,9 @@ final class MeaningTest {
     return "vrrp_script c {\nscript \"%s\"\nweight %d\n}\n".formatted(command, weight);
   }
 
-  private static void assertComplete(Imported imported, String part) {
+  private static void assertCarried(Imported imported, String part) {
     assertSpecContains(imported, part);
-    assertTrue(imported.complete(), imported.spec());
+    Samples.assertNothingLost(imported);
   }
 
   private static void assertMarked(Imported imported, String loss) {
@@ -87,14 +89,53 @@ final class MeaningTest {
     String script = "case $3 in MASTER) systemctl start vpn;; *) systemctl stop vpn;; esac";
     Imported imported = read(check("pgrep charon", 2), TRACK, script);
 
-    assertComplete(imported, "rule: \"ok-c = 1\", score: 2}");
+    assertCarried(imported, "rule: \"ok-c = 1\", score: 2}");
     assertLacks(imported, "external");
-    assertMarked(read(check("pgrep -f charon", 2), TRACK, script), "c: -f also finds");
+  }
+
+  @Test
+  void aWeightedCheckNeedsNoShell() throws IOException {
+    Imported imported = read(check("curl 'http://10.0.0.5/?a&b'", 2), TRACK, "");
+    assertCarried(imported, "command: [curl, \"http://10.0.0.5/?a&b\"] result: exit-code");
+    assertLacks(imported, "/bin/sh");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ss -l | grep -q :80", "/bin/bash /etc/check.sh", "LANG=C check"})
+  void aCheckThatNeedsAShellSaysWhatThatAllows(String command) throws IOException {
+    Imported imported = read(check(command, 0), TRACK, "");
+    assertMarked(imported, "c: allowing /bin/");
+    assertRemark(imported, "lets a spec run everything as root");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mysqladmin -uha -phunter22 ping",
+        "mysql --password='hunter22 again' -e quit",
+        "PGPASSWORD=hunter22 psql -c select",
+        "redis-cli -a hunter22 ping",
+        "curl -fsu ha:hunter22 localhost",
+        "curl http://ha:hunter22@localhost/",
+        "curl -H 'Authorization: Bearer hunter22' localhost",
+        "/opt/check --token hunter22"
+      })
+  void thePasswordOfACheckStaysOutOfTheSpec(String command) throws IOException {
+    Imported imported = read(check(command, 0), TRACK, "");
+    assertMarked(imported, "the password of c");
+    assertFalse(imported.toString().contains("hunter22"), imported.spec());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"pg_isready -p 5432", "mysqladmin -P 3306 ping", "check --secret=/etc/secret"})
+  void aPortOrAFileIsNoPassword(String command) throws IOException {
+    assertLacks(read(check(command, 0), TRACK, ""), "password");
   }
 
   @Test
   void aWeightedCheckOfTheSharedAddressBansNoNode() throws IOException {
-    assertComplete(read(check("curl http://10.0.0.5:80/", 2), TRACK, ""), "ok-c = 1");
+    assertCarried(read(check("curl http://10.0.0.5:80/", 2), TRACK, ""), "ok-c = 1");
   }
 
   @Test
@@ -104,20 +145,20 @@ final class MeaningTest {
 
     assertLacks(ignored, "external");
     assertRemark(ignored, "c: keepalived ignores a weighted script");
-    assertComplete(read(top.formatted("sync_group_tracking_weight"), TRACK, ""), "name: db");
-    assertComplete(read(top.formatted(TRACK), "", ""), "name: db");
+    assertCarried(read(top.formatted("sync_group_tracking_weight"), TRACK, ""), "name: db");
+    assertCarried(read(top.formatted(TRACK), "", ""), "name: db");
   }
 
   @Test
   void onlyAnExactPgrepIsAProcessCheck() throws IOException {
-    assertComplete(read(check("pgrep db", 0), TRACK, ""), "command: [pgrep, db]");
-    assertComplete(read(check("pkill -0 db", 0), TRACK, ""), "command: [pkill,");
-    assertComplete(read(check("pgrep -x db", 0), TRACK, ""), "process: {name: db}");
+    assertCarried(read(check("pgrep db", 0), TRACK, ""), "command: [pgrep, db]");
+    assertCarried(read(check("pkill -0 db", 0), TRACK, ""), "command: [pkill,");
+    assertCarried(read(check("pgrep -x db", 0), TRACK, ""), "process: {name: db}");
   }
 
   @Test
   void anEscapedQuoteDoesNotEndAScript() throws IOException {
-    assertComplete(
+    assertCarried(
         read(check("/bin/sh -c \\\"test -e up\\\"", 0), TRACK, ""),
         "[/bin/sh, -c, \"test -e up\"]");
   }
@@ -136,7 +177,7 @@ final class MeaningTest {
 
     assertMarked(imported, "the route to 10.9.0.0/16 in rtb-1: several nodes point it to i-9");
     assertLacks(imported, "type: route");
-    assertComplete(onMaster(ROUTE + "--instance-id i-NODE"), "type: route");
+    assertCarried(onMaster(ROUTE + "--instance-id i-NODE"), "type: route");
   }
 
   @Test
@@ -163,7 +204,7 @@ final class MeaningTest {
     Path three = write("bin3/up.sh", "");
     String notify = "notify_master /opt/up.sh";
 
-    assertComplete(read("", notify, "", one, two), "tables: [rtb-1]");
+    assertCarried(read("", notify, "", one, two), "tables: [rtb-1]");
     assertMarked(read("", notify, "", one, two, three), "up.sh: not found");
   }
 
@@ -173,7 +214,7 @@ final class MeaningTest {
 
     assertMarked(read(top, "", ""), "vrrp_notify_fifo_script");
     assertMarked(read(top, "", ""), "vrrp_startup_delay");
-    assertComplete(read("global_defs { vrrp_garp_interval 0 }", "", ""), "10.0.0.5");
+    assertCarried(read("global_defs { vrrp_garp_interval 0 }", "", ""), "10.0.0.5");
   }
 
   @Test
@@ -197,17 +238,28 @@ final class MeaningTest {
 
   @Test
   void aUnitThatABackupStartsRunsEverywhere() throws IOException {
-    String script = "case $3 in MASTER|BACKUP) systemctl %s lb;; FAULT) systemctl stop lb;; esac";
+    String notify =
+        """
+        notify_master "systemctl %1$s lb"
+        notify_backup "systemctl %1$s lb"
+        notify_fault "systemctl stop lb"
+        """;
+    assertCarried(read("", notify.formatted("start"), ""), "unit: lb runs: everywhere");
+    assertMarked(read("", notify.formatted("restart"), ""), "systemctl restart lb");
+  }
 
-    assertComplete(read("", "", script.formatted("start")), "unit: lb runs: everywhere");
-    assertMarked(read("", "", script.formatted("restart")), "systemctl restart lb");
+  @Test
+  void aUnitOfAScriptForAllStatesRunsOnlyOnTheOwner() throws IOException {
+    String script = "case $3 in MASTER) systemctl start db;; *) systemctl stop db;; esac";
+    Imported imported = read("", "", script);
+    assertCarried(imported, "type: systemd unit: db");
+    assertLacks(imported, "everywhere");
   }
 
   @Test
   void aUnitThatABackupDoesNotStopIsNamed() throws IOException {
-    String script = "case $3 in MASTER) systemctl start lb;; FAULT) systemctl stop lb;; esac";
-
-    assertRemark(read("", "", script), "keepalived leaves it running on a backup");
+    String notify = "notify_master \"systemctl start lb\"\nnotify_fault \"systemctl stop lb\"";
+    assertRemark(read("", notify, ""), "keepalived leaves it running on a backup");
   }
 
   @Test
@@ -217,7 +269,7 @@ final class MeaningTest {
     assertMarked(onMaster("oci os object get --name a --file /etc/a"), "oci os object get");
     assertMarked(onMaster("aws ec2 describe-tags > /etc/tags"), "aws ec2 describe-tags");
     assertMarked(onMaster(delete), "aws ec2 delete-route");
-    assertComplete(
+    assertCarried(
         onMaster("aws ec2 describe-tags\n" + delete + "\n" + ROUTE + "--instance-id $ME"), "rtb-1");
   }
 
@@ -225,8 +277,8 @@ final class MeaningTest {
   void aLineForOneHostAppliesToTheNodeWithThatRouterId() throws IOException {
     Imported imported = read("@lb1 $P=7\n@^lb1 $P=8\n@lb2 $Q=1", "priority $P", "");
 
-    assertComplete(imported, "node: lb1, score: 7}");
-    assertComplete(imported, "node: lb2, score: 8}");
+    assertCarried(imported, "node: lb1, score: 7}");
+    assertCarried(imported, "node: lb2, score: 8}");
   }
 
   @Test
@@ -238,7 +290,7 @@ final class MeaningTest {
   void aCommentMayBeLatin1() throws IOException {
     Path script = write("bin/up.sh", "# Gerät\n" + ROUTE + "--instance-id $ME");
 
-    assertComplete(read("# Gerät", "notify_master /opt/up.sh", "", script), "rtb-1");
+    assertCarried(read("# Gerät", "notify_master /opt/up.sh", "", script), "rtb-1");
     assertEquals("in:1:15: not UTF-8 text", Samples.refusal("vrrp_instance Ger\uFFFDt {\n}"));
   }
 
@@ -261,7 +313,8 @@ final class MeaningTest {
         """;
     Imported imported = Samples.imported(VIP + crm.formatted("vip lbs"));
 
-    assertComplete(imported, "runs: everywhere");
+    assertTrue(imported.complete(), imported.spec());
+    assertSpecContains(imported, "runs: everywhere");
     assertRemark(imported, "net.ipv4.ip_nonlocal_bind=1");
     assertFalse(Samples.imported(VIP + crm.formatted("lbs vip")).toString().contains("nonlocal"));
   }

@@ -11,7 +11,7 @@ import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Score;
-import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

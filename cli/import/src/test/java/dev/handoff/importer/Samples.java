@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.importer.ImportResult.Imported;
-import dev.handoff.importer.ImportResult.Refused;
+import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.ImportResult.Imported;
+import dev.handoff.importer.draft.ImportResult.Refused;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -88,5 +89,14 @@ public final class Samples {
   static void assertSpecContains(Imported imported, String part) {
     assertEquals(List.of(), imported.problems());
     assertTrue(imported.spec().replaceAll("\\s+", " ").contains(part), imported.spec());
+  }
+
+  /** Asserts that everything is carried over. Scripts may still be marked for review. */
+  static void assertNothingLost(Imported imported) {
+    assertEquals(
+        List.of(),
+        imported.remarks().stream()
+            .filter(remark -> remark.matches(".*: (not carried over|cloud not supported): .*"))
+            .toList());
   }
 }

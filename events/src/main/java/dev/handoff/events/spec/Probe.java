@@ -64,17 +64,34 @@ public sealed interface Probe {
   /** A port of a host. */
   record Endpoint(String host, int port) {}
 
-  /** Publishes the number or word that a command prints. */
-  record Command(String name, List<String> command, Timing timing) implements Probe {
-    /**
-     * The start of a command that prints 1 if a check succeeds, and otherwise 0. A timeout and the
-     * check follow it. The import of keepalived's weighted checks writes such commands.
-     */
-    public static final List<String> EXIT_CODE_WRAPPER =
-        List.of("/bin/sh", "-c", "timeout \"$@\" >/dev/null 2>&1 && echo 1 || echo 0", "check");
-
+  /**
+   * Publishes the result of a command.
+   *
+   * @param result what is published; null stands for {@link Result#OUTPUT}
+   */
+  record Command(String name, List<String> command, Timing timing, @Nullable Result result)
+      implements Probe {
     public Command {
       command = List.copyOf(command);
+      result = result == Result.OUTPUT ? null : result;
+    }
+
+    /** Creates a probe that publishes the command's output. */
+    public Command(String name, List<String> command, Timing timing) {
+      this(name, command, timing, null);
+    }
+
+    /** Returns whether a probe is a command whose exit code is published. */
+    public static boolean publishesExitCode(Probe probe) {
+      return probe instanceof Command command && command.result == Result.EXIT_CODE;
+    }
+
+    /** The part of a command's result that becomes the attribute. */
+    public enum Result {
+      /** The number or word that it prints. It must exit with 0. */
+      OUTPUT,
+      /** 1 if it exits with 0 within the timeout, and otherwise 0. */
+      EXIT_CODE
     }
   }
 

@@ -121,6 +121,8 @@ final class ProbeRun {
   private static Measurement runCommand(Probe.Command probe, Task task)
       throws InterruptedException {
     return switch (CommandRun.run(probe.command(), task)) {
+      case Result.Exited r when Probe.Command.publishesExitCode(probe) ->
+          new Measurement.Value(r.code() == 0 ? "1" : "0");
       case Result.Exited r when r.code() != 0 -> new Measurement.Unknown(r.describe());
       case Result.Exited r when WORD.matcher(r.lastLines()).matches() ->
           new Measurement.Value(r.lastLines());

@@ -148,7 +148,12 @@ final class ProbeSet {
       if (task != 0 && nowNanos >= deadlineNanos) {
         abandon(out);
         String roundTimeout = Durations.format(probe.timing().timeout());
-        conclude(new Measurement.Unknown("no result within " + roundTimeout), nowNanos, out);
+        // A check that hangs has failed. As "unknown" it would keep its last success for a while.
+        Measurement late =
+            Probe.Command.publishesExitCode(probe)
+                ? new Measurement.Value("0")
+                : new Measurement.Unknown("no result within " + roundTimeout);
+        conclude(late, nowNanos, out);
       }
       if (candidate != null && nowNanos >= candidateDueNanos) {
         published = candidate;

@@ -60,6 +60,12 @@ class ProbeRunTest {
   }
 
   @Test
+  void publishesWhetherACheckSucceeds() throws Exception {
+    assertEquals(new Measurement.Value("1"), run(check("echo", "two words")));
+    assertEquals(new Measurement.Value("0"), run(check("false")));
+  }
+
+  @Test
   void failedCommandOrInvalidOutputIsUnknown() throws Exception {
     for (Probe probe :
         List.of(
@@ -161,6 +167,10 @@ class ProbeRunTest {
 
   private static Probe command(String... args) {
     return new Probe.Command("load", List.of(args), TIMING);
+  }
+
+  private static Probe check(String... args) {
+    return new Probe.Command("ok", List.of(args), TIMING, Probe.Command.Result.EXIT_CODE);
   }
 
   private static Probe tcp(int... ports) {

@@ -130,6 +130,29 @@ class ProbesTest {
   }
 
   @Test
+  void aCheckThatHangsHasFailed() {
+    Probe check =
+        new Probe.Command(
+            "ok", List.of("check"), timing(Duration.ZERO), Probe.Command.Result.EXIT_CODE);
+    LoopHarness world = new LoopHarness();
+    world.plan =
+        new Plan(
+            "1",
+            PLAN.cluster(),
+            PLAN.node(),
+            PLAN.beat(),
+            PLAN.isolation(),
+            PLAN.groups(),
+            List.of(check),
+            PLAN.watch());
+
+    world.feed(new Event.PlanArrived(world.plan));
+    world.run(Duration.ofSeconds(3));
+
+    assertEquals(Map.of("ok", "0"), world.lastBeat().attributes());
+  }
+
+  @Test
   void pauseDoesNotCountAsTimeout() {
     LoopHarness world = world("1000");
     world.measurements.put("ping", new Measurement.Value("0"));

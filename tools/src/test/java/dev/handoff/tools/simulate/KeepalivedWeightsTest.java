@@ -8,13 +8,12 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Probe;
-import dev.handoff.importer.ImportResult.Imported;
 import dev.handoff.importer.Importer;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.Policy;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the probes of imported checks, and places the group by what they print. */
+/** Runs the probes of imported checks, and places the group by their exit codes. */
 final class KeepalivedWeightsTest {
   private static final String CONF =
       """
@@ -35,7 +34,7 @@ final class KeepalivedWeightsTest {
         timeout 600
       }
       vrrp_script second {
-        script "[ ! -e second ] || exit 3"
+        script "[ ! -e second ]"
         weight 30
         timeout 600
       }
@@ -82,7 +81,8 @@ final class KeepalivedWeightsTest {
         Map.of("web-private-ip", owner), SpecPlacement.place(SpecPlacement.of(spec, situation)));
   }
 
-  private Candidate measured(ClusterSpec spec, String node, String failed) throws IOException {
+  private Candidate measured(ClusterSpec spec, String node, String failed)
+      throws IOException, InterruptedException {
     Path home = Files.createDirectory(folder.resolve(node));
     for (String check : failed.split(" ", -1)) {
       Files.createFile(home.resolve(check));
@@ -94,9 +94,8 @@ final class KeepalivedWeightsTest {
               .directory(home.toFile())
               .redirectErrorStream(true)
               .start();
-      attributes.put(
-          probe.name(),
-          new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+      assertTrue(Probe.Command.publishesExitCode(probe));
+      attributes.put(probe.name(), process.waitFor() == 0 ? "1" : "0");
     }
     return new Candidate(node, Candidate.Availability.ONLINE, attributes);
   }

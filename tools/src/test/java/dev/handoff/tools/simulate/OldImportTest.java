@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
-import dev.handoff.importer.ImportResult.Imported;
 import dev.handoff.importer.Importer;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.testing.OnDemand;

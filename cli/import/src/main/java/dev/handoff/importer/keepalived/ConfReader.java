@@ -55,7 +55,7 @@ public final class ConfReader {
    *
    * @throws MalformedConfigurationException if braces or quotes do not match, or if it is too large
    */
-  public static Directive read(Source source, Source.Finder finder)
+  static Directive read(Source source, Source.Finder finder)
       throws MalformedConfigurationException {
     ConfReader reader = new ConfReader(finder, host(source.text()));
     reader.open.push(new Directive(source.name(), 0, List.of()));

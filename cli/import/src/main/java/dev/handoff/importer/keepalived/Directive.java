@@ -1,5 +1,6 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
  * A configuration line and the block it opens. It tracks whether it was taken, so that unused lines
  * can be reported.
  */
-public final class Directive {
+final class Directive implements Remarks.Located {
   private final String file;
   private final int line;
   private final List<String> words;
@@ -27,27 +28,29 @@ public final class Directive {
     children.add(child);
   }
 
+  @Override
   public String file() {
     return file;
   }
 
   /** Returns the 1-based line number. */
+  @Override
   public int line() {
     return line;
   }
 
   /** Returns the unquoted words, keyword first. */
-  public List<String> words() {
+  List<String> words() {
     return words;
   }
 
   /** Returns a word, or "" if it is missing. Word 0 is the keyword. */
-  public String word(int index) {
+  String word(int index) {
     return index < words.size() ? words.get(index) : "";
   }
 
   /** Takes the lines of this block that begin with these words, or all if none is given. */
-  public List<Directive> take(String... start) {
+  List<Directive> take(String... start) {
     List<Directive> found =
         children.stream()
             .filter(child -> Collections.indexOfSubList(child.words, List.of(start)) == 0)
@@ -57,18 +60,18 @@ public final class Directive {
   }
 
   /** Takes the lines within all blocks of that keyword. */
-  public List<Directive> items(String keyword) {
+  List<Directive> items(String keyword) {
     return take(keyword).stream().flatMap(block -> block.take().stream()).toList();
   }
 
   /** Takes a setting and returns its last value. */
-  public String value(String keyword, String otherwise) {
+  String value(String keyword, String otherwise) {
     List<Directive> found = take(keyword);
     return found.isEmpty() ? otherwise : found.getLast().word(1);
   }
 
   /** Returns the last value of a setting, or "", without taking it. */
-  public String peek(String keyword) {
+  String peek(String keyword) {
     return children.stream()
         .filter(child -> child.word(0).equals(keyword))
         .map(child -> child.word(1))
@@ -80,7 +83,7 @@ public final class Directive {
    *
    * @throws MalformedConfigurationException if its value is not a number
    */
-  public double number(String keyword, double otherwise) throws MalformedConfigurationException {
+  double number(String keyword, double otherwise) throws MalformedConfigurationException {
     List<Directive> found = take(keyword);
     return found.isEmpty() ? otherwise : found.getLast().numberAt(1);
   }
@@ -90,7 +93,7 @@ public final class Directive {
    *
    * @throws MalformedConfigurationException if it is not a number of at most six digits
    */
-  public double numberAt(int index) throws MalformedConfigurationException {
+  double numberAt(int index) throws MalformedConfigurationException {
     if (!word(index).matches("[+-]?[0-9]{1,6}(\\.[0-9]+)?")) {
       throw new MalformedConfigurationException(file, line, 0, word(index - 1) + " needs a number");
     }
@@ -98,7 +101,7 @@ public final class Directive {
   }
 
   /** Returns the nested lines and whole blocks that were not taken. */
-  public Stream<Directive> rest() {
+  Stream<Directive> rest() {
     return children.stream().flatMap(child -> child.taken ? child.rest() : Stream.of(child));
   }
 }

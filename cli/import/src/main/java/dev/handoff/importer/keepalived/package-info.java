@@ -1,4 +1,4 @@
-/** Reads {@code keepalived.conf} and the shell scripts that it names. Nothing is executed. */
+/** Converts {@code keepalived.conf} and the shell scripts that it names. Nothing is executed. */
 @NullMarked
 package dev.handoff.importer.keepalived;
 

@@ -85,7 +85,7 @@ public final class LabPlans {
                   .toList(),
               tcp.multiplier(),
               tcp.timing());
-      case Probe.Command check when isImportedCheck(check) ->
+      case Probe.Command check when isCheck(check) ->
           new Probe.Command(check.name(), List.of("echo", "1"), check.timing());
       case Probe.Command _, Probe.Disk _, Probe.Load _ -> probe;
     };
@@ -163,16 +163,19 @@ public final class LabPlans {
     for (Probe probe : spec.probes()) {
       if (probe instanceof Probe.Ping || probe instanceof Probe.Tcp) {
         lines.add("Probe " + probe.name() + " checks a simulated gateway, one for each node.");
-      } else if (probe instanceof Probe.Command check && isImportedCheck(check)) {
+      } else if (probe instanceof Probe.Command check && isCheck(check)) {
         lines.add("Probe " + probe.name() + " always passes; its check is not run.");
       }
     }
     return lines;
   }
 
-  /** A check from keepalived needs a real node, and may restart services when it fails. */
-  private static boolean isImportedCheck(Probe.Command probe) {
-    return Collections.indexOfSubList(probe.command(), Probe.Command.EXIT_CODE_WRAPPER) == 0;
+  /**
+   * A check, such as one from keepalived, needs a real node, and may restart services when it
+   * fails.
+   */
+  private static boolean isCheck(Probe.Command probe) {
+    return Probe.Command.publishesExitCode(probe);
   }
 
   private static boolean isDemoServer(Service service) {

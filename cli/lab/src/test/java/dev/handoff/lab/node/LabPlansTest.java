@@ -176,9 +176,8 @@ final class LabPlansTest {
             cluster: web
             nodes: {node-a: {}, node-b: {}}
             groups: {front: {resources: {httpd: {type: systemd, unit: httpd}}}}
-            probes: {ok: {type: command, command: ['%s', 1s, /etc/keepalived/check.sh]}}
-            """
-                .formatted(String.join("', '", Probe.Command.EXIT_CODE_WRAPPER)));
+            probes: {ok: {type: command, command: [/etc/keepalived/check.sh], result: exit-code}}
+            """);
 
     Probe probe =
         plans.adapt(Samples.plan("p1", spec, spec.nodes().getFirst())).probes().getFirst();

@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import java.util.List;
 
@@ -13,7 +13,7 @@ public sealed interface ImportResult {
    * @param problems validation errors; empty if the spec is valid
    * @param complete false if something was not carried over; the spec marks each such place
    */
-  record Imported(String spec, List<String> remarks, List<String> problems, boolean complete)
+  public record Imported(String spec, List<String> remarks, List<String> problems, boolean complete)
       implements ImportResult {
     public Imported {
       remarks = List.copyOf(remarks);
@@ -26,5 +26,5 @@ public sealed interface ImportResult {
    *
    * @param why one line: {@code file:line:column: what is wrong}
    */
-  record Refused(String why) implements ImportResult {}
+  public record Refused(String why) implements ImportResult {}
 }

@@ -1,20 +1,27 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Tells which private addresses a cloud can assign to a node. */
-final class ImportedPrivateIps {
-  static final String OTHER_DEVICE =
+public final class ImportedPrivateIps {
+  private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+
+  /** An IPv4 address in dotted decimal. */
+  public static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+
+  /** The reason for an address on a device that is no network card. */
+  public static final String OTHER_DEVICE =
       "a cloud assigns addresses only to its own interfaces: unless this is one, replace the"
           + " private-ip with a service of type command";
 
   private ImportedPrivateIps() {}
 
   /** Returns false for tunnels, bridges and the like. A missing or unknown name passes. */
-  static boolean isNetworkCard(String device) {
+  public static boolean isNetworkCard(String device) {
     return device.isEmpty()
         || device.contains("$")
         || device.matches("((eth|em|bond|team)[0-9]+|en\\w+)(:.*)?");
@@ -26,7 +33,7 @@ final class ImportedPrivateIps {
    * @param prefixes the prefix of each address; empty if it is not known
    * @param devices the devices of each address on all nodes
    */
-  static void report(
+  public static void report(
       Map<String, String> prefixes,
       Map<String, Set<String>> devices,
       Predicate<String> outsideSubnet,
@@ -65,8 +72,8 @@ final class ImportedPrivateIps {
   }
 
   /** A subnet is at most a /16. A wider route may include the subnet, a narrower one hardly. */
-  static boolean isOutside(String ip, Set<String> nodes, Set<String> routes) {
-    String address = ImportedAddresses.IPV4.pattern();
+  public static boolean isOutside(String ip, Set<String> nodes, Set<String> routes) {
+    String address = IPV4.pattern();
     return nodes.stream().anyMatch(node -> node.matches(address) && !contains(node + "/16", ip))
         || routes.stream()
             .anyMatch(
@@ -78,7 +85,7 @@ final class ImportedPrivateIps {
     return ((bits(parts[0]) ^ bits(ip)) >> (32 - Integer.parseInt(parts[1]))) == 0;
   }
 
-  static long bits(String address) {
+  public static long bits(String address) {
     long bits = 0;
     for (String octet : address.split("\\.", -1)) {
       bits = (bits << 8) | Integer.parseInt(octet);

@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a spec. Placeholders and losses are marked with {@code # fill in: …}. */
-final class SpecWriter {
+public final class SpecWriter {
   private static final int COMMENT_COLUMN = 44;
 
   private final String name;
@@ -30,7 +30,7 @@ final class SpecWriter {
    * @param tool the tool it is imported from
    * @param names locates the subject of each remark
    */
-  SpecWriter(String name, String tool, Remarks collected, ImportedNames names) {
+  public SpecWriter(String name, String tool, Remarks collected, ImportedNames names) {
     this.name = name;
     this.findings = collected.sorted();
     for (Remark finding : findings) {
@@ -61,23 +61,23 @@ final class SpecWriter {
         .forEach(loss -> lines.add("  ".repeat(depth) + "# fill in: " + loss));
   }
 
-  void head(List<Field> fields) {
+  public void head(List<Field> fields) {
     fields.forEach(field -> field(0, "", field));
   }
 
   /** Writes a mapping, unless it is empty. */
-  void section(String key, Map<String, List<Field>> byName) {
+  public void section(String key, Map<String, List<Field>> byName) {
     if (!byName.isEmpty()) {
       lines.add("");
       field(0, "", Field.of(key, byName));
     }
   }
 
-  void constraints(List<String> items) {
+  public void constraints(List<String> items) {
     constraints(items, List.of());
   }
 
-  void constraints(List<String> items, List<String> extraLoads) {
+  public void constraints(List<String> items, List<String> extraLoads) {
     if (!items.isEmpty() || !extraLoads.isEmpty()) {
       lines.add("");
       lines.add("constraints:");
@@ -107,7 +107,7 @@ final class SpecWriter {
   }
 
   /** Returns the validated spec. Its remarks list losses, then placeholders, then the rest. */
-  ImportResult.Imported result() {
+  public ImportResult.Imported result() {
     String spec = String.join("\n", lines) + "\n";
     List<String> problems =
         switch (SpecReader.read(name, spec)) {

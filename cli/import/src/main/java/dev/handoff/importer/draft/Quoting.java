@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -7,7 +7,7 @@ import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
 
 /** Formats configuration text for messages and YAML. */
-final class Quoting {
+public final class Quoting {
 
   private static final int MAX_LENGTH = 80;
   private static final Pattern SECRET = Pattern.compile(".*(passw|secret|token|key).*");
@@ -18,27 +18,27 @@ final class Quoting {
   private Quoting() {}
 
   /** Shortens a value to one line. Redacts secrets. */
-  static String redacted(String name, String value) {
+  public static String redacted(String name, String value) {
     if (SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches()) {
       return "(not shown)";
     }
     return shortened(value);
   }
 
-  static String shortened(String value) {
+  public static String shortened(String value) {
     String line = oneLine(value);
     return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
   }
 
   /** Returns a YAML scalar, quoted if needed. */
-  static synchronized String yaml(String text) {
+  public static synchronized String yaml(String text) {
     // SnakeYAML does not know the numbers of YAML 1.2, nor that the result may stand in braces.
     boolean word = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*");
     return word && PLAIN.dump(text).strip().equals(text) ? text : quoted(text);
   }
 
   /** Returns a YAML scalar in double quotes, on one line. */
-  static String quoted(String text) {
+  public static String quoted(String text) {
 
     DumperOptions options = new DumperOptions();
     options.setDefaultScalarStyle(ScalarStyle.DOUBLE_QUOTED);
@@ -49,7 +49,7 @@ final class Quoting {
   }
 
   /** Replaces characters that would end a YAML comment or control a terminal. */
-  static String oneLine(String text) {
+  public static String oneLine(String text) {
     return text.replaceAll("[\\p{C}\\u2028\\u2029]", " ");
   }
 }

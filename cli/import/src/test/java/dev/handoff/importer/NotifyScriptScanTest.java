@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.importer.ImportResult.Imported;
-import dev.handoff.importer.ImportResult.Refused;
+import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.ImportResult.Imported;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class NotifyScriptSyntaxTest {
+/** The scan finds the plain calls of a script, and marks what it cannot know. */
+final class NotifyScriptScanTest {
   private static final String CONF =
       "vrrp_instance v {\nvirtual_ipaddress { 10.0.0.5 }\nnotify /etc/bin/n.sh\n}\n";
   private static final String ASSOCIATE = "aws ec2 associate-address --allocation-id ";
@@ -75,27 +76,9 @@ final class NotifyScriptSyntaxTest {
     assertMovesWithoutLoss("usage() {\ncat <<EOF\nDon't.\nEOF\n}\nMOVE");
   }
 
-  @Test
-  void anApostropheInACommentOfAnArrayOpensNoQuote() throws IOException {
-    assertMovesWithoutLoss("A=(\n eipalloc-1 # the app's\n)\n" + ASSOCIATE + "${A[0]}");
-  }
-
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "echo 'open",
-        "echo \"open",
-        "echo `open",
-        "echo $(date",
-        "echo ${A",
-        "cat <<EOF",
-        "if true; then",
-        "f() {",
-        "case a in a) :",
-        "done",
-        "echo a )",
-        "select a in b; do :; done"
-      })
+      strings = {"echo 'open", "echo \"open", "echo `open", "echo $(date", "(echo a", "cat <<EOF"})
   void reportsWhereTheTextCannotBeParsed(String line) throws IOException {
     assertLoses("true\n" + line + "\nMOVE\n", "n.sh:2: not carried over: the script from here on");
   }
@@ -106,40 +89,67 @@ final class NotifyScriptSyntaxTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"( ", "$(", "${A:-", "\"$(", "{ ", "if ", "[[ ! ", "f() ", "$(("})
+  @ValueSource(strings = {"( ", "$(", "\"$(", "$(("})
   void reportsNestingThatIsTooDeep(String opening) throws IOException {
     assertLoses(opening.repeat(5_000), "n.sh:1: not carried over: the script from here on");
   }
 
   @Test
-  void refusesAScriptWithTooManySteps() throws IOException {
-    String script = "for a in 1 2 3 4 5 6 7 8; do ".repeat(9) + ":" + "; done".repeat(9);
-
-    assertTrue(assertInstanceOf(Refused.class, read(script)).why().contains("too long"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"case \"$3\"\nin\nMASTER) MOVE ;;\nesac", "case $3 in\n(MASTER) MOVE ;;\nesac"})
-  void keepsTheFirstBranchOfACase(String script) throws IOException {
-    assertMovesWithoutLoss(script);
+  void aScriptThatCallsItselfEndsWithAMark() throws IOException {
+    assertLoses("/etc/bin/n.sh; /etc/bin/n.sh", "n.sh:1:");
   }
 
   @Test
-  void aLocalVariableEndsWithItsFunction() throws IOException {
-    assertMovesWithoutLoss("A=eipalloc-1; f() { local A=eipalloc-2; }; f; " + ASSOCIATE + "$A");
+  void aValueThatKeepsDoublingIsUnknown() throws IOException {
+    StringBuilder script = new StringBuilder("A0=eipalloc-1\n");
+    for (int i = 1; i <= 64; i++) {
+      script.append("A%d=$A%d$A%d\n".formatted(i, i - 1, i - 1));
+    }
+    assertLoses(script + ASSOCIATE + "$A64", "n.sh:66:");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "[ $2 = w ] && [ $3 = MASTER ]",
-        "[ $2 = w ] || [ $1 = GROUP ]",
-        "! [ $2 = v ]",
-        "[ -f /run/up ] && [[ $2 == w* ]]"
+        "case \"$3\"\nin\nMASTER) MOVE ;;\nBACKUP|FAULT) ;;\nesac",
+        "if [[ $2 = v && $3 = MASTER ]]; then MOVE; fi",
+        "R=$(MOVE 2>&1) || logger \"$R\"",
+        "echo \"result: `MOVE`\"",
+        "function up { MOVE; }\nup",
+        "up() { MOVE; }; up",
+        "n=0; until MOVE; do n=$((n+1)); ((n > 5)) && break; done",
+        "sh -c 'MOVE'",
+        "A=$(which aws); $A ec2 associate-address --allocation-id eipalloc-1",
+        "P=eipalloc; export A=\"${P}-1\" # it's ours\n" + ASSOCIATE + "\\\n$A"
       })
-  void evaluatesCombinedConditions(String condition) throws IOException {
-    assertFalse(imported("if " + condition + "; then MOVE; fi").spec().contains("eipalloc-1"));
+  void findsACallWhereverItStands(String script) throws IOException {
+    assertMovesWithoutLoss(script);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "A=eipalloc-1; f() { local A=eipalloc-2; }; f; CALL $A",
+        "A=eipalloc-1; CALL $A; A=eipalloc-2",
+        "A=eipalloc-1; A+=2; CALL $A",
+        "A=eipalloc-1; read A; CALL $A",
+        "A=eipalloc-1; for A in a b; do CALL $A; done",
+        "A=eipalloc-$(cat /etc/id); CALL $A",
+        "A=(eipalloc-1 eipalloc-2); CALL ${A[1]}",
+        "CALL ${A:-eipalloc-1}"
+      })
+  void anIdThatIsNotPlainIsLeftToFillIn(String script) throws IOException {
+    Imported imported = imported(script.replace("CALL", ASSOCIATE));
+    Samples.assertSpecContains(imported, "allocation: eipalloc-FILL-IN");
+    Samples.assertSpecContains(imported, "--allocation-id: its value is not written");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shift; CALL $1", "f() { CALL $1; }; f $2", "set -- $2; CALL $1"})
+  void anArgumentThatMayBeAnotherIsLeftToFillIn(String script) throws IOException {
+    write("take.sh", script.replace("CALL", ASSOCIATE));
+    Samples.assertSpecContains(
+        imported("/etc/bin/take.sh eipalloc-1 eipalloc-2"), "allocation: eipalloc-FILL-IN");
   }
 
   @ParameterizedTest
@@ -185,7 +195,7 @@ final class NotifyScriptSyntaxTest {
         "nohup nice -n 5",
         "env -i A=b",
         "flock -w 5 /run/a.lock",
-        "${SUDO:-}"
+        "$SUDO"
       })
   void findsTheCallBehindAWrapper(String wrapper) throws IOException {
     assertMovesWithoutLoss(wrapper + " MOVE");
@@ -194,67 +204,16 @@ final class NotifyScriptSyntaxTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "export A=eipalloc-2; sudo -u ha /etc/bin/take.sh",
-        "A=eipalloc-2 env -i /etc/bin/take.sh",
-        "export A=eipalloc-2; su - ha -c /etc/bin/take.sh"
+        "su - ha -c 'MOVE'",
+        "eval \"$CALL\"",
+        "sudo mysql -e stop",
+        "R=$(mysql -e stop)",
+        "echo ${A:-$(mysql -e stop)}",
+        "retry() { \"$@\"; }; retry mysql",
+        "bash <<EOF\nMOVE\nEOF"
       })
-  void aWrapperMayDropExportedVariables(String script) throws IOException {
-    write("take.sh", ASSOCIATE + "${A:-eipalloc-1}");
-
-    assertMovesWithoutLoss(script);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"sudo -E", "sudo A=$A", "env -i A=$A", "sudo true;", "su ha -c"})
-  void aWrapperMayPassVariablesOn(String wrapper) throws IOException {
-    write("take.sh", ASSOCIATE + "$A");
-
-    assertMovesWithoutLoss("export A=eipalloc-1; " + wrapper + " /etc/bin/take.sh");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"su - ha -c 'MOVE'", "runuser -l ha -c \"MOVE\""})
-  void followsTheCommandOfAnotherUser(String script) throws IOException {
-    assertMovesWithoutLoss(script);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"which aws", "command -v aws", "type -p aws"})
-  void followsAProgramThatIsLookedUp(String lookup) throws IOException {
-    assertMovesWithoutLoss("A=$(" + lookup + ")\n" + MOVE.replace("aws", "$A"));
-  }
-
-  @Test
-  void anEmptyVariableGivesItsDefault() throws IOException {
-    assertMovesWithoutLoss("A=\"\"\n" + ASSOCIATE + "${A:-eipalloc-1}");
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "[ $# -eq 4 ] || exit 1; MOVE",
-        "[ -f /a ] && exit; MOVE",
-        "[ ${MODE:-a} = a ] || MOVE",
-        "[ -f /a ] && A=1; [ \"$A\" = 1 ] || MOVE",
-        "A=1; read A; [ \"$A\" = 1 ] || MOVE",
-        "A=1; ((A++)); [ $A = 1 ] || MOVE",
-        "A=1; while [ -f /a ]; do [ $A = 1 ] || MOVE; A=2; done",
-        "set -- $(cat /a); [ -z \"$2\" ] || MOVE",
-        "for a in {x,y}; do [ $a = y ] && MOVE; done",
-        "if [ -f /a ]; then aws() { :; }; fi; MOVE"
-      })
-  void namesTheConditionOfACallThatMayRun(String script) throws IOException {
-    String remarks = assertMovesWithoutLoss(script).remarks().toString();
-
-    assertTrue(remarks.contains("under a condition"), remarks);
-  }
-
-  @Test
-  void aRetryIsNoCondition() throws IOException {
-    String script =
-        "retry() { n=0; until \"$@\"; do n=$((n+1)); [ $n -ge 5 ] && return 1; done; }; retry MOVE";
-
-    assertFalse(assertMovesWithoutLoss(script).remarks().toString().contains("under a condition"));
+  void reportsAnyOtherCommand(String script) throws IOException {
+    assertLoses(script, "n.sh:1:");
   }
 
   @Test

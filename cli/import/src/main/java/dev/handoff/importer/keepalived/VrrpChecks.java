@@ -1,11 +1,12 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
 import dev.handoff.events.spec.Monitor;
-import dev.handoff.events.spec.Probe;
 import dev.handoff.events.text.Durations;
-import dev.handoff.importer.Remark.Kind;
-import dev.handoff.importer.keepalived.Directive;
-import dev.handoff.importer.keepalived.ShellWords;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remark.Kind;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,19 +33,75 @@ final class VrrpChecks {
   private static final Pattern PROCESS =
       Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0 -x|pidof|pgrep -x) (\\w[\\w.-]*)");
 
+  private static final String SHELLS = "(ba|da|k|z)?sh";
+
+  /** What a check looks at. */
+  private sealed interface Subject {
+    /** Passes while at least this many processes have the name. */
+    record Processes(String name, int atLeast) implements Subject {}
+
+    /** Passes if the command exits with 0. */
+    record Program(List<String> command) implements Subject {}
+  }
+
   /**
    * A check.
    *
    * @param weight the priority change; 0 if a failure is a fault
-   * @param asks its command line, or its process name
+   * @param command the same check as a command, for a probe
+   * @param fall how many failures in a row count
+   * @param recovery how long a failure keeps the group away
    */
   private record Tracked(
       Directive at,
       int weight,
-      List<String> asks,
-      String monitor,
-      Duration recovery,
-      List<Field> probe) {}
+      Subject subject,
+      List<String> command,
+      Duration interval,
+      Duration timeout,
+      int fall,
+      Duration recovery) {
+    boolean isSameAs(Tracked other) {
+      return subject.equals(other.subject)
+          && interval.equals(other.interval)
+          && timeout.equals(other.timeout)
+          && fall == other.fall
+          && weight == other.weight;
+    }
+
+    String name() {
+      return at.word(1);
+    }
+
+    String monitorYaml() {
+      String check =
+          switch (subject) {
+            case Subject.Processes(String name, int atLeast) ->
+                "process: {name: %s%s}"
+                    .formatted(Quoting.yaml(name), atLeast > 1 ? ", at-least: " + atLeast : "");
+            case Subject.Program(List<String> words) -> "command: " + yaml(words);
+          };
+      return "{%s, interval: %s, timeout: %s%s}"
+          .formatted(
+              check,
+              Durations.format(interval),
+              Durations.format(timeout),
+              fall > 1 ? ", fall: " + fall : "");
+    }
+
+    /** A new value is published after {@code fall} equal results, also when the check recovers. */
+    List<Field> probe() {
+      Duration dampen =
+          fall == 1 ? Duration.ZERO : seconds((fall - 0.5) * interval.toMillis() / 1000);
+      return List.of(
+          Field.of("type", "command"),
+          Field.of("command", yaml(command)),
+          Field.of("result", "exit-code"),
+          Field.of("interval", Durations.format(interval)),
+          Field.of("timeout", Durations.format(timeout)),
+          Field.of("dampen", Durations.format(dampen)));
+    }
+  }
 
   private final Remarks remarks;
   private final Map<String, List<Field>> probes = new LinkedHashMap<>();
@@ -63,7 +120,7 @@ final class VrrpChecks {
       for (Directive use : block.items("track_" + kind)) {
         List<Directive> found =
             conf.take(kind.equals("script") ? "vrrp_script" : "vrrp_track_process", use.word(0));
-        if (found.isEmpty() || ShellWords.split(found.getFirst().value(kind, "")).isEmpty()) {
+        if (found.isEmpty() || found.getFirst().value(kind, "").isBlank()) {
           remarks.add(Kind.LEFT_OUT, use, use.word(0), "no check of that name is defined");
           continue;
         }
@@ -87,19 +144,12 @@ final class VrrpChecks {
   }
 
   private void add(Directive conf, String name, Tracked check) {
-    if (check.monitor().startsWith("{command")) {
-      remarks.add(
-          Kind.NOTE,
-          check.at(),
-          name,
-          "the beacon runs it as root once beacon.yaml allows "
-              + check.asks().getFirst()
-              + "; it must report by its exit code, not by stopping keepalived");
+    if (check.subject() instanceof Subject.Program) {
+      reportProgram(check);
     }
     Tracked known = checks.putIfAbsent(name, check);
     trackers.computeIfAbsent(name, _ -> new HashSet<>()).add(conf);
-    if (known != null
-        && (!known.monitor().equals(check.monitor()) || known.weight() != check.weight())) {
+    if (known != null && !known.isSameAs(check)) {
       remarks.add(
           Kind.LEFT_OUT,
           check.at(),
@@ -108,58 +158,75 @@ final class VrrpChecks {
     }
   }
 
+  /** Says what the nodes must allow for a check's command. */
+  private void reportProgram(Tracked check) {
+    String program = check.command().getFirst();
+    if (ShellCommand.program(program).matches(SHELLS)) {
+      remarks.add(
+          Kind.REVIEW,
+          check.at(),
+          check.name(),
+          "allowing "
+              + program
+              + " in beacon.yaml lets a spec run everything as root: put this check into a script, and allow only that");
+    } else {
+      remarks.add(
+          Kind.NOTE,
+          check.at(),
+          check.name(),
+          "the beacon runs it as root once beacon.yaml allows "
+              + program
+              + "; it must report by its exit code, not by stopping keepalived");
+    }
+  }
+
   private Tracked check(Directive block, Directive use, String kind)
       throws MalformedConfigurationException {
-    String text = block.value(kind, "").strip();
-    Matcher process = PROCESS.matcher(kind.equals("script") ? text : "pidof " + text);
-    List<String> asks = process.matches() ? List.of(process.group(1)) : command(kind, text);
+    String written = block.value(kind, "").strip();
+    String text = Passwords.replacedIn(written);
+    if (!text.equals(written)) {
+      remarks.add(
+          Kind.LEFT_OUT,
+          block,
+          "the password of " + block.word(1),
+          "every node and viewer can read a spec: put this check into a script that only root can read");
+    }
+    boolean script = kind.equals("script");
     int quorum = (int) block.number("quorum", 1);
-    String checkYaml =
-        process.matches()
-            ? "process: {name: "
-                + Quoting.yaml(asks.getFirst())
-                + (quorum > 1 ? ", at-least: " + quorum : "")
-                + "}"
-            : "command: " + asks.stream().map(Quoting::yaml).toList();
+    List<String> command = script ? command(text) : processCommand(text, quorum);
+    Matcher process = PROCESS.matcher(script ? text : "pidof " + text);
     double interval = block.number("interval", 1);
     double timeout = block.number("timeout", interval);
     // A failure must still count when the next check has ended.
     double recovery =
         Math.max(Math.max(10, 2 * interval + timeout), interval * block.number("rise", 1));
-    int fall = Math.clamp((long) block.number("fall", 1), 1, Monitor.Retry.MAX_FALL);
-    String monitor =
-        "{%s, interval: %s, timeout: %s%s}"
-            .formatted(checkYaml, time(interval), time(timeout), fall > 1 ? ", fall: " + fall : "");
     int weight = (int) (use.word(1).equals("weight") ? use.numberAt(2) : block.number("weight", 0));
-    List<String> command =
-        quorum > 1
-            ? List.of("/bin/sh", "-c", "[ $(pgrep -cx \"$0\") -ge " + quorum + " ]", text)
-            : command(kind, text);
     return new Tracked(
         block,
         Math.clamp(weight, -254, 254),
-        asks,
-        monitor,
-        seconds(recovery),
-        probe(command, interval, timeout, fall));
+        process.matches()
+            ? new Subject.Processes(process.group(1), quorum)
+            : new Subject.Program(command),
+        command,
+        seconds(interval),
+        seconds(timeout),
+        Math.clamp((long) block.number("fall", 1), 1, Monitor.Retry.MAX_FALL),
+        seconds(recovery));
   }
 
-  /** A new value is published after {@code fall} equal results, also when the check recovers. */
-  private static List<Field> probe(
-      List<String> command, double interval, double timeout, int fall) {
-    List<String> words = new ArrayList<>(Probe.Command.EXIT_CODE_WRAPPER);
-    words.add(seconds(timeout).toMillis() / 1000.0 + "s");
-    words.addAll(command);
-    return List.of(
-        Field.of("type", "command"),
-        Field.of("command", words.stream().map(Quoting::yaml).toList().toString()),
-        Field.of("interval", time(interval)),
-        Field.of("timeout", time(timeout + 1)),
-        Field.of("dampen", fall == 1 ? "0s" : time((fall - 0.5) * interval)));
+  private static List<String> command(String text) {
+    List<String> words = ShellText.plainWords(text);
+    return words.isEmpty() || words.getFirst().isBlank() ? List.of("/bin/sh", "-c", text) : words;
   }
 
-  private static String time(double seconds) {
-    return Durations.format(seconds(seconds));
+  private static List<String> processCommand(String name, int quorum) {
+    return quorum > 1
+        ? List.of("/bin/sh", "-c", "[ $(pgrep -cx \"$0\") -ge " + quorum + " ]", name)
+        : List.of("pidof", name);
+  }
+
+  private static String yaml(List<String> words) {
+    return words.stream().map(Quoting::yaml).toList().toString();
   }
 
   private static Duration seconds(double seconds) {
@@ -183,7 +250,8 @@ final class VrrpChecks {
   boolean mention(Predicate<String> address) {
     return checks.values().stream()
         .filter(check -> check.weight() != 0)
-        .flatMap(check -> Stream.of(check.asks().toString().split("[^0-9.]+", -1)))
+        .flatMap(check -> check.command().stream())
+        .flatMap(word -> Stream.of(word.split("[^0-9.]+", -1)))
         .anyMatch(address);
   }
 
@@ -196,7 +264,7 @@ final class VrrpChecks {
   void convertWeights(String group, int gap, boolean mayBan, ImportedNames names) {
     List<Tracked> weighted = checks.values().stream().filter(check -> check.weight() != 0).toList();
     for (Tracked check : weighted) {
-      String name = check.at().word(1);
+      String name = check.name();
       String what = name + ": weight " + check.weight();
       int score = Math.abs(check.weight());
       if (weighted.size() == 1 && mayBan && score > gap) {
@@ -204,9 +272,8 @@ final class VrrpChecks {
             Kind.CHANGED, check.at(), what, "a node where the check fails cannot have the group");
         return;
       }
-      if (String.join(" ", check.asks()).matches(".*\\b(pgrep|pkill)\\b.* -(\\w*f|-full).*")) {
-        remarks.add(
-            Kind.LEFT_OUT, check.at(), name, "-f also finds the probe's own shell: use a script");
+      if (check.subject() instanceof Subject.Processes) {
+        reportProgram(check); // As a monitor it would have needed no program.
       }
       // A penalty for a failure ranks the nodes like a bonus for a success, which never bans one.
       String attribute = names.generated("ok-" + name);
@@ -221,7 +288,7 @@ final class VrrpChecks {
           what,
           "the probe "
               + attribute
-              + " adds to a node's score while it passes, and 'fall' also stands for 'rise'; beacon.yaml must allow /bin/sh");
+              + " adds to a node's score while it passes, and 'fall' also stands for 'rise'");
     }
   }
 
@@ -238,15 +305,16 @@ final class VrrpChecks {
   /** Takes the checks that name a unit which runs only on the owner: they become its monitors. */
   List<Field> monitorsOf(String unit) {
     Predicate<Tracked> names =
-        check -> check.asks().contains(unit) || check.asks().contains(unit + ".service");
-    List<String> monitors = checks.values().stream().filter(names).map(Tracked::monitor).toList();
+        check -> check.command().contains(unit) || check.command().contains(unit + ".service");
+    List<String> monitors =
+        checks.values().stream().filter(names).map(Tracked::monitorYaml).toList();
     checks.values().stream()
         .filter(names)
         .forEach(check ->
             remarks.add(
                 Kind.CHANGED,
                 check.at(),
-                check.at().word(1),
+                check.name(),
                 "it monitors " + unit + ", which is restarted when it fails"));
     checks.values().removeIf(names);
     return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
@@ -262,19 +330,11 @@ final class VrrpChecks {
             List.of(
                 Field.of("type", "external"),
                 Field.of("runs", "everywhere"),
-                Field.of("monitor", check.monitor()),
+                Field.of("monitor", check.monitorYaml()),
                 Field.of("migration-threshold", "1"),
                 Field.of("failure-timeout", Durations.format(check.recovery()))));
       }
     });
     return services;
-  }
-
-  private static List<String> command(String kind, String text) {
-    return kind.equals("process")
-        ? List.of("pidof", text)
-        : text.matches(".*[|&;<>$`\\[].*")
-            ? List.of("/bin/sh", "-c", text)
-            : ShellWords.split(text);
   }
 }

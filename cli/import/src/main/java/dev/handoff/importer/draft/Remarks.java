@@ -1,7 +1,6 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
-import dev.handoff.importer.Remark.Kind;
-import dev.handoff.importer.keepalived.Directive;
+import dev.handoff.importer.draft.Remark.Kind;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
@@ -15,64 +14,77 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Collects remarks. */
-final class Remarks {
+public final class Remarks {
   private final List<Remark> all = new ArrayList<>();
   private final Map<String, Set<String>> operations = new TreeMap<>();
   private final Map<String, Map<Integer, String>> lines = new TreeMap<>();
   private String file;
   private String subject = "";
 
-  Remarks(String file) {
+  /** A line of a file. */
+  public interface Located {
+    /** Returns the file's name in messages. */
+    String file();
+
+    /** Returns the line, counted from one. */
+    int line();
+  }
+
+  public Remarks(String file) {
     this.file = file;
   }
 
   /** Sets the file of the following remarks. */
-  Remarks in(String name) {
+  public Remarks in(String name) {
     file = name;
     return this;
   }
 
   /** Sets the resource or group of the following remarks; empty for the cluster. */
-  Remarks about(String id) {
+  public Remarks about(String id) {
     subject = id;
     return this;
   }
 
-  /** Reports a line of a keepalived.conf. */
-  void add(Kind kind, Directive at, String what, String why) {
+  /** Reports a line of any file. */
+  public void add(Kind kind, Located at, String what, String why) {
     in(at.file()).add(kind, at.line(), what, why);
   }
 
-  void add(Kind kind, int line, String what, String why) {
+  public void add(Kind kind, int line, String what, String why) {
     all.add(new Remark(kind, file, line, what, why, subject));
   }
 
-  void leftOut(int line, String what, String why) {
+  public void leftOut(int line, String what, String why) {
     add(Kind.LEFT_OUT, line, what, why);
   }
 
-  void leftOut(ConfiguredConstraint constraint, String why) {
+  public void leftOut(ConfiguredConstraint constraint, String why) {
     leftOut(constraint.line(), constraint.describe(), why);
   }
 
-  void changed(int line, String what, String why) {
+  public void review(int line, String what, String why) {
+    add(Kind.REVIEW, line, what, why);
+  }
+
+  public void changed(int line, String what, String why) {
     add(Kind.CHANGED, line, what, why);
   }
 
-  void notNeeded(int line, String what, String why) {
+  public void notNeeded(int line, String what, String why) {
     add(Kind.NOT_NEEDED, line, what, why);
   }
 
-  void notNeeded(ConfiguredConstraint constraint, String why) {
+  public void notNeeded(ConfiguredConstraint constraint, String why) {
     notNeeded(constraint.line(), constraint.describe(), why);
   }
 
-  void note(int line, String what, String why) {
+  public void note(int line, String what, String why) {
     add(Kind.NOTE, line, what, why);
   }
 
   /** Reports a program if it belongs to an unsupported cloud, and returns whether it does. */
-  boolean unsupportedCloud(int line, String what, String program) {
+  public boolean unsupportedCloud(int line, String what, String program) {
     String cloud = TargetCloud.unsupported(program);
     if (cloud != null) {
       add(
@@ -85,17 +97,17 @@ final class Remarks {
   }
 
   /** Records an operation that is not needed. They all share one remark. */
-  void operationNotNeeded(String resource, String operation) {
+  public void operationNotNeeded(String resource, String operation) {
     operations.computeIfAbsent(resource, _ -> new TreeSet<>()).add(operation);
   }
 
   /** Records a line that is not needed. Each file gets one remark. */
-  void lineNotNeeded(int line, String what) {
+  public void lineNotNeeded(int line, String what) {
     lines.computeIfAbsent(file, _ -> new TreeMap<>()).put(line, what + " (line " + line + ")");
   }
 
   /** Returns all remarks, losses first, each kind in configuration order. */
-  List<Remark> sorted() {
+  public List<Remark> sorted() {
     List<Remark> sorted = new ArrayList<>(new LinkedHashSet<>(all));
     sorted.sort(
         Comparator.comparing(Remark::kind)
@@ -127,7 +139,7 @@ final class Remarks {
   }
 
   /** Returns the error, with all reasons, for when no resource can be imported. */
-  MalformedConfigurationException nothingToImport() {
+  public MalformedConfigurationException nothingToImport() {
     StringBuilder why =
         new StringBuilder("none of its resources is supported: there is nothing to import");
     sorted().stream()

@@ -1,11 +1,7 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
 import dev.handoff.config.Formats;
-import dev.handoff.importer.keepalived.Directive;
-import dev.handoff.importer.keepalived.ShellCommand;
-import dev.handoff.importer.keepalived.ShellTrace;
-import dev.handoff.importer.keepalived.Source;
-import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.draft.Remarks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,17 +15,9 @@ import java.util.stream.Stream;
 /** Converts the notify scripts of one group into addresses and services, and reports the rest. */
 final class NotifyScripts {
   private static final List<String> STATES = List.of("MASTER", "BACKUP", "FAULT", "STOP");
-  private static final String MOVES =
-      "associate-address|assign-private-ip.*|(replace|create)-route|update";
-  private static final List<String> ADDRESS_OPTIONS =
-      List.of(
-          "--allocation-id",
-          "--private-ip-addresses",
-          "--route-table-id",
-          "--destination-cidr-block",
-          "--ip-address",
-          "--public-ip-id",
-          "--rt-id");
+
+  private static final String REVIEW =
+      "its conditions were not evaluated: check that the owner needs every address and unit that it names, and no other";
 
   private final VrrpAddresses addresses;
   private final Remarks remarks;
@@ -51,20 +39,15 @@ final class NotifyScripts {
   }
 
   /** Reads the notify lines of an instance or a sync group. */
-  void read(Directive conf, Directive block) throws MalformedConfigurationException {
+  void read(Directive conf, Directive block) {
     for (String state : STATES) {
       List<ShellCommand> commands = new ArrayList<>();
       for (Directive line : block.take("notify_" + state.toLowerCase(Locale.ROOT))) {
-        commands.addAll(ShellTrace.of(line, line.word(1), finder));
+        commands.addAll(scan(line, line.word(1)));
       }
       for (Directive line : block.take("notify")) {
         String type = block.word(0).equals("vrrp_instance") ? "INSTANCE" : "GROUP";
-        // Newer versions of keepalived add the priority, so the number of arguments is not known.
-        commands.addAll(
-            ShellTrace.of(
-                line,
-                String.join(" ", line.word(1), type, block.word(1), state, "$PRIORITY"),
-                finder));
+        commands.addAll(scan(line, String.join(" ", line.word(1), type, block.word(1), state)));
       }
       if (state.equals("MASTER")) {
         commands.forEach(c -> onMaster.computeIfAbsent(c, _ -> new HashSet<>()).add(conf));
@@ -75,6 +58,14 @@ final class NotifyScripts {
         onBackup.addAll(commands);
       }
     }
+  }
+
+  private List<ShellCommand> scan(Directive line, String commandLine) {
+    ShellScan scan = new ShellScan(line, commandLine, finder);
+    for (String script : scan.scripts()) {
+      remarks.in(script).review(0, ShellCommand.program(script), REVIEW);
+    }
+    return scan.commands();
   }
 
   /** Adds the addresses, and returns the units that a master starts. */
@@ -92,18 +83,9 @@ final class NotifyScripts {
         return;
       }
       if (!(command.program().matches("aws|oci") && addresses.addCall(command, confs))
-          && !starts(command, units)) {
+          && !starts(command, units)
+          && !(onLeaving.contains(command) && leaves(command, units))) {
         rest.add(command);
-      } else if (isOneOfSeveral(command)) {
-        remarks.leftOut(
-            command.line(),
-            command.summary(),
-            "the script chooses between several addresses; the spec moves all of them: keep those that follow every owner");
-      } else if (command.conditional()) {
-        remarks.changed(
-            command.line(),
-            command.summary(),
-            "the script does this under a condition; Handoff does it at every failover");
       }
     });
     for (ShellCommand command : onLeaving) {
@@ -115,26 +97,13 @@ final class NotifyScripts {
     return units;
   }
 
-  /** Returns whether other branches of the script move addresses, but not this call's. */
-  private boolean isOneOfSeveral(ShellCommand call) {
-    List<List<String>> instead =
-        onMaster.keySet().stream()
-            .filter(other ->
-                other.excludes(call)
-                    && other.words().stream().anyMatch(word -> word.matches(MOVES)))
-            .map(NotifyScripts::addressIn)
-            .toList();
-    return !addressIn(call).isEmpty() && !instead.isEmpty() && !instead.contains(addressIn(call));
-  }
-
-  private static List<String> addressIn(ShellCommand call) {
-    return ADDRESS_OPTIONS.stream().flatMap(option -> call.values(option).stream()).toList();
-  }
-
   private Units sortUnits() {
     Set<String> onOwner = new LinkedHashSet<>(units(onMaster.keySet().stream(), "start|restart"));
     Set<String> everywhere = new LinkedHashSet<>(onOwner);
-    everywhere.retainAll(units(onBackup.stream().filter(c -> !c.conditional()), "start|restart"));
+    // One script often serves all states. Its 'systemctl start' is then listed for BACKUP too, but
+    // taking that for "start it on every node" would run an exclusive service twice.
+    Stream<ShellCommand> onlyOnBackup = onBackup.stream().filter(c -> !onMaster.containsKey(c));
+    everywhere.retainAll(units(onlyOnBackup, "start|restart"));
     onOwner.removeAll(everywhere);
     onOwner.retainAll(units(onLeaving.stream(), "stop"));
     return new Units(onOwner, everywhere);
@@ -209,8 +178,7 @@ final class NotifyScripts {
             ? addresses.isReleasedBy(command)
             : isIpAddress(command) && command.words().stream().anyMatch(addresses::has);
     if (command.unreadable()) {
-      remarks.leftOut(
-          command.line(), command.program(), "it cannot be parsed: " + command.words().getLast());
+      remarks.leftOut(command.line(), command.program(), "a quote or a bracket is not closed");
     } else if ((covered || Housekeeping.covers(command)) && !command.writesFile()) {
       remarks.lineNotNeeded(
           command.line(), command.summary().replaceFirst("^(echo|printf|logger) .*", "$1"));

@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Set;
 
 /** A spec puts the addresses of all groups on one interface of each node. Reports any other. */
-final class NodeInterface {
+public final class NodeInterface {
   /** The first address and its interfaces, for each way to name an interface. */
   private final Map<String, Map.Entry<String, Set<String>>> first = new HashMap<>();
 
   /** Compares the interfaces of an address on all nodes with those of the first address. */
-  void compare(String kind, String address, Set<String> names, int line, Remarks remarks) {
+  public void compare(String kind, String address, Set<String> names, int line, Remarks remarks) {
     if (names.isEmpty()) {
       return;
     }

@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import dev.handoff.config.Formats;
 import java.util.HashMap;
@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Maps configuration ids to their groups and to spec names, which allow fewer characters. */
-final class ImportedNames {
+public final class ImportedNames {
 
   private final Remarks remarks;
   private final Map<String, Named> byId = new HashMap<>();
@@ -22,34 +22,34 @@ final class ImportedNames {
    * @param group its group's name in the spec
    * @param place 0-based index in the group; -1 for the group itself
    */
-  record Named(String name, String group, int place) {}
+  public record Named(String name, String group, int place) {}
 
-  ImportedNames(Remarks remarks) {
+  public ImportedNames(Remarks remarks) {
     this.remarks = remarks;
   }
 
   /** Allocates a unique name for a new id. */
-  String allocate(String id, int line) {
+  public String allocate(String id, int line) {
     String name = generated(id);
     reportRenamed(id, name, line);
     return name;
   }
 
   /** Allocates a unique name for something that has no id. */
-  String generated(String wanted) {
+  public String generated(String wanted) {
     return unique(sanitize(wanted, Formats.NAME, "[^A-Za-z0-9_-]"), taken);
   }
 
-  void put(String id, Named named) {
+  public void put(String id, Named named) {
     byId.putIfAbsent(id, named);
   }
 
   /** Returns the name of an id, or null if it is not in the spec. */
-  @Nullable Named of(String id) {
+  public @Nullable Named of(String id) {
     return byId.get(id);
   }
 
-  String declareNode(String id, int line) {
+  public String declareNode(String id, int line) {
     Set<String> others = new HashSet<>(nodes.values());
     String name = unique(sanitize(id, Formats.NODE_NAME, "[^A-Za-z0-9._-]"), others);
     nodes.put(id, name);
@@ -57,7 +57,7 @@ final class ImportedNames {
     return name;
   }
 
-  @Nullable String node(String id) {
+  public @Nullable String node(String id) {
     return nodes.get(id);
   }
 
@@ -68,7 +68,7 @@ final class ImportedNames {
   }
 
   /** Makes an id match the form with minimal changes. */
-  static String sanitize(String id, Formats form, String invalidChars) {
+  public static String sanitize(String id, Formats form, String invalidChars) {
     if (form.matches(id)) {
       return id;
     }

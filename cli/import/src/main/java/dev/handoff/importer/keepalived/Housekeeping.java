@@ -1,6 +1,5 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
-import dev.handoff.importer.keepalived.ShellCommand;
 import java.util.List;
 
 /** Knows the commands that only log, lock or look something up. A spec does not need them. */
@@ -8,7 +7,7 @@ final class Housekeeping {
   private static final String WITHOUT_EFFECT =
       "echo|printf|logger|date|sleep|set|true|false|:|test|\\[+|cd|hostname|basename|dirname|[ef]?grep"
           + "|cut|awk|tr|jq|head|tail|cat|tee|pwd|readlink|realpath|ec2-?metadata|oci-metadata|arping"
-          + "|seq|wc|expr|which|type|whoami|id|uname|pgrep|pidof";
+          + "|shift|read|unset|seq|wc|expr|which|type|whoami|id|uname|pgrep|pidof";
 
   /** A Python command that only prints a field of the JSON on its input. */
   private static final String JSON_FIELD =
@@ -24,7 +23,7 @@ final class Housekeeping {
       case "oci" -> has(words, "network|compute") && has(words, "get|list|list-vnics");
       case "curl", "wget" -> text.matches("(?s)(.*[ /])?(169\\.254\\.169\\.254|instance-data)/.*");
       case "sed" -> !has(words, "(?s)-[a-zA-Z]*[if].*|--(in-place|file).*|.*\\bw +/.*");
-      case "xargs" -> words.isEmpty();
+      case "xargs", "exec" -> words.isEmpty();
       case "command" -> text.matches("-[vV] .*");
       case "flock" -> text.matches("(-\\w+ )*([0-9]+ )?[0-9]+");
       case "mkdir", "touch" -> words.stream().allMatch(word -> word.matches("-p|/var/log/.*"));

@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import dev.handoff.importer.model.Entry;
 import java.util.List;
@@ -11,7 +11,7 @@ public enum TargetCloud {
   OCI;
 
   /** Returns OCI if there is an OCI agent, otherwise AWS. */
-  static TargetCloud of(List<Entry> resources) {
+  public static TargetCloud of(List<Entry> resources) {
     boolean oci =
         resources.stream()
             .flatMap(Entry::primitives)
@@ -20,7 +20,7 @@ public enum TargetCloud {
   }
 
   /** Returns the unsupported cloud that an agent or CLI tool belongs to, or null. */
-  static @Nullable String unsupported(String program) {
+  public static @Nullable String unsupported(String program) {
     return switch (program.replaceFirst("^fence_", "").split("[-_]", 2)[0]) {
       case "azure", "az" -> "Azure";
       case "gcp", "gce", "gcloud" -> "Google Cloud";
@@ -34,21 +34,21 @@ public enum TargetCloud {
   }
 
   /** Returns the node fields that only the operator knows. */
-  List<Field> placeholders(String node) {
+  public List<Field> placeholders(String node) {
     return List.of(
         Field.toFillIn("instance", instance(node), "the machine of " + node),
         Field.toFillIn("interface", networkInterface(node), "where addresses go on " + node));
   }
 
-  String instance(String node) {
+  public String instance(String node) {
     return (this == AWS ? "i-FILL-IN-" : "ocid1.instance.FILL-IN-") + node;
   }
 
-  String networkInterface(String node) {
+  public String networkInterface(String node) {
     return (this == AWS ? "eni-FILL-IN-" : "ocid1.vnic.FILL-IN-") + node;
   }
 
-  String routeTable(String address) {
+  public String routeTable(String address) {
     return (this == AWS ? "rtb-FILL-IN-" : "ocid1.routetable.FILL-IN-") + address;
   }
 }

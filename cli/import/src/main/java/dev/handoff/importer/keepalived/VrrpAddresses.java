@@ -1,10 +1,13 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
-import static dev.handoff.importer.VrrpMoves.target;
+import static dev.handoff.importer.keepalived.VrrpMoves.target;
 
-import dev.handoff.importer.Remark.Kind;
-import dev.handoff.importer.keepalived.Directive;
-import dev.handoff.importer.keepalived.ShellCommand;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportedPrivateIps;
+import dev.handoff.importer.draft.NodeInterface;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remark.Kind;
+import dev.handoff.importer.draft.Remarks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 
 /** The addresses of one group: its virtual addresses, and what its scripts move in the cloud. */
 final class VrrpAddresses {
-  private static final String IP = ImportedAddresses.IPV4.pattern();
+  private static final String IP = ImportedPrivateIps.IPV4.pattern();
   private static final String ID = "[A-Za-z0-9.-]+";
 
   private static final Pattern OCI_DESTINATION = Pattern.compile(IP + "/[0-9]{1,2}");

@@ -1,9 +1,14 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
-import dev.handoff.importer.Remark.Kind;
-import dev.handoff.importer.keepalived.ConfReader;
-import dev.handoff.importer.keepalived.Directive;
-import dev.handoff.importer.keepalived.Source;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.NodeInterface;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remark.Kind;
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.draft.SpecWriter;
+import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,11 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the keepalived.conf of each node, with its notify scripts, into one spec. */
-final class KeepalivedImport {
+public final class KeepalivedImport {
   /** Keywords that concern only VRRP or the keepalived process. */
   private static final String NOT_NEEDED =
       "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|dont_track_primary"
-          + "|enable_script_security|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries"
+          + "|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries"
           + "|vrrp_(script|track_process|version|strict|garp_.*|min_garp|gna_interval|mcast_group[46]"
           + "|check_unicast_src|skip_check_adv_addr|(lower|higher)_prio_.*|down_timer_adverts|iptables|ipsets"
           + "|(rt_)?priority|no_swap|cpu_affinity|rlimit_rttime|process_name|netlink_.*|rx_bufs_.*)";
@@ -39,7 +44,7 @@ final class KeepalivedImport {
 
   private final Set<Directive> reported = new HashSet<>();
 
-  KeepalivedImport(Remarks remarks, Source.Finder finder) {
+  public KeepalivedImport(Remarks remarks, Source.Finder finder) {
     this.remarks = remarks;
     this.names = new ImportedNames(remarks);
     this.finder = finder;
@@ -52,7 +57,7 @@ final class KeepalivedImport {
    * @throws MalformedConfigurationException if a file is malformed, or if nothing can be carried
    *     over
    */
-  ImportResult convert(List<Source> sources, @Nullable TargetCloud cloud, String specName)
+  public ImportResult convert(List<Source> sources, @Nullable TargetCloud cloud, String specName)
       throws MalformedConfigurationException {
     List<Directive> read = new ArrayList<>();
     for (Source source : sources) {
@@ -203,6 +208,12 @@ final class KeepalivedImport {
       if (keyword.matches(NOT_NEEDED)
           || (keyword.matches("(script_)?user") && line.word(1).equals("root"))) {
         remarks.in(line.file()).lineNotNeeded(line.line(), keyword);
+      } else if (keyword.equals("enable_script_security")) {
+        remarks.add(
+            Kind.CHANGED,
+            line,
+            keyword,
+            "the beacon always refuses a program that another user than root can write, and runs only those that beacon.yaml allows");
       } else {
         remarks.add(
             Kind.LEFT_OUT,

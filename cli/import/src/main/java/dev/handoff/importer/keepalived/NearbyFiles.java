@@ -1,7 +1,5 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
-import dev.handoff.importer.keepalived.ConfReader;
-import dev.handoff.importer.keepalived.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -15,10 +13,10 @@ import java.util.stream.Stream;
 /**
  * Finds scripts and included files. A path such as {@code /etc/keepalived/bin/up.sh} is looked for
  * below the folder of the configuration, as a whole, then as {@code keepalived/bin/up.sh}, and so
- * on; then by its name among the given files. Nothing else is read: the configuration may come from
- * another machine.
+ * on; then by its name among the given files. Nothing else is read, not even through a link: the
+ * configuration may come from another machine.
  */
-record NearbyFiles(List<Source> given) implements Source.Finder {
+public record NearbyFiles(List<Source> given) implements Source.Finder {
   private static final int MAX_BYTES = 1 << 20;
 
   @Override
@@ -87,11 +85,15 @@ record NearbyFiles(List<Source> given) implements Source.Finder {
     List<Source> found = new ArrayList<>();
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(Path.of(from).resolveSibling(folder), pattern)) {
+      Path home = Path.of(from).toAbsolutePath().resolveSibling("").toRealPath();
       for (Path file : files) {
         if (withoutFolder && file.equals(Path.of(from))) {
           return List.of(); // conf.d/*.conf does not mean the files beside keepalived.conf
         }
-        if (Files.isRegularFile(file) && Files.size(file) <= MAX_BYTES) {
+        // A copy of another machine's folder may hold a link to a private file of this machine.
+        if (Files.isRegularFile(file)
+            && file.toRealPath().startsWith(home)
+            && Files.size(file) <= MAX_BYTES) {
           found.add(
               new Source(
                   file.toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));

@@ -1,8 +1,11 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
-import dev.handoff.importer.Remark.Kind;
-import dev.handoff.importer.keepalived.Directive;
-import dev.handoff.importer.keepalived.Source;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.NodeInterface;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remark.Kind;
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

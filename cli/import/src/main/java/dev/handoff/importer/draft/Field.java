@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 import java.util.List;
 import java.util.Map;
@@ -11,26 +11,26 @@ import org.jspecify.annotations.Nullable;
  * @param inner the nested fields
  * @param fillIn describes the value that the operator must supply; null if none
  */
-record Field(String key, String yaml, List<Field> inner, @Nullable String fillIn) {
+public record Field(String key, String yaml, List<Field> inner, @Nullable String fillIn) {
 
-  Field {
+  public Field {
     inner = List.copyOf(inner);
   }
 
-  static Field of(String key, String yaml) {
+  public static Field of(String key, String yaml) {
     return new Field(key, yaml, List.of(), null);
   }
 
-  static Field of(String key, List<Field> inner) {
+  public static Field of(String key, List<Field> inner) {
     return new Field(key, "", inner, null);
   }
 
-  static Field of(String key, Map<String, List<Field>> byName) {
+  public static Field of(String key, Map<String, List<Field>> byName) {
     return of(key, byName.entrySet().stream().map(e -> of(e.getKey(), e.getValue())).toList());
   }
 
   /** Creates a well-formed placeholder. */
-  static Field toFillIn(String key, String yaml, String what) {
+  public static Field toFillIn(String key, String yaml, String what) {
     return new Field(key, yaml, List.of(), what);
   }
 }

@@ -1,7 +1,8 @@
-package dev.handoff.importer;
+package dev.handoff.importer.keepalived;
 
-import dev.handoff.importer.keepalived.Directive;
-import dev.handoff.importer.keepalived.ShellCommand;
+import dev.handoff.importer.draft.NodeInterface;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

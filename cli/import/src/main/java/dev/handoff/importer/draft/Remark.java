@@ -1,4 +1,4 @@
-package dev.handoff.importer;
+package dev.handoff.importer.draft;
 
 /**
  * Describes a part of the configuration that was not copied unchanged.
@@ -16,6 +16,8 @@ public record Remark(Kind kind, String file, int line, String what, String why, 
     UNSUPPORTED_CLOUD("cloud not supported"),
     /** Dropped. The operator must act if it is needed. */
     LEFT_OUT("not carried over"),
+    /** It is in the spec, but may be wrong or unsafe. The operator must check it. */
+    REVIEW("to review"),
     /** It is in the spec in another form or with another value. */
     CHANGED("carried over differently"),
     /** Imported in full, with a note. */
@@ -38,7 +40,7 @@ public record Remark(Kind kind, String file, int line, String what, String why, 
   }
 
   /** Returns whether the operator must act to make the spec equivalent. */
-  boolean isLoss() {
-    return kind == Kind.LEFT_OUT || kind == Kind.UNSUPPORTED_CLOUD;
+  public boolean isLoss() {
+    return kind == Kind.LEFT_OUT || kind == Kind.REVIEW || kind == Kind.UNSUPPORTED_CLOUD;
   }
 }

@@ -1,0 +1,34 @@
+package dev.handoff.importer.keepalived;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Keeps the passwords of check commands out of a spec. It knows the usual forms, not all. */
+final class Passwords {
+  /** A value that begins with '/' is a file, and one that begins with '$' is looked up. */
+  private static final String VALUE = "(?:'[^']++'|\"[^\"$]++\"|[^\\s'\"/$-][^\\s'\"]*+)";
+
+  /** In each pattern, group 1 is the text before the password. */
+  private static final List<Pattern> FORMS =
+      List.of(
+          Pattern.compile("(?i)((?:pass(?:word|wd)?|pwd|secret|token|api[-_]?key)=)" + VALUE),
+          Pattern.compile("(--(?:pass(?:word|wd)?|secret|token) +)" + VALUE),
+          Pattern.compile("(\\b(?:mysql|mariadb)[^|;&]* -p)" + VALUE),
+          Pattern.compile("(\\b(?:redis|valkey)-cli[^|;&]* -a +)" + VALUE),
+          Pattern.compile("(\\b(?:mongo|sshpass)[^|;&]*? -p +)" + VALUE),
+          Pattern.compile("(\\bldap[^|;&]* -w +)" + VALUE),
+          Pattern.compile("(\\bcurl[^|;&]* (?:-\\w*u|--user) *['\"]?[^\\s:]++:)[^\\s'\"]++"),
+          Pattern.compile("(://[^\\s:/@]*+:)[^\\s/@]++(?=@)"),
+          Pattern.compile("(?i)((?:Authorization: *\\w+|(?:api-key|token):) *)[^\\s'\"$]++"));
+
+  private Passwords() {}
+
+  /** Returns a command line with {@code FILL-IN} in the place of each password. */
+  static String replacedIn(String commandLine) {
+    String text = commandLine;
+    for (Pattern form : FORMS) {
+      text = form.matcher(text).replaceAll("$1FILL-IN");
+    }
+    return text;
+  }
+}

@@ -1,0 +1,225 @@
+package dev.handoff.importer.keepalived;
+
+import dev.handoff.importer.keepalived.ShellText.Line;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the commands that are written in a notify command line and in the scripts that it names.
+ *
+ * <p>Nothing is run or evaluated. A command is listed once, whatever condition, loop or function
+ * surrounds it. A variable is replaced only if a script gives it a single plain value.
+ */
+final class ShellScan {
+  private static final int MAX_SCRIPTS = 32;
+  private static final int MAX_VALUE_LENGTH = 4_096;
+  private static final Pattern ASSIGNMENT = Pattern.compile("(?s)(\\w+)(\\+?)=(.*)");
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
+
+  /** Words that a command or an assignment may follow. */
+  private static final String OPENERS =
+      "if|then|elif|else|while|until|do|time|[!{]|export|local|readonly";
+
+  /** Words that begin something other than a command. */
+  private static final String NO_COMMANDS = "fi|done|esac|}|case|in|for|exit|return|break|continue";
+
+  /** Programs that start the command in their arguments. */
+  private static final String WRAPPERS = "sudo|env|timeout|flock|nice|nohup|setsid|exec";
+
+  /** The programs that are looked for in the arguments of a wrapper. */
+  private static final String WRAPPED = "aws|oci|systemctl|service|ip|(ba|da)?sh|.+\\.sh";
+
+  private static final String LOG =
+      "(?s)/dev/(null|std(out|err)|tty.*|console|kmsg|fd/.*)|.*(/log/|\\.log).*|.*(/lock/.*|\\.lock)";
+
+  private final Directive origin;
+  private final Source.Finder finder;
+  private final List<ShellCommand> commands = new ArrayList<>();
+  private final Set<String> scripts = new LinkedHashSet<>();
+  private int opened;
+
+  /** What one script, with the files that it sources, defines. */
+  private record Scope(Map<String, String> values, Set<String> varying, Set<String> functions) {
+    /** Creates the scope of a script that is called with these words, its own name first. */
+    static Scope of(List<String> call) {
+      Map<String, String> values = new HashMap<>();
+      for (int i = 1; i < call.size(); i++) {
+        values.put(Integer.toString(i), call.get(i));
+      }
+      return new Scope(values, new HashSet<>(), new HashSet<>());
+    }
+  }
+
+  /** Scans a command line of a directive such as {@code notify_master}. */
+  ShellScan(Directive origin, String commandLine, Source.Finder finder) {
+    this.origin = origin;
+    this.finder = finder;
+    scan(origin.file(), origin.line(), commandLine, Scope.of(List.of()));
+  }
+
+  /** Returns the commands in the order of the text. */
+  List<ShellCommand> commands() {
+    return commands;
+  }
+
+  /** Returns the names of the files that were scanned. */
+  Set<String> scripts() {
+    return scripts;
+  }
+
+  private void scan(String file, int firstLine, String text, Scope scope) {
+    ShellText parsed = new ShellText(text);
+    Map<String, String> assigned = new HashMap<>(scope.values());
+    parsed.lines().forEach(line -> declare(withoutOpeners(line), scope, assigned));
+    for (Line line : parsed.lines()) {
+      List<String> words = withoutOpeners(line);
+      while (!words.isEmpty() && assign(words.getFirst(), scope)) {
+        words = words.subList(1, words.size());
+      }
+      words = words.stream().map(word -> expanded(word, scope)).toList();
+      boolean writes =
+          line.outputs().stream().anyMatch(output -> !expanded(output, scope).matches(LOG));
+      int number = firstLine + line.number() - 1;
+      if (isCommand(words)) {
+        add(new ShellCommand(file, number, unwrapped(words, scope), writes), scope);
+      } else if (writes) {
+        commands.add(new ShellCommand(file, number, List.of(">"), true));
+      }
+    }
+    if (parsed.unreadableFrom() > 0) {
+      int number = firstLine + parsed.unreadableFrom() - 1;
+      commands.add(new ShellCommand(file, number, List.of(ShellCommand.UNREADABLE), false));
+    }
+  }
+
+  /** Notes the functions, and the variables whose value depends on where the script has got to. */
+  private static void declare(List<String> words, Scope scope, Map<String, String> assigned) {
+    for (String word : words) {
+      Matcher assignment = ASSIGNMENT.matcher(word);
+      if (assignment.matches()) {
+        String before = assigned.put(assignment.group(1), assignment.group(3));
+        if (!assignment.group(2).isEmpty()
+            || (before != null && !before.equals(assignment.group(3)))) {
+          scope.varying().add(assignment.group(1));
+        }
+      }
+    }
+    String first = words.isEmpty() ? "" : words.getFirst();
+    if (first.matches("for|read|unset")) {
+      scope.varying().addAll(words);
+    }
+    if (first.equals(ShellText.FUNCTION) && words.size() > 1) {
+      scope.functions().add(words.get(1));
+    }
+    // In a function, or after 'shift', $1 is not the script's first argument.
+    if (first.matches(ShellText.FUNCTION + "|shift")
+        || (first.equals("set") && words.contains("--"))) {
+      scope.values().keySet().removeIf(name -> name.matches("[0-9]+"));
+    }
+  }
+
+  private static List<String> withoutOpeners(Line line) {
+    return line.words().stream().dropWhile(word -> word.matches(OPENERS)).toList();
+  }
+
+  /** Returns whether a word is an assignment, and keeps its value if that is certain. */
+  private static boolean assign(String word, Scope scope) {
+    Matcher assignment = ASSIGNMENT.matcher(word);
+    if (!assignment.matches()) {
+      return false;
+    }
+    String value = expanded(assignment.group(3), scope);
+    if (!value.contains(ShellText.UNKNOWN)) {
+      scope.values().put(assignment.group(1), value);
+    }
+    return true;
+  }
+
+  /** Replaces the known variables. The others stay as {@code $NAME}. */
+  private static String expanded(String word, Scope scope) {
+    StringBuilder result = new StringBuilder();
+    Matcher variable = VARIABLE.matcher(word);
+    while (variable.find() && result.length() <= MAX_VALUE_LENGTH) {
+      String name = variable.group(1);
+      String value = scope.varying().contains(name) ? null : scope.values().get(name);
+      variable.appendReplacement(
+          result, Matcher.quoteReplacement(value == null ? "$" + name : value));
+    }
+    return result.length() > MAX_VALUE_LENGTH
+        ? ShellText.UNKNOWN
+        : variable.appendTail(result).toString();
+  }
+
+  /** The rest of {@code [[ a && b ]]} looks like a command, because {@code &&} separates. */
+  private static boolean isCommand(List<String> words) {
+    return !words.isEmpty()
+        && !words.getFirst().matches(NO_COMMANDS + "|" + ShellText.FUNCTION)
+        && !words.getLast().equals("]]");
+  }
+
+  /** Finds the call in {@code $EC2 …}, {@code sudo -u ha aws …} or {@code retry 3 aws …}. */
+  private static List<String> unwrapped(List<String> written, Scope scope) {
+    List<String> words = new ArrayList<>(List.of(written.getFirst().split(" ", -1)));
+    words.addAll(written.subList(1, written.size()));
+    String program = ShellCommand.program(words.getFirst());
+    if (program.startsWith("$") && words.indexOf("ec2") == 1) {
+      words.set(0, "aws");
+    } else if (program.matches(WRAPPERS + "|\\$.*|") || scope.functions().contains(program)) {
+      List<String> wrapped =
+          words.stream()
+              .skip(1)
+              .dropWhile(word -> !ShellCommand.program(word).matches(WRAPPED))
+              .toList();
+      return wrapped.isEmpty() ? words : wrapped;
+    }
+    return words;
+  }
+
+  /** Adds a command, or those of the script that it starts. */
+  private void add(ShellCommand command, Scope scope) {
+    List<String> words = command.words();
+    boolean sources = words.size() > 1 && words.getFirst().matches("source|\\.");
+    boolean shell = words.size() > 1 && command.program().matches("(ba|da)?sh");
+    List<String> call = sources || shell ? words.subList(1, words.size()) : words;
+    boolean mayOpen = opened < MAX_SCRIPTS && !command.writesFile();
+    if (mayOpen && shell && call.size() == 2 && call.getFirst().equals("-c")) {
+      opened++;
+      scan(command.file(), command.line(), call.getLast(), Scope.of(List.of()));
+    } else if (mayOpen
+        && script(call.getFirst(), command.file(), sources || shell) instanceof Source script) {
+      opened++;
+      scripts.add(script.name());
+      scan(script.name(), 1, script.text(), sources ? scope : Scope.of(call));
+    } else if (command.program().equals("tee")) {
+      boolean writes = words.stream().skip(1).anyMatch(word -> !word.matches("-.*|" + LOG));
+      commands.add(
+          new ShellCommand(command.file(), command.line(), words, writes || command.writesFile()));
+    } else if (command.writesFile() || !scope.functions().contains(words.getFirst())) {
+      commands.add(command);
+    }
+  }
+
+  /** Returns the shell script at a path, or null. A name with a pattern may mean several. */
+  private @Nullable Source script(String path, String caller, boolean mayLackFolder) {
+    if ((!mayLackFolder && !path.contains("/"))
+        || ShellCommand.program(path).matches("(?s).*[$*?\\[{].*")) {
+      return null;
+    }
+    // A path such as ./ids or $(dirname $0)/ids most likely means the folder of the caller.
+    String sibling = caller.substring(0, caller.lastIndexOf('/') + 1) + ShellCommand.program(path);
+    return Stream.of(path.startsWith("/") ? path : sibling, path)
+        .flatMap(candidate -> finder.find(origin.file(), candidate).stream())
+        .filter(source -> source.text().matches("(?s)(?!#!).*|#![^\\n]*sh\\b.*"))
+        .findFirst()
+        .orElse(null);
+  }
+}
