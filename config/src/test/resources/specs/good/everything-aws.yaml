@@ -111,9 +111,6 @@ constraints:
   - {type: location, group: services, rule: date < 2030-12-01T00:00:00Z, score: -1}
   - {type: colocation, group: floating, with: services, score: -INFINITY, influence: false}
   - {type: order, first: agent, then: addresses, mandatory: false, symmetrical: false}
-  - {type: extra-load, before: services, with: floating, count: -1}
-  - {type: extra-load, before: services, everywhere: [proc]}
-  - {type: extra-load, before: addresses, one-of: {node.one: 0}}
 probes:
   pingd: {type: ping, hosts: [192.168.0.1, gateway.example.com], multiplier: 100, dampen: 0s, interval: 1m, attempts: 5}
   dns: {type: tcp, endpoints: ["10.0.0.2:53", "[::1]:22"], timeout: 1s}

@@ -42,35 +42,11 @@ final class ConstraintChecks {
         case Constraint.Colocation c -> addEdge(c.group(), c.with(), colocations, placed.place());
         case Constraint.Order o -> addEdge(o.first(), o.then(), orders, placed.place());
         case Constraint.ByRule l -> attributes(l.rule(), published, placed.place());
-        case Constraint.ExtraLoad l -> extraLoad(l, spec, placed.place());
         case Constraint.OnNode l -> {}
       }
     }
     if (!spec.symmetric()) {
       spec.groups().forEach(group -> mustBeNamed(group, constraints));
-    }
-  }
-
-  private void extraLoad(Constraint.ExtraLoad load, ClusterSpec spec, Place place) {
-    int places =
-        (load.with() == null ? 0 : 1)
-            + (load.everywhere().isEmpty() ? 0 : 1)
-            + (load.oneOf().isEmpty() ? 0 : 1);
-    if (places != 1) {
-      problems.add(
-          place,
-          "an extra-load must say where it counts",
-          "exactly one of with, everywhere and one-of");
-    }
-    for (String service : load.everywhere()) {
-      if (spec.groupOf(service).flatMap(group -> group.resource(service)).isEmpty()) {
-        problems.add(place, "no resource is called " + Problems.quoted(service), "one of the spec");
-      }
-    }
-    for (String node : load.oneOf().keySet()) {
-      if (spec.node(node).isEmpty()) {
-        problems.add(place, "no node is called " + Problems.quoted(node), "a node of the spec");
-      }
     }
   }
 
@@ -151,7 +127,7 @@ final class ConstraintChecks {
                   case Constraint.OnNode l -> group.name().equals(names.groupOf(l.group()));
                   case Constraint.ByRule l -> group.name().equals(names.groupOf(l.group()));
                   case Constraint.Colocation c -> false;
-                  case Constraint.Order _, Constraint.ExtraLoad _ -> false;
+                  case Constraint.Order _ -> false;
                 });
     if (!named) {
       problems.warn(

@@ -3,11 +3,8 @@ package dev.handoff.config;
 import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Rule;
-import dev.handoff.events.spec.Score;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
@@ -31,7 +28,7 @@ final class ConstraintReader {
     }
     for (Node node : top.elements(all, "constraints", "- {type: location, …}")) {
       Fields bare = Fields.of(node, "constraint", problems);
-      String type = bare.oneOf("type", List.of("location", "colocation", "order", "extra-load"));
+      String type = bare.oneOf("type", List.of("location", "colocation", "order"));
       Constraint constraint = type == null ? null : constraint(bare.named(type, "type"), type);
       if (constraint != null) {
         constraints.add(new Placed<>(constraint, Place.of(node)));
@@ -56,29 +53,10 @@ final class ConstraintReader {
                   names.groupOrResource(fields, "then"),
                   fields.bool("mandatory", true),
                   fields.optionalBool("symmetrical"));
-          case "extra-load" -> extraLoad(fields);
           default -> throw new IllegalStateException("no constraint is of type " + type);
         };
     fields.refuseUnknown();
     return constraint;
-  }
-
-  private Constraint extraLoad(Fields fields) {
-    String before = names.groupOrResource(fields, "before");
-    int max = Constraint.ExtraLoad.MAX_COUNT;
-    int count = fields.integer("count", 1, -max, max);
-    String with = fields.optional("with") == null ? null : names.groupOrResource(fields, "with");
-    List<String> services =
-        fields.optional("everywhere") == null
-            ? List.of()
-            : fields.texts("everywhere", Formats.NAME, "[haproxy]");
-    Map<String, Score> scores = new TreeMap<>();
-    Node oneOf = fields.optional("one-of");
-    if (oneOf != null) {
-      Fields nodes = Fields.of(oneOf, "one-of", problems);
-      nodes.entries().forEach(node -> scores.put(node.key(), nodes.score(node.key())));
-    }
-    return new Constraint.ExtraLoad(before, count, with, services, scores);
   }
 
   private @Nullable Constraint location(Fields fields) {

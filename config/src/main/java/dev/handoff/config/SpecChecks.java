@@ -86,16 +86,6 @@ public final class SpecChecks {
         known(c.group(), names);
         known(c.with(), names);
       }
-      case Constraint.ExtraLoad c -> {
-        known(c.before(), names);
-        if (c.with() != null) {
-          known(c.with(), names);
-        }
-        int max = Constraint.ExtraLoad.MAX_COUNT;
-        if (c.count() < -max || c.count() > max) {
-          values.report("an extra-load has the count " + c.count(), "from -" + max + " to " + max);
-        }
-      }
       case Constraint.Order c -> {
         known(c.first(), names);
         known(c.then(), names);

@@ -331,11 +331,7 @@ class SpecReaderTest {
                 new Rule.Between(Instant.MIN, Instant.parse("2030-12-01T00:00:00Z")),
                 new Score(-1)),
             new Constraint.Colocation("floating", "services", Score.MINUS_INFINITY, false),
-            new Constraint.Order("agent", "addresses", false, false),
-            new Constraint.ExtraLoad("services", -1, "floating", List.of(), Map.of()),
-            new Constraint.ExtraLoad("services", 1, null, List.of("proc"), Map.of()),
-            new Constraint.ExtraLoad(
-                "addresses", 1, null, List.of(), Map.of("node.one", Score.ZERO))),
+            new Constraint.Order("agent", "addresses", false, false)),
         FULL.constraints());
   }
 

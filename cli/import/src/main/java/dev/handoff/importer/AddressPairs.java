@@ -66,7 +66,6 @@ record AddressPairs(Layout layout, Remarks findings) {
     ImportedAddresses.reportOnFail(dropped, Settings.NONE, findings);
     layout.constraints().removeIf(c -> c.ends().containsAll(List.of(dropped.id(), kept.id())));
     layout.replaced().add(dropped.id());
-    layout.merged().put(dropped.id(), kept.id());
     layout.regrouped().add(kept.id());
     layout.redirect(dropped.id(), kept.id());
     List<Primitive> rest = home.primitives().filter(p -> !p.id().equals(dropped.id())).toList();

@@ -18,7 +18,6 @@ import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.UnsupportedFeatureException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +37,6 @@ final class Layout {
   private final Set<String> everywhere = new HashSet<>();
   private final Set<String> replaced = new HashSet<>();
   private final Set<String> regrouped = new HashSet<>();
-  private final Map<String, String> merged = new HashMap<>();
-
-  /** Copies the resources and constraints of another layout. */
-  Layout(Layout other) {
-    from = other.from;
-    entries = new ArrayList<>(other.entries);
-    constraints.addAll(other.constraints);
-  }
 
   Layout(Configuration from, Remarks remarks) throws MalformedConfigurationException {
     this.from = from;
@@ -85,11 +76,6 @@ final class Layout {
   /** Returns the ids that something else replaces in the spec. */
   Set<String> replaced() {
     return replaced;
-  }
-
-  /** Returns the id of each merged address, by the id of the agent that was dropped. */
-  Map<String, String> merged() {
-    return merged;
   }
 
   /** Returns the ids of the merged addresses, and of the cloned services that joined a group. */

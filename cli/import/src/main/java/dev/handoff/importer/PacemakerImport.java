@@ -37,7 +37,6 @@ final class PacemakerImport {
         new Conversion(from, cloud == null ? TargetCloud.of(from.resources()) : cloud, remarks);
     Layout layout = new Layout(from, remarks);
     List<Dependencies.Need> needs = Dependencies.of(layout);
-    Layout original = new Layout(layout);
     Probes probes = new Probes(conversion);
     new RepeatedColocations(layout, remarks).convert();
     new AddressPairs(layout, remarks).merge();
@@ -62,12 +61,11 @@ final class PacemakerImport {
       constraints.add(constraint);
     }
     Dependencies.mark(needs, layout, conversion, groups);
-    List<String> extraLoads = new TieLoads(conversion, original, layout).lines();
     SpecWriter text = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
     text.head(head);
     text.section("nodes", nodes);
     text.section("groups", groups.byName());
-    text.constraints(constraints.lines(), extraLoads);
+    text.constraints(constraints.lines());
     text.section("probes", probes.byAttribute());
     return text.result();
   }

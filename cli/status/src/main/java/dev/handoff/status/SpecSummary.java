@@ -28,20 +28,9 @@ final class SpecSummary {
       case Constraint.ByRule c ->
           c.group() + " where " + RuleText.write(c.rule()) + ": " + signed(c.score());
       case Constraint.Colocation c -> c.group() + " with " + c.with() + ": " + signed(c.score());
-      case Constraint.ExtraLoad c ->
-          "extra load %+d %s, before %s is placed".formatted(c.count(), where(c), c.before());
       case Constraint.Order c ->
           c.first() + " before " + c.then() + (c.mandatory() ? "" : " (optional)");
     };
-  }
-
-  private static String where(Constraint.ExtraLoad load) {
-    if (load.with() != null) {
-      return "with " + load.with();
-    }
-    return load.oneOf().isEmpty()
-        ? "on each node with " + String.join(", ", load.everywhere())
-        : "on one of " + String.join(", ", load.oneOf().keySet());
   }
 
   private static String signed(Score score) {

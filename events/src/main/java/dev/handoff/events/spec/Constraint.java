@@ -1,7 +1,5 @@
 package dev.handoff.events.spec;
 
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A constraint on where groups run, or in which order. Names refer to groups or resources. */
@@ -43,32 +41,6 @@ public sealed interface Constraint {
     /** Whether stops happen in reverse order. */
     public boolean bothWays() {
       return symmetrical == null || symmetrical;
-    }
-  }
-
-  /**
-   * Changes the number of resources that a node counts as having. That number only breaks ties
-   * between equal scores. The import uses this for what Pacemaker counts and a spec does not have.
-   * Exactly one of the last three components is set.
-   *
-   * @param before it counts for this group, and for all that are placed later
-   * @param count from -{@link #MAX_COUNT} to {@link #MAX_COUNT}
-   * @param with on the node of this resource, if that is already placed
-   * @param everywhere on each node where all these services are below their migration-threshold
-   * @param oneOf on the node that a resource with these scores would choose
-   */
-  record ExtraLoad(
-      String before,
-      int count,
-      @Nullable String with,
-      List<String> everywhere,
-      Map<String, Score> oneOf)
-      implements Constraint {
-    public static final int MAX_COUNT = 1000;
-
-    public ExtraLoad {
-      everywhere = List.copyOf(everywhere);
-      oneOf = SortedCopy.of(oneOf);
     }
   }
 }

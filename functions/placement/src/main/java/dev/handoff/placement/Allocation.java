@@ -2,7 +2,6 @@ package dev.handoff.placement;
 
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.placement.Recorder.Source;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,8 +27,6 @@ final class Allocation {
   /** How many resources this pass has given to each node. */
   private final int[] load;
 
-  private final List<PlacementConstraint.Load> extraLoads = new ArrayList<>(0);
-
   /** The node that the clone instance being placed keeps if no other is better, or -1. */
   private int preferred = -1;
 
@@ -43,11 +40,6 @@ final class Allocation {
     load = new int[table.nodeCount];
     Arrays.fill(open, true);
     Arrays.fill(node, -1);
-    for (PlacementConstraint constraint : table.problem.constraints()) {
-      if (constraint instanceof PlacementConstraint.Load extra) {
-        extraLoads.add(extra);
-      }
-    }
   }
 
   /** Returns the chosen node of each member, or -1. */
@@ -222,9 +214,6 @@ final class Allocation {
     open[member] = false;
     if (table.members[member].settings().targetRole() == TargetRole.STOPPED) {
       table.addEverywhere(member, -Sum.INFINITY, Source.TARGET_ROLE, table.members[member]);
-    }
-    for (PlacementConstraint.Load constraint : extraLoads) {
-      ExtraLoads.apply(constraint.extra(), member, table, node, load);
     }
     table.recorder.decided(member, load);
     if (!table.managed[member]) {

@@ -59,7 +59,6 @@ final class LocalScores {
         case PlacementConstraint.ByRule constraint -> byRule(constraint);
         case PlacementConstraint.Colocation _,
             PlacementConstraint.Order _,
-            PlacementConstraint.Load _,
             PlacementConstraint.UnmanagedGroup _,
             PlacementConstraint.Clone _ -> {}
       }
@@ -148,7 +147,7 @@ final class LocalScores {
   }
 
   /** Whether the fail-count has reached the threshold and has not expired. */
-  static boolean bans(Member member, FailCount failCount, Instant now) {
+  private static boolean bans(Member member, FailCount failCount, Instant now) {
     int threshold = member.settings().meta().migrationThreshold().value();
     return Meta.isAtThreshold(failCount.count(), threshold)
         && failCount.count() > 0

@@ -25,7 +25,10 @@ public final class Placement {
 
   /** Places every unit of the problem. */
   public static PlacementResult place(PlacementProblem problem) {
-    ScoreTable table = new ScoreTable(problem, Recorder.NONE);
+    return place(new ScoreTable(problem, Recorder.NONE));
+  }
+
+  static PlacementResult place(ScoreTable table) {
     LocalScores.fill(table);
     Links links = new Links(table);
     int[] chosen = Allocation.of(table, links);
@@ -61,14 +64,6 @@ public final class Placement {
                 || explanation.members().stream()
                     .anyMatch(member -> member.member().equals(unitOrMember)))
         .findFirst();
-  }
-
-  /** Returns the names of the members, in the order in which they choose their nodes. */
-  public static List<String> order(PlacementProblem problem) {
-    ScoreTrace trace = new ScoreTrace(problem);
-    ScoreTable table = new ScoreTable(problem, trace);
-    Allocation.of(table, new Links(table));
-    return trace.order();
   }
 
   private static PlacementResult result(ScoreTable table, int[] chosen) {

@@ -1,6 +1,5 @@
 package dev.handoff.placement;
 
-import dev.handoff.events.spec.Constraint.ExtraLoad;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import java.time.Instant;
@@ -87,9 +86,6 @@ public sealed interface PlacementConstraint {
       boolean unique,
       Set<String> anyInstanceOrders)
       implements PlacementConstraint {}
-
-  /** Changes the numbers of resources that break ties between equal scores. */
-  record Load(String id, ExtraLoad extra) implements PlacementConstraint {}
 
   /**
    * Marks a Pacemaker group that is itself unmanaged. Pacemaker 2.1 omits the group's own steps

@@ -19,7 +19,6 @@ final class ScoreTrace implements Recorder {
   private final List<List<Line>> cells = new ArrayList<>();
   private final List<Integer> journal = new ArrayList<>();
   private final int[][] loads;
-  private final List<String> order = new ArrayList<>();
 
   ScoreTrace(PlacementProblem problem) {
     members =
@@ -66,7 +65,6 @@ final class ScoreTrace implements Recorder {
   @Override
   public void decided(int member, int[] load) {
     loads[member] = load.clone();
-    order.add(members.get(member));
   }
 
   private void write(int member, int node, Line line) {
@@ -94,9 +92,5 @@ final class ScoreTrace implements Recorder {
   /** How many resources a node had got when the member was placed. */
   int load(int member, int node) {
     return loads[member][node];
-  }
-
-  List<String> order() {
-    return List.copyOf(order);
   }
 }

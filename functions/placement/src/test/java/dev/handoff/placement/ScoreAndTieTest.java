@@ -2,7 +2,6 @@ package dev.handoff.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -180,11 +179,5 @@ class ScoreAndTieTest {
     Scene scenario = Scene.with("n1", "n2").resource("r").on("n2", "r").sticky(-100, "r");
 
     assertEquals("n2", scenario.placed("r"));
-  }
-
-  @Test
-  void membersChooseByPriorityAndAfterTheirPrimaries() {
-    Scene scene = Scene.with().resource("a").resource("b").resource("c", 5).colocation("c", "b", 1);
-    assertEquals(List.of("b", "c", "a"), Placement.order(scene.problem()));
   }
 }

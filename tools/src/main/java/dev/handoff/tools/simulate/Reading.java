@@ -3,6 +3,7 @@ package dev.handoff.tools.simulate;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.PlacementResult.MemberPlacement;
 import java.util.List;
 import java.util.Set;
@@ -22,12 +23,16 @@ public sealed interface Reading {
      * on.
      */
     public List<MemberPlacement> place() {
+      return members(Placement.place(problem));
+    }
+
+    List<MemberPlacement> members(PlacementResult result) {
       Set<String> clones =
           problem.constraints().stream()
               .filter(PlacementConstraint.Clone.class::isInstance)
               .map(PlacementConstraint::id)
               .collect(Collectors.toSet());
-      return Placement.place(problem).units().stream()
+      return result.units().stream()
           .filter(unit -> !clones.contains(unit.unit()))
           .flatMap(unit -> unit.members().stream())
           .toList();

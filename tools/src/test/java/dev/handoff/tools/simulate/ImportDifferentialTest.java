@@ -11,7 +11,10 @@ import dev.handoff.importer.ImportCommand;
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.cib.XmlTree;
 import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.PlacementResult;
+import dev.handoff.placement.TieBreaks;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import dev.handoff.tools.simulate.CloneComparison.Instance;
@@ -48,7 +51,11 @@ class ImportDifferentialTest {
   private enum Outcome {
     /** The import is complete, and all three placements are equal. */
     AGREE,
-    /** The import exits with 1 and marks a loss. All three placements are still equal. */
+
+    /** The import is complete, and the spec only breaks a tie between equal scores differently. */
+    OTHER_TIE_BREAK,
+
+    /** The import exits with 1 and marks a loss. The placements are equal except for ties. */
     LOSS_AND_AGREE,
     /** The import exits with 1 and marks a loss. Only the spec is placed differently. */
     LOSS_AND_OTHER_PLACEMENT,
@@ -77,7 +84,9 @@ class ImportDifferentialTest {
       CibVariant variant = CibVariant.of(seed);
       Outcome outcome = compare("seed " + seed, variant);
       outcomes.merge(outcome, 1, Integer::sum);
-      if (outcome == Outcome.AGREE || outcome == Outcome.DIFFERENT) {
+      if (outcome == Outcome.AGREE
+          || outcome == Outcome.OTHER_TIE_BREAK
+          || outcome == Outcome.DIFFERENT) {
         complete++;
         Element cib = XmlTree.read(variant.imported().getBytes(StandardCharsets.UTF_8));
         count(cib.children().getFirst().all().flatMap(ImportDifferentialTest::features), features);
@@ -138,7 +147,7 @@ class ImportDifferentialTest {
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", text.toString()), name)
             .spec();
     PlacementProblem problem = SpecPlacement.of(spec, cib);
-    boolean equal = placed(problem).equals(placed(cib));
+    boolean equal = equalExceptForTies(problem, cib);
     if (!complete) {
       return equal ? Outcome.LOSS_AND_AGREE : Outcome.LOSS_AND_OTHER_PLACEMENT;
     }
@@ -147,10 +156,24 @@ class ImportDifferentialTest {
     count(
         instances.isEmpty() ? Stream.of("ALL_EQUAL") : instances.stream().map(Instance::name),
         clones);
-    return equal && !instances.contains(Instance.DIFFERENT)
-        ? Outcome.AGREE
-        : different(
-            name + ": spec " + placed(problem) + ", clones " + instances + ", Pacemaker " + theirs);
+    if (!equal || instances.contains(Instance.DIFFERENT)) {
+      return different(
+          name + ": spec " + placed(problem) + ", clones " + instances + ", Pacemaker " + theirs);
+    }
+    return placed(problem).equals(placed(cib)) ? Outcome.AGREE : Outcome.OTHER_TIE_BREAK;
+  }
+
+  /**
+   * Returns whether each side reaches the other's placement by breaking its own ties differently.
+   * One direction is not enough: a spec that lost a location has a tie where Pacemaker has none.
+   */
+  static boolean equalExceptForTies(PlacementProblem spec, PlacementProblem cib) {
+    return reaches(spec, placed(cib)) && reaches(cib, placed(spec));
+  }
+
+  private static boolean reaches(PlacementProblem problem, Map<String, String> wanted) {
+    return placed(problem).equals(wanted)
+        || TieBreaks.anyMatch(problem, result -> placed(problem, result).equals(wanted));
   }
 
   /**
@@ -193,8 +216,13 @@ class ImportDifferentialTest {
   }
 
   static Map<String, String> placed(PlacementProblem problem) {
+    return placed(problem, Placement.place(problem));
+  }
+
+  private static Map<String, String> placed(PlacementProblem problem, PlacementResult result) {
     Map<String, String> nodes = new TreeMap<>();
-    SpecPlacement.place(problem).forEach((name, node) -> nodes.put(CibVariant.plain(name), node));
+    SpecPlacement.nodes(problem, result)
+        .forEach((name, node) -> nodes.put(CibVariant.plain(name), node));
     // An address is down if one of its two agents is.
     if ("-".equals(nodes.get("x8"))) {
       nodes.put("v8", "-");

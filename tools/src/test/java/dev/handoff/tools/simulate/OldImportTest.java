@@ -1,6 +1,6 @@
 package dev.handoff.tools.simulate;
 
-import static dev.handoff.tools.simulate.ImportDifferentialTest.placed;
+import static dev.handoff.tools.simulate.ImportDifferentialTest.equalExceptForTies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -87,7 +87,7 @@ class OldImportTest {
     }
     PlacementProblem cib = ((Reading.Understood) CibReader.read(file, RandomCib.NOW)).problem();
     PlacementProblem before = SpecPlacement.of(old.spec(), cib);
-    if (!placed(before).equals(placed(cib))) {
+    if (!equalExceptForTies(before, cib)) {
       assertEquals(CrmSimulate.placement(file), SpecPlacement.place(cib), "seed " + seed);
       Imported today = (Imported) new Importer("in", "spec", null).read(file);
       PlacementProblem now =
@@ -111,8 +111,8 @@ class OldImportTest {
                   old.constraints().stream().filter(c -> !type.isInstance(c)),
                   now.constraints().stream().filter(type::isInstance))
               .toList();
-      if (placed(new PlacementProblem(old.now(), old.policy(), old.nodes(), old.units(), mixed))
-          .equals(placed(cib))) {
+      if (equalExceptForTies(
+          new PlacementProblem(old.now(), old.policy(), old.nodes(), old.units(), mixed), cib)) {
         return type.getSimpleName();
       }
     }

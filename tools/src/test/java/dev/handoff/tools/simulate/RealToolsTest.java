@@ -91,9 +91,6 @@ final class RealToolsTest {
 
         // pcs takes the name from the corosync.conf of this machine.
         .filter(block -> !block.strip().startsWith("cluster:"))
-        // Extra load follows from the order of definition, which the tools do not print.
-        .filter(
-            block -> !block.contains("type: extra-load") && !block.strip().equals("constraints:"))
         .map(block -> block.strip().replaceAll("\\s+", " "))
         .sorted()
         .collect(Collectors.joining("\n"));

@@ -12,8 +12,10 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Member;
+import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.PlacementResult.MemberPlacement;
 import dev.handoff.placement.Unit;
 import java.time.Duration;
@@ -76,9 +78,14 @@ final class SpecPlacement {
 
   /** Returns where the primitives run. Two instances on one node are one process. */
   static Map<String, String> place(PlacementProblem problem) {
+    return nodes(problem, Placement.place(problem));
+  }
+
+  /** Returns where the primitives run in one result for the problem. */
+  static Map<String, String> nodes(PlacementProblem problem, PlacementResult result) {
     return CrmSimulate.summary(
         new Reading.Understood(problem, List.of())
-            .place().stream()
+            .members(result).stream()
                 .map(m -> new MemberPlacement(CloneIndex.withoutNumber(m.member()), m.node()))
                 .distinct()
                 .toList());

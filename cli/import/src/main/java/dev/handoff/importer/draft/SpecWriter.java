@@ -73,22 +73,12 @@ public final class SpecWriter {
     }
   }
 
+  /** Writes the constraints, each a line of YAML, unless there are none. */
   public void constraints(List<String> items) {
-    constraints(items, List.of());
-  }
-
-  public void constraints(List<String> items, List<String> extraLoads) {
-    if (!items.isEmpty() || !extraLoads.isEmpty()) {
+    if (!items.isEmpty()) {
       lines.add("");
       lines.add("constraints:");
       items.forEach(item -> lines.add("  - " + item));
-    }
-    if (!extraLoads.isEmpty()) {
-      lines.add(
-          "  # Between equal scores, the node with fewer resources wins. Pacemaker also counts clones, fence");
-      lines.add(
-          "  # devices and both agents of an address. You can delete these lines if any such node will do.");
-      extraLoads.forEach(item -> lines.add("  - " + item));
     }
   }
 

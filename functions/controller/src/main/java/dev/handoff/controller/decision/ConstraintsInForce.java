@@ -46,7 +46,6 @@ record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> ver
           new PlacementConstraint.ByRule(id, by.group(), ofReadableNodes(by.rule()), by.score());
       case Constraint.Colocation c ->
           new PlacementConstraint.Colocation(id, c.group(), c.with(), c.score(), influence(c));
-      case Constraint.ExtraLoad extra -> new PlacementConstraint.Load(id, extra);
       case Constraint.Order o ->
           new PlacementConstraint.Order(id, o.first(), o.then(), o.mandatory(), o.bothWays());
     };
