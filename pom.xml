@@ -53,7 +53,6 @@
     <dynamodb-local.version>2.6.1</dynamodb-local.version>
     <error-prone.version>2.50.0</error-prone.version>
     <gson.version>2.15.0</gson.version>
-    <grpc.version>1.82.2</grpc.version>
     <httpclient.version>4.5.14</httpclient.version>
     <httpcore.version>4.4.16</httpcore.version>
     <jackson.version>2.21.9</jackson.version>
@@ -329,17 +328,6 @@
         <version>${micronaut.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <!-- Test scope: a server of gRPC without native code, for Terraform's plugin protocol. -->
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-okhttp</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-stub</artifactId>
-        <version>${grpc.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -195,14 +195,9 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Terraform's plugin protocol, to fake an unavailable provider. -->
-          <groupId>io.grpc</groupId>
-          <artifactId>grpc-okhttp</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.grpc</groupId>
-          <artifactId>grpc-stub</artifactId>
+          <!-- Checks the rules of the layout. -->
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -5,7 +5,7 @@ terraform {
   required_providers {
     oci = {
       source = "oracle/oci"
-      # Written from the provider's documentation and not tested with any version of it. See docs/engineering/testing.md.
+      # Validated with 8.3.0, and never applied to a tenancy. See docs/engineering/testing.md.
       version = ">= 6.0, < 9.0"
       # Groups, policies and compartments can only be created in the tenancy's home region.
       configuration_aliases = [oci.home]

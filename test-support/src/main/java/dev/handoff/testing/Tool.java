@@ -35,6 +35,7 @@ public enum Tool {
   RESOURCE_AGENTS("/usr/lib/ocf/resource.d/heartbeat/Dummy"),
   RPM("rpm"),
   RUBY("ruby"),
+  SAM_TRANSLATOR("sam-python"),
   SPIN("spin"),
   SYSTEMD("systemd-analyze"),
   TERRAFORM("terraform"),

@@ -1,114 +1,94 @@
 package dev.handoff.installation;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks the rules of the layout decision on the main sources of all modules. */
+/** Checks the rules of docs/decisions/0018-module-layout.md on the compiled main code. */
 final class LayoutTest {
 
-  private static final Path ROOT = Path.of("../..");
+  private static final Path ROOT = Policies.root().toAbsolutePath().normalize();
   private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^package (.*);");
-  private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^public (?:[a-z@-]+ )+(\\w+)");
-  private static final Pattern JUSTIFIED = Pattern.compile("(?m)^\\| `([A-Z]\\w+)` \\|");
 
-  /** An import or a qualified name. A name at the start of a string or link is no dependency. */
-  private static final Pattern USED =
-      Pattern.compile("(?<!\"|@link |@throws )(dev\\.handoff[a-z0-9.]*)\\.[A-Z]");
+  private static JavaClasses product;
 
-  @Test
-  void packagesHaveNoCycles() throws IOException {
-    assertEquals(Set.of(), edgesOnCycles(sources()));
-  }
-
-  @Test
-  void aCycleOverThreePackagesIsFound() {
-    List<String> sources =
-        List.of(
-            "package dev.handoff.a;\nimport dev.handoff.b.B;",
-            "package dev.handoff.b;\nimport static dev.handoff.c.C.run;",
-            "package dev.handoff.c;\nclass C extends dev.handoff.a.A {}",
-            "package dev.handoff.d;\nimport dev.handoff.a.A;");
-
-    assertEquals(3, edgesOnCycles(sources).size());
+  @BeforeAll
+  static void importClasses() throws IOException {
+    List<Path> folders =
+        MODULE
+            .matcher(Files.readString(ROOT.resolve("pom.xml")))
+            .results()
+            .map(module -> module.group(1))
+            // The modules of infra only build packages, and may be compiled after this one.
+            .filter(module -> !module.startsWith("infra/"))
+            .map(module -> ROOT.resolve(module).resolve("target/classes"))
+            .toList();
+    for (Path folder : folders) {
+      assertTrue(Files.isDirectory(folder), folder + " is missing: build all modules first");
+    }
+    product = new ClassFileImporter().importPaths(folders);
   }
 
   @Test
-  void publicClassesShareOnlyTheNamesThatTheDecisionJustifies() throws IOException {
-    Set<String> seen = new TreeSet<>();
-    Set<String> shared = new TreeSet<>();
-    for (String source : sources()) {
-      for (String name : find(PUBLIC_TYPE, source)) {
-        if (!seen.add(name)) {
-          shared.add(name);
-        }
-      }
-    }
-
-    String page = Files.readString(ROOT.resolve("docs/decisions/0018-module-layout.md"));
-    assertEquals(new TreeSet<>(find(JUSTIFIED, page)), shared);
+  void packagesHaveNoCycles() {
+    slices().matching("dev.handoff.(**)").should().beFreeOfCycles().check(product);
   }
 
-  private static Set<String> edgesOnCycles(List<String> sources) {
-    Map<String, Set<String>> uses = new TreeMap<>();
-    for (String source : sources) {
-      String from = find(PACKAGE, source).getFirst();
-      Set<String> used = uses.computeIfAbsent(from, _ -> new TreeSet<>());
-      used.addAll(find(USED, source));
-      used.remove(from);
-    }
-    Set<String> edges = new TreeSet<>();
-    uses.forEach((from, used) ->
-        used.stream()
-            .filter(to -> reachable(uses, to).contains(from))
-            .forEach(to -> edges.add(from + " -> " + to)));
-    return edges;
+  @Test
+  void functionsUseNoCommandLineLibrary() {
+    noClasses()
+        .that(areIn("functions"))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("picocli..")
+        .check(product);
   }
 
-  private static Set<String> reachable(Map<String, Set<String>> uses, String start) {
-    Set<String> seen = new TreeSet<>();
-    Deque<String> open = new ArrayDeque<>(List.of(start));
-    while (!open.isEmpty()) {
-      String next = open.pop();
-      if (seen.add(next)) {
-        open.addAll(uses.getOrDefault(next, Set.of()));
-      }
-    }
-    return seen;
+  @Test
+  void theNamesOfExceptionsEndInException() {
+    classes()
+        .that()
+        .areAssignableTo(Exception.class)
+        .should()
+        .haveSimpleNameEndingWith("Exception")
+        .check(product);
   }
 
-  private static List<String> sources() throws IOException {
-    List<String> sources = new ArrayList<>();
-    for (String module : find(MODULE, Files.readString(ROOT.resolve("pom.xml")))) {
-      Path folder = ROOT.resolve(module).resolve("src/main/java");
-      if (Files.isDirectory(folder)) {
-        try (Stream<Path> files = Files.walk(folder)) {
-          for (Path file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
-            sources.add(Files.readString(file));
-          }
-        }
-      }
-    }
-    assertFalse(sources.isEmpty(), "no sources below " + ROOT.toAbsolutePath());
-    return sources;
+  @Test
+  void onlyTheEntryPointsOfTheCloudsShareAPublicName() {
+    Map<String, List<JavaClass>> shared =
+        product.stream()
+            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().startsWith("$"))
+            .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+            .collect(groupingBy(JavaClass::getSimpleName));
+    shared.values().removeIf(types -> types.size() == 1);
+
+    assertEquals(List.of("HandoffFunction"), List.copyOf(shared.keySet()), shared::toString);
   }
 
-  private static List<String> find(Pattern pattern, String text) {
-    return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+  private static DescribedPredicate<JavaClass> areIn(String folder) {
+    return DescribedPredicate.describe(
+        "are in " + folder + "/",
+        type ->
+            type.getSource()
+                .filter(source -> Path.of(source.getUri()).startsWith(ROOT.resolve(folder)))
+                .isPresent());
   }
 }

@@ -1,14 +1,11 @@
 package dev.handoff.installation;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
-import java.io.File;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,21 +23,19 @@ public final class Program {
     this.command = command;
   }
 
-  /** Finds a program on the PATH, or skips the test with an install hint. */
-  public static Program require(String name, String... arguments) {
-    String path = System.getenv().getOrDefault("PATH", "");
-    File file =
-        Arrays.stream(path.split(File.pathSeparator, -1))
-            .map(folder -> new File(folder, name))
-            .filter(File::canExecute)
-            .findFirst()
-            .orElseGet(() -> abort("no " + name + " on the PATH: install it to run this test"));
-    List<String> command = new ArrayList<>(List.of(file.getPath()));
+  /** Prepares a call of a tool, which the test has declared with {@code @Requires}. */
+  public static Program of(Tool tool, String... arguments) {
+    List<String> command = new ArrayList<>(List.of(tool.path().toString()));
     command.addAll(List.of(arguments));
     return new Program(command);
   }
 
-  /** Returns a copy with more environment variables. */
+  /** Prepares a line for the shell. */
+  public static Program shell(String line) {
+    return new Program(List.of("sh", "-c", line));
+  }
+
+  /** Adds environment variables. */
   public Program with(Map<String, String> more) {
     environment.putAll(more);
     return this;

@@ -19,12 +19,15 @@ import dev.handoff.events.json.Json;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
+import dev.handoff.tools.acceptance.terraform.Terraform;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -95,8 +98,11 @@ final class AcceptanceIT {
   }
 
   private Process start(List<String> words) throws IOException {
-    Path terraform = TerraformMirror.configuration(folder);
-    return CommandProcess.start(folder, Map.of("TF_CLI_CONFIG_FILE", terraform.toString()), words);
+    Map<String, String> variables = new HashMap<>(TerraformMirror.environment(folder));
+    // The command takes the first terraform on the PATH.
+    variables.put(
+        "PATH", Tool.TERRAFORM.path().getParent() + File.pathSeparator + System.getenv("PATH"));
+    return CommandProcess.start(folder, variables, words);
   }
 
   private void await(Process process, BooleanSupplier moment) throws InterruptedException {

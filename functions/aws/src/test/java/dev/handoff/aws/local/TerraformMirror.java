@@ -1,46 +1,40 @@
 package dev.handoff.aws.local;
 
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Map;
 
-/** Lets Terraform take the provider from a mirror on this machine, if there is one. */
+/** The providers that {@code .ci/install-tools} has installed. Terraform gets no others. */
 public final class TerraformMirror {
-
-  private static final String PROVIDER = "registry.terraform.io/hashicorp/aws";
-
-  /** Common locations of provider mirrors. */
-  private static final List<String> PLACES =
-      List.of("/opt", "/usr/local/share", "/usr/share", System.getProperty("user.home"));
 
   private TerraformMirror() {}
 
-  /** Writes a configuration file for the variable {@code TF_CLI_CONFIG_FILE} into a folder. */
-  public static Path configuration(Path folder) throws IOException {
-    String text =
-        find()
-            .map(root ->
-                "provider_installation {\n  filesystem_mirror { path = \"%s\" }\n}\n"
-                    .formatted(root))
-            .orElse("");
-    return Files.writeString(folder.resolve("terraformrc"), text + "disable_checkpoint = true\n");
+  /**
+   * Returns the root of the filesystem mirror.
+   *
+   * @throws AssertionError if it is missing; the message says how to install it
+   */
+  public static Path folder() {
+    Path mirror = Tool.home().resolve("providers").toAbsolutePath();
+    if (!Files.isDirectory(mirror)) {
+      throw new AssertionError(mirror + " is missing. Install it with: sudo .ci/install-tools");
+    }
+    return mirror;
   }
 
-  private static Optional<Path> find() {
-    for (String place : PLACES) {
-      try (Stream<Path> folders = Files.list(Path.of(place))) {
-        Optional<Path> found =
-            folders.filter(folder -> Files.isDirectory(folder.resolve(PROVIDER))).findFirst();
-        if (found.isPresent()) {
-          return found;
+  /** Writes Terraform's configuration into a folder, and returns the variables that select it. */
+  public static Map<String, String> environment(Path folder) throws IOException {
+    String text =
+        """
+        disable_checkpoint = true
+        provider_installation {
+          filesystem_mirror { path = "%s" }
         }
-      } catch (IOException e) {
-        // Skip a missing or unreadable location.
-      }
-    }
-    return Optional.empty();
+        """
+            .formatted(folder());
+    Path file = Files.writeString(folder.resolve("terraformrc"), text);
+    return Map.of("TF_CLI_CONFIG_FILE", file.toString(), "TF_IN_AUTOMATION", "1");
   }
 }

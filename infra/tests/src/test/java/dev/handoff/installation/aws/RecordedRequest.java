@@ -1,7 +1,5 @@
 package dev.handoff.installation.aws;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.installation.Policies;
@@ -26,8 +24,7 @@ record RecordedRequest(String role, String service, String operation, JsonObject
   /**
    * Returns all recorded requests.
    *
-   * <p>Skips the calling test if a module's tests have not run. With {@code
-   * -Dhandoff.recordings=required}, as in a full build, it fails instead.
+   * @throws AssertionError if a module's tests have not run
    */
   static List<RecordedRequest> all() {
     return MODULES.stream()
@@ -40,11 +37,7 @@ record RecordedRequest(String role, String service, String operation, JsonObject
   private static List<String> lines(String module) {
     Path file = Policies.root().resolve(module).resolve("target/requests/aws.jsonl");
     if (!Files.exists(file)) {
-      String missing = file + " is missing: run the tests of " + module;
-      if ("required".equals(System.getProperty("handoff.recordings"))) {
-        throw new AssertionError(missing);
-      }
-      return abort(missing);
+      throw new AssertionError(file + " is missing: run the tests of " + module + " with -Pfull");
     }
     try {
       return Files.readAllLines(file);

@@ -10,6 +10,8 @@ import dev.handoff.installation.iam.Policy;
 import dev.handoff.installation.iam.Questions;
 import dev.handoff.installation.iam.Request;
 import dev.handoff.installation.iam.Statement;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -31,8 +33,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks every recorded AWS request against AWS's service models and the shipped policy of its
- * role. Local servers check neither.
+ * role. Local servers check neither. It needs the recordings of all modules at the full level,
+ * where most calls go to moto.
  */
+@Requires(Tool.MOTO)
 class RecordedRequestsTest {
 
   /** The policies that each role has. Operators have the viewer's too. */

@@ -2,12 +2,11 @@ package dev.handoff.installation.oci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.handoff.installation.Policies;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +24,9 @@ import org.junit.jupiter.api.Test;
  * Checks that every recorded OCI request is valid and that the shipped policies allow it, per
  * Oracle's published tables. No local server checks either. Also finds unused permissions.
  *
- * <p>Runs after the tests of all other modules, and is skipped if some have not run. {@code
- * -Dhandoff.recordings=required} makes that a failure.
+ * <p>It needs the recordings of all modules at the full level.
  */
+@Slow
 final class RecordedRequestsTest {
 
   /** Headers that HTTP, the signature and the SDK add to every request. */
@@ -57,12 +55,8 @@ final class RecordedRequestsTest {
 
   @BeforeAll
   static void recordingsAreThere() {
-    List<Path> missing = RecordedRequest.missing();
-    String what = "these modules' tests have not run, so their requests are not known: " + missing;
-    if (!missing.isEmpty() && "required".equals(System.getProperty("handoff.recordings"))) {
-      fail(what);
-    }
-    Assumptions.assumeTrue(missing.isEmpty(), what);
+    assertEquals(
+        List.of(), RecordedRequest.missing(), "run the tests of these modules with -Pfull");
   }
 
   private static ApiOperation operation(RecordedRequest request) {

@@ -9,6 +9,8 @@ import com.google.gson.JsonParser;
 import dev.handoff.aws.local.MotoServer;
 import dev.handoff.installation.Policies;
 import dev.handoff.installation.Program;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,11 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the template with AWS's tools and a local AWS API server. */
+@Requires(Tool.SAM_TRANSLATOR)
 class StackTest {
 
   /**
@@ -51,18 +54,31 @@ class StackTest {
           "AWS_DEFAULT_REGION", "eu-central-1",
           "AWS_EC2_METADATA_DISABLED", "true");
 
+  private static String transformed = "";
+
   @TempDir Path folder;
 
+  @BeforeAll
+  static void transform(@TempDir Path empty) {
+    Path script = Policies.root().resolve("infra/tests/src/test/python/transform.py");
+    transformed =
+        Program.of(Tool.SAM_TRANSLATOR, script.toString(), Template.FILE.toString())
+            .with(SOMEBODY)
+            .output(empty);
+  }
+
   @Test
+  @Requires(Tool.CFN_LINT)
   void cfnLintFindsNothingInTheTemplate() {
-    Program lint = Program.require("cfn-lint", "--", Template.FILE.toString());
+    Program lint = Program.of(Tool.CFN_LINT, "--", Template.FILE.toString());
 
     assertEquals(new Program.Result(0, ""), lint.run(folder));
   }
 
   @Test
+  @Requires(Tool.CFN_LINT)
   void cfnLintAcceptsTheTransformedTemplate() throws IOException {
-    Program lint = Program.require("cfn-lint", "--", "plain.json");
+    Program lint = Program.of(Tool.CFN_LINT, "--", "plain.json");
     Files.writeString(folder.resolve("plain.json"), plain().toString());
 
     assertEquals(new Program.Result(0, ""), lint.run(folder));
@@ -102,6 +118,7 @@ class StackTest {
   }
 
   @Test
+  @Requires({Tool.MOTO, Tool.AWS_CLI})
   void aLocalServerCreatesAndDeletesTheStack() throws IOException {
     URI server = MotoServer.shared().endpoint();
     JsonObject plain = plain();
@@ -123,17 +140,8 @@ class StackTest {
     assertEquals("[]", aws(server, "dynamodb list-tables --query TableNames").run().strip());
   }
 
-  private JsonObject plain() {
-    String transform =
-        Policies.root().resolve("infra/tests/src/test/python/transform.py").toString();
-    boolean installed =
-        Program.require("python3", "-c", "import samtranslator").run(folder).code() == 0;
-    Assumptions.assumeTrue(installed, "no aws-sam-translator: pip install it to run this test");
-    return JsonParser.parseString(
-            Program.require("python3", transform, Template.FILE.toString())
-                .with(SOMEBODY)
-                .output(folder))
-        .getAsJsonObject();
+  private static JsonObject plain() {
+    return JsonParser.parseString(transformed).getAsJsonObject();
   }
 
   private static Set<String> withoutWhatMotoCannot(JsonObject template) {
@@ -210,7 +218,7 @@ class StackTest {
     }
 
     String run() {
-      return Program.require("aws", words.toArray(String[]::new)).with(SOMEBODY).output(folder);
+      return Program.of(Tool.AWS_CLI, words.toArray(String[]::new)).with(SOMEBODY).output(folder);
     }
   }
 }

@@ -14,6 +14,8 @@ import dev.handoff.init.InitCommand;
 import dev.handoff.init.account.Ec2Inventory;
 import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -33,6 +35,7 @@ import picocli.CommandLine;
 import software.amazon.awssdk.regions.Region;
 
 /** Applies the output of {@code handoff init} with the real Terraform to instances on moto. */
+@Requires({Tool.TERRAFORM, Tool.MOTO})
 class InitIT {
 
   @TempDir Path folder;
@@ -48,33 +51,36 @@ class InitIT {
       NodeSpec without = account.launch("old2", Map.of());
       String ip = account.elasticIp(withRole).text("allocationId");
       Path project = init(server);
-      Terraform terraform = Terraform.of("shop", server, folder.resolve("infra"));
+      try (Terraform terraform = Terraform.onAws(server, project)) {
+        terraform.apply();
 
-      terraform.apply();
-
-      assertEquals(
-          Set.of(ip, "" + withRole.networkInterface(), "" + without.networkInterface()),
-          tagged(account));
-      assertTrue(
-          iam(server, "ListAttachedRolePolicies&RoleName=proxy-role")
-              .contains("handoff-shop-node"));
-      assertEquals(
-          2,
-          terraform.state().stream().filter(name -> name.contains("sg_attachment.link")).count());
-      String todo = terraform.program("output", "todo").output(project);
-      assertTrue(
-          todo.contains("" + without.instance()) && !todo.contains("" + withRole.instance()), todo);
-      String spec = Files.readString(project.resolve("cluster.yaml")) + terraform.output("alerts");
-      assertEquals(
-          "arn:aws:sns:eu-central-1:123456789012:handoff-shop-alerts",
-          assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", spec)).spec().topic());
-      assertTrue(beaconFile(terraform.output("node_setup"), "old2").contains("\"node\": \"old2\""));
-      assertEquals("", terraform.program("fmt", "-check", "-diff").run(project).output());
+        assertEquals(
+            Set.of(ip, "" + withRole.networkInterface(), "" + without.networkInterface()),
+            tagged(account));
+        assertTrue(
+            iam(server, "ListAttachedRolePolicies&RoleName=proxy-role")
+                .contains("handoff-shop-node"));
+        assertEquals(
+            2,
+            terraform.state().stream().filter(name -> name.contains("sg_attachment.link")).count());
+        String todo = terraform.run("output", "todo").output();
+        assertTrue(
+            todo.contains("" + without.instance()) && !todo.contains("" + withRole.instance()),
+            todo);
+        String spec =
+            Files.readString(project.resolve("cluster.yaml")) + terraform.output("alerts");
+        assertEquals(
+            "arn:aws:sns:eu-central-1:123456789012:handoff-shop-alerts",
+            assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", spec)).spec().topic());
+        assertTrue(
+            beaconFile(terraform.output("node_setup"), "old2").contains("\"node\": \"old2\""));
+        assertEquals("", terraform.run("fmt", "-check", "-diff").output());
+      }
     }
   }
 
   private Path init(URI server) throws IOException {
-    Path project = folder.resolve("infra/terraform/shop");
+    Path project = folder.resolve("shop");
     Path home = folder.resolve("home");
     Infra.copy(home.resolve("infra"));
     Files.copy(
@@ -100,8 +106,6 @@ class InitIT {
     // The oldest supported provider does not know java25.
     Files.writeString(
         project.resolve("override.tf"), "module \"handoff\" {\n  runtime = \"java21\"\n}\n");
-    // Terraform.of skips the test if init fails, but a broken configuration must fail it.
-    Program.require("terraform", "get").with(Map.of("CHECKPOINT_DISABLE", "1")).output(project);
     return project;
   }
 
@@ -109,7 +113,7 @@ class InitIT {
   private String beaconFile(String script, String node) throws IOException {
     Files.writeString(
         folder.resolve("setup"), script.replace("/etc/handoff", "etc").replace("systemctl", ":"));
-    Program.require("sh", "-c", "cat setup | sh -s " + node).output(folder);
+    Program.shell("cat setup | sh -s " + node).output(folder);
     return Files.readString(folder.resolve("etc/beacon.yaml"));
   }
 

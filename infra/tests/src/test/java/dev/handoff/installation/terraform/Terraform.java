@@ -5,8 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.local.TerraformMirror;
-import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -17,36 +17,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Assumptions;
 
-/** A module or one of the examples, in a copy of its own, against an AWS API server. */
-final class Terraform {
+/** The real Terraform and a real provider, in a copy of a module. */
+final class Terraform implements AutoCloseable {
+
+  private static final URI NOWHERE = URI.create("http://127.0.0.1:1");
+
+  /** Most resources only wait for the server, such as each SQS queue for 25 seconds. */
+  private static final String ALL_AT_ONCE = "-parallelism=50";
 
   private final Path folder;
   private final Map<String, String> environment;
+  private final Provider provider;
 
-  private Terraform(Path folder, Map<String, String> environment) {
+  private Terraform(Path folder, Map<String, String> environment, Provider provider) {
     this.folder = folder;
     this.environment = environment;
+    this.provider = provider;
   }
 
-  /** Copies a module and makes it ready; the test is skipped where there is no provider. */
-  static Terraform of(String module, URI server, Path copy) throws IOException {
-    Infra.copy(copy);
-    Map<String, String> environment = new HashMap<>();
+  /** Initialises a module for commands that call no cloud. */
+  static Terraform offline(String provider, Path module) throws IOException {
+    return initialise(provider, module, NOWHERE);
+  }
+
+  /** Initialises a module for a local AWS API server. */
+  static Terraform onAws(URI server, Path module) throws IOException {
+    return initialise(Provider.AWS, module, server);
+  }
+
+  private static Terraform initialise(String source, Path module, URI server) throws IOException {
+    Map<String, String> environment = new HashMap<>(TerraformMirror.environment(module));
     environment.put("AWS_ENDPOINT_URL", server.toString());
     environment.put("AWS_REGION", "eu-central-1");
     environment.put("AWS_ACCESS_KEY_ID", "test");
     environment.put("AWS_SECRET_ACCESS_KEY", "test");
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
-    environment.put("CHECKPOINT_DISABLE", "1");
-    environment.put("TF_IN_AUTOMATION", "1");
-    environment.put("TF_CLI_CONFIG_FILE", TerraformMirror.configuration(copy).toString());
-    Terraform terraform = new Terraform(copy.resolve("terraform/" + module), environment);
-    Program.Result ready = terraform.program("init", "-input=false", "-no-color").run(copy);
-    Assumptions.assumeTrue(
-        ready.code() == 0, () -> "terraform init found no provider aws:\n" + ready.output());
-    return terraform;
+    // This runs before the provider is attached, so that it checks sources and versions.
+    Program.of(Tool.TERRAFORM, "init", "-input=false", "-no-color")
+        .with(environment)
+        .output(module);
+    Provider provider = Provider.start(source, module, environment);
+    environment.put("TF_REATTACH_PROVIDERS", provider.reattachment());
+    return new Terraform(module, environment, provider);
   }
 
   /** Sets variables for all that follows. */
@@ -55,19 +68,19 @@ final class Terraform {
     return this;
   }
 
-  /** Runs the module's tests. */
-  Program.Result test() {
-    return program("test", "-no-color").run(folder);
+  /** Runs a command that may fail. */
+  Program.Result run(String... arguments) {
+    return program(arguments).run(folder);
   }
 
   void apply() {
-    program("apply", "-input=false", "-no-color", "-auto-approve").output(folder);
+    program("apply", "-input=false", "-no-color", "-auto-approve", ALL_AT_ONCE).output(folder);
   }
 
   /** Removes all of a module; empty: removes everything. */
   void destroy(String module) {
     List<String> words = new ArrayList<>(List.of("destroy", "-input=false", "-no-color"));
-    words.add("-auto-approve");
+    words.addAll(List.of("-auto-approve", ALL_AT_ONCE));
     if (!module.isEmpty()) {
       words.add("-target=" + module);
     }
@@ -100,11 +113,13 @@ final class Terraform {
     return program("output", "-raw", name).output(folder);
   }
 
-  Program program(String... arguments) {
-    String[] all = new String[arguments.length + 1];
-    all[0] = "-chdir=" + folder;
-    System.arraycopy(arguments, 0, all, 1, arguments.length);
-    return Program.require("terraform", all).with(environment);
+  private Program program(String... arguments) {
+    return Program.of(Tool.TERRAFORM, arguments).with(environment);
+  }
+
+  @Override
+  public void close() throws IOException {
+    provider.close();
   }
 
   private static JsonObject json(String text) {

@@ -21,7 +21,9 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.installation.Program;
+import dev.handoff.installation.Infra;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -40,9 +42,10 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
  * Applies an example to a local AWS API server with the real Terraform, moves an address with the
- * deployed zip, and tears it down. Runs two tests at a time, because Terraform mostly waits.
+ * deployed zip, and tears it down. Runs the examples side by side, because Terraform mostly waits.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Requires({Tool.TERRAFORM, Tool.MOTO})
 class TerraformIT {
 
   /**
@@ -61,9 +64,24 @@ class TerraformIT {
   @ValueSource(strings = {"eip", "route", "private-ip"})
   void anAddressMovesAndTheNextApplyDoesNotMoveItBack(String example) throws Exception {
     URI server = MotoServer.shared().endpoint();
-    Terraform terraform =
-        Terraform.of("examples/" + example, server, folder).with(variables(example));
-    terraform.apply();
+    Infra.copy(folder);
+    try (Terraform terraform =
+        Terraform.onAws(server, folder.resolve("terraform/examples/" + example))) {
+      terraform.with(variables(example)).apply();
+      moveAndApplyAgain(terraform, server, example);
+
+      // moto keeps an interface attached to an instance that is gone, and refuses to delete it.
+      String all = example.equals("private-ip") ? "module.handoff" : "";
+      terraform.destroy(all);
+      assertEquals(
+          List.of(),
+          terraform.state().stream().filter(resource -> resource.startsWith(all)).toList());
+    }
+    assertEquals(List.of(), tables(server, example));
+  }
+
+  private static void moveAndApplyAgain(Terraform terraform, URI server, String example)
+      throws Exception {
     ClusterSpec spec = spec(terraform.output("spec"));
     Address address = spec.groups().getFirst().addresses().getFirst();
     try (SubscribedQueue people = new SubscribedQueue(server, spec.topic());
@@ -91,32 +109,6 @@ class TerraformIT {
       terraform.apply();
       assertEquals(at(spec, 1), place(server, example, spec, address));
     }
-    // That server keeps an interface attached to an instance which is gone, and refuses to delete
-    // it.
-    String all = example.equals("private-ip") ? "module.handoff" : "";
-    terraform.destroy(all);
-    assertEquals(
-        List.of(),
-        terraform.state().stream().filter(resource -> resource.startsWith(all)).toList());
-    assertEquals(List.of(), tables(server, example));
-  }
-
-  /** These need no server: the provider is a mock. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "aws",
-        "aws-node",
-        "examples/eip",
-        "examples/route",
-        "examples/private-ip",
-        "acceptance/aws"
-      })
-  void theTestsOfAModulePass(String module) throws Exception {
-    Program.Result result = Terraform.of(module, URI.create("http://127.0.0.1:1"), folder).test();
-
-    assertEquals(0, result.code(), result::output);
-    assertTrue(result.output().contains(" passed, 0 failed."), result::output);
   }
 
   private static Map<String, String> variables(String name) {

@@ -1,28 +1,30 @@
-package dev.handoff.installation.oci;
+package dev.handoff.installation.terraform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.aws.local.TerraformMirror;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.init.InitCommand;
 import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;
 import dev.handoff.installation.Program.Result;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,32 +33,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
- * Validates the OCI modules with the real Terraform against an extract of the provider's schema,
- * and runs their tests. Makes no calls to Oracle Cloud.
+ * Validates the modules against the real providers, and runs their own tests. Those mock the
+ * providers' answers, so nothing calls a cloud.
  */
+@Requires(Tool.TERRAFORM)
 final class ModulesTest {
-
-  private static StandInProvider provider;
 
   @TempDir Path folder;
 
-  @BeforeAll
-  static void startProvider() throws IOException {
-    provider = StandInProvider.start();
-  }
-
-  @AfterAll
-  static void stopProvider() {
-    provider.close();
+  @BeforeEach
+  void copyModules() throws IOException {
+    Infra.copy(folder.resolve("infra"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"oci", "oci-node", "examples/oci-private-ip", "acceptance/oci"})
+  @ValueSource(
+      strings = {
+        "aws",
+        "aws-node",
+        "examples/eip",
+        "examples/route",
+        "examples/private-ip",
+        "acceptance/aws",
+        "oci",
+        "oci-node",
+        "examples/oci-private-ip",
+        "acceptance/oci"
+      })
   void theTestsOfAModulePass(String module) throws IOException {
-    Infra.copy(folder);
-    initialise(module);
-
-    Result result = terraform(module, "test", "-no-color");
+    Result result = run(module, "test", "-no-color");
 
     assertEquals(0, result.code(), result::output);
     assertTrue(
@@ -64,23 +69,16 @@ final class ModulesTest {
   }
 
   @Test
-  void theExampleIsValid() throws IOException {
-    Infra.copy(folder);
-    initialise("examples/oci-private-ip");
-
-    Result result = terraform("examples/oci-private-ip", "validate", "-no-color");
+  void theOracleExampleIsValid() throws IOException {
+    Result result = run("examples/oci-private-ip", "validate", "-no-color");
 
     assertEquals(0, result.code(), result::output);
   }
 
   /** As `terraform output -raw spec` would write it, from what the mock made. */
   @Test
-  void exampleSpecIsValid() throws IOException {
-    Infra.copy(folder);
-    initialise("examples/oci-private-ip");
-
-    String reported =
-        terraform("examples/oci-private-ip", "test", "-verbose", "-no-color").output();
+  void theOracleExampleWritesAValidSpec() throws IOException {
+    String reported = run("examples/oci-private-ip", "test", "-verbose", "-no-color").output();
 
     Matcher spec = Pattern.compile("(?ms)^spec *= <<-EOT$(.*?)^EOT$").matcher(reported);
     assertTrue(spec.find(), reported);
@@ -91,14 +89,27 @@ final class ModulesTest {
   /** Machines write their objects until they are gone, and a bucket must be empty to be removed. */
   @Test
   void anAcceptanceRunRemovesTheObjectsOfItsMachinesAfterThem() throws IOException {
-    Infra.copy(folder);
-    initialise("acceptance/oci");
-
-    String graph = terraform("acceptance/oci", "graph").output();
+    String graph = run("acceptance/oci", "graph").output();
 
     String urls = "\"oci_objectstorage_preauthrequest.this\"";
     assertTrue(graph.contains(urls + " -> \"oci_objectstorage_object.message\""), graph);
     assertTrue(graph.contains("\"oci_core_instance.client\" -> " + urls), graph);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "examples/eip/main.tf, ../../aws-node, ../../missing, Unreadable module directory",
+    "examples/eip/versions.tf, hashicorp/aws, hashicorp/missing, hashicorp/missing",
+    "examples/eip/versions.tf, '>= 5.100, < 7.0', < 1.0, no available releases match"
+  })
+  void aWrongSourceOrVersionIsNoticed(String file, String right, String wrong, String complaint)
+      throws IOException {
+    replace(file, right, wrong);
+
+    var failure = assertThrows(IllegalStateException.class, () -> run("examples/eip", "validate"));
+
+    String reported = String.valueOf(failure.getMessage()).replaceAll("\\s+", " ");
+    assertTrue(reported.contains(complaint), reported);
   }
 
   /** Verifies that the check catches a wrong name, a wrong type or an omission. */
@@ -112,17 +123,11 @@ final class ModulesTest {
         "alarms.tf|is_enabled            = true|is_enabled = \"maybe\"|a bool is required",
         "state.tf|oci_streaming_stream_pool|oci_stream_pool|does not support resource type"
       })
-  void whatTheProviderDoesNotKnowIsNoticed(
+  void whatOraclesProviderDoesNotKnowIsNoticed(
       String file, String right, String wrong, String complaint) throws IOException {
-    Infra.copy(folder);
-    Path path = folder.resolve("terraform/oci/" + file);
-    String text = Files.readString(path);
-    String changed = text.replace(right, wrong == null ? "" : wrong);
-    assertNotEquals(text, changed, "there is no " + right);
-    Files.writeString(path, changed);
-    initialise("examples/oci-private-ip");
+    replace("oci/" + file, right, wrong == null ? "" : wrong);
 
-    Result result = terraform("examples/oci-private-ip", "validate", "-no-color");
+    Result result = run("examples/oci-private-ip", "validate", "-no-color");
 
     String reported = result.output().replaceAll("[\\s│]+", " ");
     assertNotEquals(0, result.code(), reported);
@@ -131,8 +136,7 @@ final class ModulesTest {
 
   @Test
   void initWritesTerraformThatGrantsWhatTheSpecNeeds() throws IOException {
-    Infra.copy(folder.resolve("infra"));
-    Path project = folder.resolve("terraform/web");
+    Path project = folder.resolve("web");
     String options =
         "--cloud oci --offline --node y,n --address route --ip 192.168.9.9 --service none"
             + " --region eu-frankfurt-1 --compartment ocid1.compartment.oc1..c"
@@ -150,49 +154,44 @@ final class ModulesTest {
     try (var test = ModulesTest.class.getResourceAsStream("init.tftest.hcl")) {
       Files.copy(Objects.requireNonNull(test), project.resolve("init.tftest.hcl"));
     }
-    initialise("web");
 
-    Result unfinished = terraform("web", "test", "-no-color");
-    Path spec = project.resolve("cluster.yaml");
-    Files.writeString(spec, Files.readString(spec).replace("FILL-IN-", "oc1.."));
-    Result finished = terraform("web", "test", "-no-color");
+    try (Terraform terraform = Terraform.offline(Provider.ORACLE, project)) {
+      Result unfinished = terraform.run("test", "-no-color");
+      Path spec = project.resolve("cluster.yaml");
+      Files.writeString(spec, Files.readString(spec).replace("FILL-IN-", "oc1.."));
+      Result finished = terraform.run("test", "-no-color");
 
-    assertTrue(unfinished.output().contains("still has placeholders"), unfinished::output);
-    assertTrue(finished.output().contains("1 passed, 0 failed"), finished::output);
-    assertEquals("", terraform("web", "fmt", "-check", "-diff").output());
+      assertTrue(unfinished.output().contains("still has placeholders"), unfinished::output);
+      assertTrue(finished.output().contains("1 passed, 0 failed"), finished::output);
+      assertEquals("", terraform.run("fmt", "-check", "-diff").output());
+    }
   }
 
   @Test
   void everythingIsFormatted() throws IOException {
-    Infra.copy(folder);
-
-    Result result = terraform("", "fmt", "-check", "-recursive", "-diff");
+    Result result =
+        Program.of(Tool.TERRAFORM, "fmt", "-check", "-recursive", "-diff")
+            .with(TerraformMirror.environment(folder))
+            .run(modules());
 
     assertEquals(0, result.code(), result::output);
   }
 
-  private void initialise(String module) throws IOException {
-    Result result = terraform(module, "init", "-input=false", "-no-color", "-backend=false");
-    assertEquals(0, result.code(), result::output);
+  private Path modules() {
+    return folder.resolve("infra/terraform");
   }
 
-  private Result terraform(String module, String... args) throws IOException {
-    String[] all = new String[args.length + 1];
-    all[0] = "-chdir=" + folder.resolve("terraform").resolve(module);
-    System.arraycopy(args, 0, all, 1, args.length);
-    Path configuration = folder.resolve("terraformrc");
-    Files.writeString(configuration, "disable_checkpoint = true\n");
-    return Program.require("terraform", all)
-        .with(
-            Map.of(
-                "TF_CLI_CONFIG_FILE",
-                configuration.toString(),
-                "CHECKPOINT_DISABLE",
-                "1",
-                "TF_IN_AUTOMATION",
-                "1",
-                "TF_REATTACH_PROVIDERS",
-                provider.reattachment()))
-        .run(folder);
+  private void replace(String file, String right, String wrong) throws IOException {
+    Path path = modules().resolve(file);
+    String text = Files.readString(path);
+    assertTrue(text.contains(right), file + " has no " + right);
+    Files.writeString(path, text.replace(right, wrong));
+  }
+
+  private Result run(String module, String... arguments) throws IOException {
+    String provider = module.contains("oci") ? Provider.ORACLE : Provider.AWS;
+    try (Terraform terraform = Terraform.offline(provider, modules().resolve(module))) {
+      return terraform.run(arguments);
+    }
   }
 }
