@@ -77,6 +77,7 @@
     <packager.version>0.21.0</packager.version>
     <picocli.version>4.7.7</picocli.version>
     <resilience4j.version>2.4.0</resilience4j.version>
+    <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -643,9 +644,32 @@
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED ${test.jvm.flags}</argLine>
           <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
+          <!-- No test may find the developer's files, accounts or installation. See also Surroundings in test-support. -->
+          <environmentVariables>
+            <HOME>${project.basedir}/target/home</HOME>
+          </environmentVariables>
+          <excludedEnvironmentVariables>
+            <name>AWS_ACCESS_KEY_ID</name>
+            <name>AWS_SECRET_ACCESS_KEY</name>
+            <name>AWS_SESSION_TOKEN</name>
+            <name>AWS_PROFILE</name>
+            <name>AWS_CONFIG_FILE</name>
+            <name>AWS_SHARED_CREDENTIALS_FILE</name>
+            <name>AWS_WEB_IDENTITY_TOKEN_FILE</name>
+            <name>AWS_CONTAINER_CREDENTIALS_FULL_URI</name>
+            <name>AWS_CONTAINER_CREDENTIALS_RELATIVE_URI</name>
+            <name>AWS_REGION</name>
+            <name>AWS_DEFAULT_REGION</name>
+            <name>AWS_ENDPOINT_URL</name>
+            <name>OCI_CLI_CONFIG_FILE</name>
+            <name>OCI_CLI_PROFILE</name>
+            <name>HANDOFF_DEPLOYMENT</name>
+            <name>HANDOFF_STACK</name>
+            <name>XDG_CACHE_HOME</name>
+            <name>XDG_CONFIG_HOME</name>
+            <name>XDG_DATA_HOME</name>
+          </excludedEnvironmentVariables>
           <excludedGroups>${test.excluded}</excludedGroups>
-          <!-- No test may find the credentials of the person who runs it. -->
-          <excludedEnvironmentVariables>AWS_ACCESS_KEY_ID,AWS_SECRET_ACCESS_KEY,AWS_SESSION_TOKEN,AWS_PROFILE,AWS_WEB_IDENTITY_TOKEN_FILE,AWS_CONTAINER_CREDENTIALS_FULL_URI,AWS_CONTAINER_CREDENTIALS_RELATIVE_URI</excludedEnvironmentVariables>
           <systemPropertyVariables>
             <handoff.level>${test.level}</handoff.level>
           </systemPropertyVariables>

@@ -18,6 +18,11 @@
       <artifactId>junit-jupiter</artifactId>
     </dependency>
     <dependency>
+      <!-- Calls Surroundings before the first test. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+    </dependency>
+    <dependency>
       <!-- Waits for a condition instead of a fixed time. -->
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>

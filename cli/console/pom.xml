@@ -323,6 +323,13 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- Drives Chromium through the dashboard. -->
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <version>${selenium.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- axe-core, the accessibility checker: only its script, which this jar has in it. -->
           <groupId>com.deque.html.axe-core</groupId>
           <artifactId>selenium</artifactId>

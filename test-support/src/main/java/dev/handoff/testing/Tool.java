@@ -36,6 +36,7 @@ public enum Tool {
   RPM("rpm"),
   RUBY("ruby"),
   SAM_TRANSLATOR("sam-python"),
+  SHELLCHECK("shellcheck"),
   SPIN("spin"),
   SYSTEMD("systemd-analyze"),
   TERRAFORM("terraform"),

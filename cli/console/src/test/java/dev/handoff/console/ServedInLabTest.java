@@ -8,7 +8,6 @@ import com.google.gson.JsonParser;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.console.browser.Browser;
-import dev.handoff.console.browser.Tab;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.Lab;
 import dev.handoff.lab.command.LabSession;
@@ -88,30 +87,29 @@ final class ServedInLabTest {
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("shop.yaml", SPEC)).spec();
     var settings = new LabSession.Settings(Set.of(), Duration.ofMinutes(1), null, 0);
     String former = System.setProperty("user.home", home.toString());
-    try (Browser browser = Browser.start(Browser.program().orElseThrow());
+    try (Browser browser = new Browser();
         LabSession session = LabSession.start(spec, settings, new OperateTest.SilentListener())) {
       terminal.await(() -> terminal.isActive("node-a"));
-      Tab tab = browser.open();
-      tab.go(Objects.requireNonNull(session.page()), "light", 1280, 900);
-      tab.await("document.querySelector('#title')?.innerText === 'web is served by node-a.'");
+      browser.open(Objects.requireNonNull(session.page()), 1280, 900);
+      browser.await("document.querySelector('#title')?.innerText === 'web is served by node-a.'");
       for (String step : steps.split("; ", -1)) {
-        perform(step, session.lab(), tab);
+        perform(step, session.lab(), browser);
       }
       System.out.printf("%s%n  status %s%n  page %s%n", steps, status, page);
       assertEquals(end, last, terminal::out);
-      assertEquals(end, Claims.ofTitle(tab.text("#title")));
+      assertEquals(end, Claims.ofTitle(browser.text("#title")));
     } finally {
       System.setProperty("user.home", String.valueOf(former));
     }
   }
 
-  private void perform(String step, Lab lab, Tab tab) throws IOException {
+  private void perform(String step, Lab lab, Browser browser) throws IOException {
     if (step.startsWith("@")) {
-      screenshots(step.substring(1), tab);
+      screenshots(step.substring(1), browser);
     } else if (step.matches("[0-9]+")) {
       Instant end = Instant.now().plusSeconds(Integer.parseInt(step));
       while (Instant.now().isBefore(end)) {
-        compare(lab.gaps("address").orElseThrow(), tab);
+        compare(lab.gaps("address").orElseThrow(), browser);
         LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
       }
     } else {
@@ -119,11 +117,11 @@ final class ServedInLabTest {
     }
   }
 
-  private void compare(OutageLog client, Tab tab) {
+  private void compare(OutageLog client, Browser browser) {
     boolean before = client.steadyFor(System.nanoTime()).isPositive();
     terminal.run("status", "--json");
     last = Claims.ofStatus(JsonParser.parseString(terminal.out()).getAsJsonObject());
-    String title = tab.text("#title");
+    String title = browser.text("#title");
     // The client counts as answered for 100 ms after its last answer.
     LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
     boolean answered = before && client.steadyFor(System.nanoTime()).isPositive();
@@ -131,16 +129,17 @@ final class ServedInLabTest {
     page.check(Instant.now(), Claims.ofTitle(title), answered);
   }
 
-  private static void screenshots(String name, Tab tab) throws IOException {
+  private static void screenshots(String name, Browser browser) throws IOException {
     for (int width : List.of(390, 1280)) {
-      tab.size(width, width == 390 ? 1500 : 1050);
-      tab.await(
+      browser.size(width, width == 390 ? 1500 : 1050);
+      browser.await(
           "(p => p.viewBox.baseVal.width === p.clientWidth)(document.querySelector('#picture'))");
-      assertTrue(tab.evaluate("document.documentElement.scrollWidth <= innerWidth").getAsBoolean());
+      assertTrue(browser.holds("document.documentElement.scrollWidth <= innerWidth"));
       for (String scheme : List.of("dark", "light")) {
-        tab.scheme(scheme);
-        tab.settle();
-        tab.screenshot(Path.of("target", "served", "%s-%d-%s.png".formatted(name, width, scheme)));
+        browser.scheme(scheme);
+        browser.settle();
+        browser.screenshot(
+            Path.of("target", "served", "%s-%d-%s.png".formatted(name, width, scheme)));
       }
     }
   }

@@ -19,7 +19,6 @@ import dev.handoff.events.json.Json;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
-import dev.handoff.tools.acceptance.terraform.Terraform;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -2,210 +2,170 @@ package dev.handoff.console.browser;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.io.BufferedReader;
+import dev.handoff.testing.Tool;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.logging.Level;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.logging.LoggingPreferences;
 
-/**
- * A headless Chromium with its own profile, driven by the <a
- * href="https://chromedevtools.github.io/devtools-protocol/">DevTools protocol</a>.
- */
+/** A headless Chromium with an empty profile, driven by Selenium. */
 public final class Browser implements AutoCloseable {
 
-  private static final List<String> NAMES =
-      List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome");
-  private static final Pattern LISTENING = Pattern.compile("DevTools listening on (ws://\\S+)");
-  private static final int TIMEOUT_SECONDS = 30;
+  /** A busy machine may need this long to start the browser, or to run axe-core. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private final Process process;
-  private final Path profile;
-  private final WebSocket socket;
-  private final AtomicInteger calls = new AtomicInteger();
-  private final Map<Integer, CompletableFuture<JsonObject>> pending = new ConcurrentHashMap<>();
-  private final List<Consumer<JsonObject>> listeners = new CopyOnWriteArrayList<>();
+  private final ChromeDriver driver;
 
-  private Browser(Process process, Path profile, String url) {
-    this.process = process;
-    this.profile = profile;
-    this.socket =
-        HttpClient.newHttpClient()
-            .newWebSocketBuilder()
-            .buildAsync(URI.create(url), new Receiver())
-            .join();
-  }
-
-  /** Finds the executable in the CHROMIUM variable or on the path. */
-  public static Optional<Path> program() {
-    String named = System.getenv("CHROMIUM");
-    if (named != null) {
-      return Optional.of(Path.of(named)).filter(Files::isExecutable);
+  /** Starts the installed browser and driver. With both paths given, Selenium downloads nothing. */
+  public Browser() {
+    LoggingPreferences logs = new LoggingPreferences();
+    logs.enable(LogType.BROWSER, Level.WARNING);
+    logs.enable(LogType.PERFORMANCE, Level.ALL);
+    ChromeOptions options = new ChromeOptions();
+    options.setBinary(Tool.CHROMIUM.path().toFile());
+    options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
+    options.setScriptTimeout(TIMEOUT);
+    options.addArguments(
+        "--headless",
+        "--hide-scrollbars",
+        "--disable-gpu",
+        "--disable-quic",
+        "--disable-dev-shm-usage",
+        "--disable-background-networking",
+        "--disable-component-update",
+        "--force-color-profile=srgb");
+    if ("root".equals(System.getProperty("user.name"))) {
+      options.addArguments("--no-sandbox"); // Chromium refuses to start as root with its sandbox.
     }
-    String path = System.getenv().getOrDefault("PATH", "");
-    return NAMES.stream()
-        .flatMap(name -> Stream.of(path.split(":", -1)).map(folder -> Path.of(folder, name)))
-        .filter(Files::isExecutable)
-        .findFirst();
+    ChromeDriverService service =
+        new ChromeDriverService.Builder()
+            .usingDriverExecutable(Tool.CHROMEDRIVER.path().toFile())
+            .withTimeout(TIMEOUT)
+            .build();
+    driver = new ChromeDriver(service, options);
   }
 
-  /** Starts the browser. */
-  public static Browser start(Path program) throws IOException {
-    Path profile = Files.createTempDirectory("handoff-browser");
-    Process process =
-        new ProcessBuilder(
-                program.toString(),
-                "--headless",
-                // Sandboxes need rights that a build machine may not have; only our page is opened.
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-quic",
-                "--disable-dev-shm-usage",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--force-color-profile=srgb",
-                "--remote-debugging-port=0",
-                "--user-data-dir=" + profile,
-                "about:blank")
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    return new Browser(process, profile, url(process));
+  /** Returns the errors, warnings and exceptions of the console since the last call. */
+  public List<String> takeErrors() {
+    return log(LogType.BROWSER);
   }
 
-  private static String url(Process process) throws IOException {
-    BufferedReader lines =
-        new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
-    StringBuilder output = new StringBuilder();
-    String line = lines.readLine();
-    while (line != null) {
-      Matcher found = LISTENING.matcher(line);
-      if (found.find()) {
-        Thread.ofVirtual().start(() -> drain(lines)); // A full pipe would block the browser.
-        return found.group(1);
-      }
-      output.append(line).append('\n');
-      line = lines.readLine();
-    }
-    throw new IOException("the browser did not start:\n" + output);
+  /** Returns the URLs that pages have requested since the last call. */
+  public List<URI> takeRequestedUrls() {
+    return log(LogType.PERFORMANCE).stream()
+        .map(line -> JsonParser.parseString(line).getAsJsonObject().getAsJsonObject("message"))
+        .filter(event -> event.get("method").getAsString().equals("Network.requestWillBeSent"))
+        .map(Browser::requestedUrl)
+        .toList();
   }
 
-  private static void drain(BufferedReader lines) {
+  private static URI requestedUrl(JsonObject event) {
+    JsonObject request = event.getAsJsonObject("params").getAsJsonObject("request");
+    return URI.create(request.get("url").getAsString());
+  }
+
+  private List<String> log(String type) {
+    return driver.manage().logs().get(type).getAll().stream().map(LogEntry::getMessage).toList();
+  }
+
+  /** Opens a page in the light scheme, in a viewport of that many pixels. */
+  public void open(URI address, int width, int height) {
+    size(width, height);
+    scheme("light");
+    takeRequestedUrls(); // Drops those of the browser's own start page.
+    driver.get(address.toString());
+  }
+
+  /** Sets the viewport in pixels. A window could not be as narrow as a phone. */
+  public void size(int width, int height) {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /** Sets the preferred colour scheme, {@code light} or {@code dark}. */
+  public void scheme(String scheme) {
+    driver.executeCdpCommand(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+  }
+
+  /** Runs statements in the page. */
+  public void run(String script) {
+    driver.executeScript(script);
+  }
+
+  /** Returns the value of an expression as text. It waits for a promise. */
+  public String evaluate(String expression) {
+    return String.valueOf(driver.executeScript("return (" + expression + ")"));
+  }
+
+  /** Returns whether an expression is true in JavaScript's sense. */
+  public boolean holds(String expression) {
+    return Boolean.parseBoolean(evaluate("Boolean(" + expression + ")"));
+  }
+
+  /** Waits until an expression is true. A failure shows the console and the text of the page. */
+  public void await(String expression) {
     try {
-      String line = lines.readLine();
-      while (line != null) {
-        line = lines.readLine();
-      }
-    } catch (IOException e) {
-      // The browser has exited.
+      Awaitility.await(expression)
+          .pollInterval(Duration.ofMillis(100))
+          .until(() -> holds(expression));
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(e.getMessage() + "\n" + takeErrors() + "\n" + text("body"), e);
     }
   }
 
-  /** Opens an empty tab. */
-  public Tab open() {
-    JsonObject blank = new JsonObject();
-    blank.addProperty("url", "about:blank");
-    JsonObject attach = new JsonObject();
-    attach.add("targetId", call(null, "Target.createTarget", blank).get("targetId"));
-    attach.addProperty("flatten", true);
-    return new Tab(
-        this, call(null, "Target.attachToTarget", attach).get("sessionId").getAsString());
+  /** Waits until all transitions have ended. */
+  public void settle() {
+    await("!document.getAnimations().some((each) => each instanceof CSSTransition)");
   }
 
-  void listen(Consumer<JsonObject> listener) {
-    listeners.add(listener);
+  /** Returns an element's text; empty if there is no such element. */
+  public String text(String selector) {
+    return String.valueOf(
+        driver.executeScript(
+            "return document.querySelector(arguments[0])?.innerText ?? ''", selector));
   }
 
-  /**
-   * Calls a method of the protocol.
-   *
-   * @param session of a tab; null: the browser itself
-   */
-  JsonObject call(@Nullable String session, String method, JsonObject parameters) {
-    int id = calls.incrementAndGet();
-    JsonObject message = new JsonObject();
-    message.addProperty("id", id);
-    message.addProperty("method", method);
-    message.add("params", parameters);
-    if (session != null) {
-      message.addProperty("sessionId", session);
-    }
-    CompletableFuture<JsonObject> answer = new CompletableFuture<>();
-    pending.put(id, answer);
-    synchronized (socket) {
-      socket.sendText(message.toString(), true).join();
-    }
-    try {
-      JsonObject reply = answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      if (reply.has("error")) {
-        throw new AssertionError(method + ": " + reply.get("error"));
-      }
-      return reply.getAsJsonObject("result");
-    } catch (InterruptedException | ExecutionException | TimeoutException e) {
-      throw new AssertionError(method + " was not answered", e);
-    }
+  /** Clicks with the mouse in the middle of an element. */
+  public void click(String selector) {
+    WebElement element = driver.findElement(By.cssSelector(selector));
+    driver.executeScript(
+        "arguments[0].scrollIntoView({block: 'center', behavior: 'instant'})", element);
+    // Without a duration, so that an element of the timeline cannot move away from the pointer.
+    new Actions(driver, Duration.ZERO).click(element).perform();
   }
 
-  private final class Receiver implements WebSocket.Listener {
+  /** Types characters, or presses {@link org.openqa.selenium.Keys}. */
+  public void press(CharSequence... keys) {
+    new Actions(driver).sendKeys(keys).perform();
+  }
 
-    private final StringBuilder text = new StringBuilder();
-
-    @Override
-    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
-      text.append(part);
-      if (last) {
-        JsonObject message = JsonParser.parseString(text.toString()).getAsJsonObject();
-        text.setLength(0);
-        CompletableFuture<JsonObject> waiting =
-            message.has("id") ? pending.remove(message.get("id").getAsInt()) : null;
-        if (waiting != null) {
-          waiting.complete(message);
-        } else {
-          listeners.forEach(listener -> listener.accept(message));
-        }
-      }
-      from.request(1);
-      return null;
-    }
+  /** Saves a picture of the viewport as PNG. */
+  public void screenshot(Path file) throws IOException {
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
   }
 
   @Override
-  public void close() throws IOException {
-    List<ProcessHandle> children = process.descendants().toList();
-    process.destroy();
-    children.forEach(ProcessHandle::destroy);
-    try {
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        process.destroyForcibly().waitFor();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    try (Stream<Path> files = Files.walk(profile)) {
-      for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
+  public void close() {
+    driver.quit();
   }
 }

@@ -1,5 +1,7 @@
 package dev.handoff.installation.terraform;
 
+import java.util.stream.Stream;
+import java.nio.file.Files;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -120,6 +122,12 @@ final class Terraform implements AutoCloseable {
   @Override
   public void close() throws IOException {
     provider.close();
+    // JUnit warns about each link that leads out of a temporary folder, as these do to the mirror.
+    try (Stream<Path> files = Files.walk(folder.resolve(".terraform/providers"))) {
+      for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+        Files.delete(link);
+      }
+    }
   }
 
   private static JsonObject json(String text) {

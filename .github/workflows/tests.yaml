@@ -1,0 +1,58 @@
+# Runs both levels of tests. docs/engineering/testing.md describes them.
+name: Tests
+
+on:
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  # As a newcomer runs it: an ordinary user, and nothing but a JDK.
+  default:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5.0.0
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: ./mvnw --batch-mode verify
+
+  full:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    # The tools are Debian 12's. GitHub mounts Docker's socket into the container, so the LocalStack tests run.
+    container:
+      image: buildpack-deps:bookworm-scm
+      # Tests make namespaces and boot systemd. Others need a process 1 that reaps orphans.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5.0.0
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: mamba-org/setup-micromamba@v3.0.0
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      # The checkout belongs to the runner's user, and tests have a home without a .gitconfig.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4.6.2
+        with:
+          name: test-reports
+          path: "**/target/surefire-reports/"
