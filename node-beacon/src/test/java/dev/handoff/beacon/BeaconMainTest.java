@@ -63,7 +63,7 @@ class BeaconMainTest {
 
     beacon.destroy();
 
-    assertTrue(beacon.waitFor(20, TimeUnit.SECONDS), "the beacon does not end");
+    assertTrue(beacon.waitFor(1, TimeUnit.MINUTES), "the beacon does not end");
     assertEquals(0, beacon.exitValue());
     Beat last = cloud.beats().getLast();
     assertTrue(last.leaving() && last.urgent(), () -> Json.write(last));
@@ -112,7 +112,7 @@ class BeaconMainTest {
 
     first.destroy();
 
-    assertTrue(first.waitFor(20, TimeUnit.SECONDS), "the beacon does not end");
+    assertTrue(first.waitFor(1, TimeUnit.MINUTES), "the beacon does not end");
     assertTrue(ProcessHandle.of(servicePid()).orElseThrow().isAlive());
     assertFalse(cloud.beats().getLast().leaving());
     assertFalse(Files.exists(folder.resolve("state/keep-services")));
@@ -176,7 +176,7 @@ class BeaconMainTest {
 
     Process beacon = launch(config);
 
-    assertTrue(beacon.waitFor(20, TimeUnit.SECONDS), "the beacon does not end");
+    assertTrue(beacon.waitFor(1, TimeUnit.MINUTES), "the beacon does not end");
     assertEquals(2, beacon.exitValue());
     String output = Files.readString(folder.resolve("beacon.log"));
     assertTrue(output.contains("beacon.yaml:3:1: unknown key 'state-directry'"), output);

@@ -1,5 +1,6 @@
 package dev.handoff.beacon;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,11 +84,7 @@ class InterfaceAddressTest {
       cloud.await("active", InterfaceAddressTest::isActive);
 
       assertEquals(0, ip("addr", "del", MOVES + "/24", "dev", NIC));
-      long removed = System.nanoTime();
-      while (!isThere() && running.isAlive()) {
-        LockSupport.parkNanos(1_000_000);
-      }
-      System.out.printf("back after %d ms%n", (System.nanoTime() - removed) / 1_000_000);
+      await("the address is back").until(() -> isThere() || !running.isAlive());
 
       long sequence = cloud.beats().getLast().sequence();
       Beat after = cloud.await("later", beat -> beat.sequence() > sequence + 1 && isActive(beat));

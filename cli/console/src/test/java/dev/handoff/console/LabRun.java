@@ -1,13 +1,12 @@
 package dev.handoff.console;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine;
 
 /** Runs {@code handoff lab} in this process, with real beacons and real services. */
@@ -18,8 +17,6 @@ public final class LabRun {
 
   static final Path TOLERANT_QUICKSTART =
       Path.of("src/test/resources/dev/handoff/console/tolerant-quickstart.yaml").toAbsolutePath();
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final StringWriter out = new StringWriter();
   private final int exitCode;
@@ -51,13 +48,7 @@ public final class LabRun {
 
   /** Asserts that all of the lab's processes exit. */
   public static void assertNoProcessIsLeft() {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    List<String> left = started();
-    while (!left.isEmpty() && System.nanoTime() < end) {
-      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-      left = started();
-    }
-    assertEquals(List.of(), left);
+    await().untilAsserted(() -> assertEquals(List.of(), started()));
   }
 
   private static List<String> started() {

@@ -7,14 +7,12 @@ import dev.handoff.cli.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import picocli.CommandLine;
 
 /** Runs operator commands against a lab and captures their output. */
 final class Terminal {
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private String out = "";
   private String err = "";
@@ -67,11 +65,10 @@ final class Terminal {
   }
 
   void await(BooleanSupplier condition) {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, () -> "timed out; last output:\n" + out + err);
-      LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
-    }
+    Awaitility.await()
+        .pollInterval(Duration.ofMillis(100))
+        .untilAsserted(
+            () -> assertTrue(condition.getAsBoolean(), () -> "last output:\n" + out + err));
   }
 
   /** Returns the last command's output. */

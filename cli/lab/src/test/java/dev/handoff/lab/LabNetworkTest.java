@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 final class LabNetworkTest {
@@ -96,9 +97,8 @@ final class LabNetworkTest {
       Thread moving =
           Thread.ofPlatform()
               .start(() -> network.move(SPEC, addresses, SPEC.node("b").orElseThrow(), () -> true));
-      while (moving.isAlive() && moving.getState() != Thread.State.BLOCKED) {
-        Thread.onSpinWait();
-      }
+      Awaitility.await("the move waits for the look")
+          .until(() -> !moving.isAlive() || moving.getState() == Thread.State.BLOCKED);
       cloud.goOn.countDown();
       looking.join();
       moving.join();

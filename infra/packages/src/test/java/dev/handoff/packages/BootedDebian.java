@@ -1,15 +1,20 @@
 package dev.handoff.packages;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.handoff.packages.Programs.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 
 /**
  * A Debian tree that a real systemd has booted, as the first process of its own pid and mount
@@ -65,14 +70,16 @@ final class BootedDebian implements Machine {
   }
 
   void awaitBoot() throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    while (!isUp()) {
-      if (!outside.isAlive() || System.nanoTime() > end) {
-        String output = Files.readString(console);
-        close();
-        throw new AssertionError("systemd does not boot here: " + output);
-      }
-      Thread.sleep(100);
+    try {
+      await()
+          .atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
+          .pollInterval(Duration.ofMillis(100))
+          .failFast(() -> !outside.isAlive())
+          .until(this::isUp);
+    } catch (ConditionTimeoutException | TerminalFailureException e) {
+      String output = Files.readString(console);
+      close();
+      throw new AssertionError("systemd does not boot here: " + output, e);
     }
   }
 

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * A booted machine with a network of its own and the packaged beacon. The property {@code
@@ -108,13 +110,11 @@ public final class InstalledNode {
 
   /** Waits for a condition, and fails with the end of the journal. */
   public void await(String what, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.call()) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError(
-            "waited for " + what + "\n" + machine.run("journalctl", "-n", "40").said());
-      }
-      Thread.sleep(100);
+    try {
+      Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(100)).until(condition);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(
+          e.getMessage() + "\n" + machine.run("journalctl", "-n", "40").said(), e);
     }
   }
 

@@ -17,6 +17,8 @@ class ReproducibleBuildTest {
   private static final String REBUILD =
       """
       umask 002
+      # Maven needs its settings and downloads, which the empty home of the tests lacks.
+      HOME=$(getent passwd "$(id -u)" | cut -d: -f6)
       mkdir "$0"
       cd ../..
       git ls-files -z --cached --others --exclude-standard | tar -c --null -T - | tar -x -m -C "$0"

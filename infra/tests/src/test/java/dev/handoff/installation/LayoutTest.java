@@ -75,7 +75,7 @@ final class LayoutTest {
   void onlyTheEntryPointsOfTheCloudsShareAPublicName() {
     Map<String, List<JavaClass>> shared =
         product.stream()
-            .filter(type -> type.isTopLevelClass() && !type.getSimpleName().startsWith("$"))
+            .filter(type -> !type.getName().contains("$")) // Neither nested nor generated.
             .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
             .collect(groupingBy(JavaClass::getSimpleName));
     shared.values().removeIf(types -> types.size() == 1);

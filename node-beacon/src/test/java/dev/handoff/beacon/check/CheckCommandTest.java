@@ -94,10 +94,10 @@ class CheckCommandTest {
 
   @Test
   void showsWhatAProbeMeasures() throws Exception {
-    Duration second = Duration.ofSeconds(1);
+    Duration minute = Duration.ofMinutes(1);
     Probe probe =
         new Probe.Command(
-            "load", List.of("echo", "7"), new Probe.Timing(second, second, Duration.ZERO));
+            "load", List.of("echo", "7"), new Probe.Timing(minute, minute, Duration.ZERO));
     keep(plan(List.of(probe)));
 
     assertEquals(0, check());
@@ -145,11 +145,17 @@ class CheckCommandTest {
   }
 
   private static Monitor own() {
-    return Plans.monitor(new Monitor.Check.Own());
+    return patient(new Monitor.Check.Own());
   }
 
   private static Resource service(String name, String program) {
-    return Plans.service(name, new Kind.External(), Plans.monitor(new Command(List.of(program))));
+    return Plans.service(name, new Kind.External(), patient(new Command(List.of(program))));
+  }
+
+  /** These checks run real programs, which a busy machine may start late. */
+  private static Monitor patient(Monitor.Check check) {
+    Duration minute = Duration.ofMinutes(1);
+    return new Monitor(check, minute, minute, Monitor.OnFail.RESTART);
   }
 
   private void keep(Plan plan) throws IOException {

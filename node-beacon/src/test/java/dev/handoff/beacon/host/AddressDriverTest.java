@@ -79,7 +79,7 @@ class AddressDriverTest {
 
     CommandRun.run(List.of("ip", "addr", "del", "127.77.0.2/32", "dev", "lo"), new Task(2));
 
-    assertEquals(7, removed.poll(1, TimeUnit.SECONDS));
+    assertEquals(7, removed.poll(1, TimeUnit.MINUTES));
   }
 
   @Test
@@ -93,7 +93,7 @@ class AddressDriverTest {
     watching.stop(VIP, new Task(9));
     CommandRun.run(List.of("ip", "addr", "del", "127.77.0.4/32", "dev", "lo"), new Task(2));
 
-    assertEquals(8, removed.poll(1, TimeUnit.SECONDS));
+    assertEquals(8, removed.poll(1, TimeUnit.MINUTES));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,9 +48,7 @@ class AddressLifetimesTest {
     lifetimes.set(lease(Duration.ofMillis(1900)));
     assertTrue(ipOutput().contains("valid_lft 1sec"), this::ipOutput);
 
-    while (driver.inspect(VIP, new Task(2)) instanceof InspectionResult.Runs) {
-      Thread.sleep(20);
-    }
+    await().until(() -> !(driver.inspect(VIP, new Task(2)) instanceof InspectionResult.Runs));
 
     assertEquals("", ipOutput());
   }

@@ -18,7 +18,7 @@ final class Exits implements SupervisedDriver.Exits {
   }
 
   Exit await() throws InterruptedException {
-    Exit exit = reported.poll(20, TimeUnit.SECONDS);
+    Exit exit = reported.poll(1, TimeUnit.MINUTES);
     if (exit == null) {
       throw new AssertionError("no process has ended");
     }

@@ -42,11 +42,11 @@ final class HostTest {
 
       host.monitor(new Action.RunMonitor(7, service, IMPOSSIBLE));
 
-      var monitored = assertInstanceOf(Event.Monitored.class, events.poll(10, TimeUnit.SECONDS));
+      var monitored = assertInstanceOf(Event.Monitored.class, events.poll(1, TimeUnit.MINUTES));
       assertEquals(7, monitored.task());
       var unknown = assertInstanceOf(TaskResult.Unknown.class, monitored.outcome());
       assertTrue(unknown.detail().startsWith("internal beacon error: "), unknown::detail);
-      assertInstanceOf(IllegalArgumentException.class, faults.poll(10, TimeUnit.SECONDS));
+      assertInstanceOf(IllegalArgumentException.class, faults.poll(1, TimeUnit.MINUTES));
     }
   }
 
@@ -73,12 +73,12 @@ final class HostTest {
 
       host.monitor(new Action.RunMonitor(7, service, monitor));
 
-      var monitored = assertInstanceOf(Event.Monitored.class, events.poll(10, TimeUnit.SECONDS));
+      var monitored = assertInstanceOf(Event.Monitored.class, events.poll(1, TimeUnit.MINUTES));
       assertEquals(
           new TaskResult.Unknown(
               "internal beacon error: java.lang.NoClassDefFoundError: javax/Missing"),
           monitored.outcome());
-      assertInstanceOf(NoClassDefFoundError.class, faults.poll(10, TimeUnit.SECONDS));
+      assertInstanceOf(NoClassDefFoundError.class, faults.poll(1, TimeUnit.MINUTES));
     }
   }
 

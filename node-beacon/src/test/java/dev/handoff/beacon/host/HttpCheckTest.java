@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.StatusRange;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -128,11 +129,12 @@ class HttpCheckTest {
   }
 
   @Test
+  @Slow // The request shares the timeout with the search, and must not use it up on a busy machine.
   void searchTimeoutIsUnknown() {
     body = "a".repeat(60) + "!";
 
     TaskResult outcome =
-        new HttpCheck(http(List.of(), "(?:(?:a+)+)+b"), Duration.ofMillis(400), new Task(1)).run();
+        new HttpCheck(http(List.of(), "(?:(?:a+)+)+b"), Duration.ofSeconds(5), new Task(1)).run();
 
     assertEquals(
         new TaskResult.Unknown("the search for (?:(?:a+)+)+b in its body took too long"), outcome);

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that no pid file names. */
@@ -82,13 +82,10 @@ class LostProcessTest {
   }
 
   @Test
-  @Timeout(30)
   void theNextBeaconFindsAProcessWhosePidFileIsDamaged() throws Exception {
     driver.start(SLEEP, new Task(1));
     Optional<SupervisedPid> started = state.running("web");
-    while (state.mark("web").processes().isEmpty()) {
-      Thread.sleep(5);
-    }
+    await().until(() -> !state.mark("web").processes().isEmpty());
     Files.write(folder.resolve("services/web.pid"), new byte[] {-1, 0});
     state.close();
     startsABeacon();

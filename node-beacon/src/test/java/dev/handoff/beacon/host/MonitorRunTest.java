@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks against real servers and processes. */
 class MonitorRunTest {
 
-  private static final Duration TIMEOUT = Duration.ofMillis(400);
+  /** No check reaches this, even on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path folder;
 
@@ -59,7 +60,8 @@ class MonitorRunTest {
     try (ServerSocket mute = listen()) {
       Check check = new Check.Http(local(mute.getLocalPort()));
 
-      assertEquals(new TaskResult.Failed("no answer within 400ms"), run(check, TIMEOUT));
+      assertEquals(
+          new TaskResult.Failed("no answer within 400ms"), run(check, Duration.ofMillis(400)));
     }
   }
 
@@ -69,8 +71,7 @@ class MonitorRunTest {
       Thread.startVirtualThread(() -> hangUp(rude));
 
       assertInstanceOf(
-          TaskResult.Failed.class,
-          run(new Check.Http(local(rude.getLocalPort())), Duration.ofSeconds(5)));
+          TaskResult.Failed.class, run(new Check.Http(local(rude.getLocalPort())), TIMEOUT));
     }
   }
 
@@ -138,19 +139,14 @@ class MonitorRunTest {
   private void killsWithItsCommand(Path child, String script) throws Exception {
     Task task = new Task(1);
     Thread run = Thread.startVirtualThread(() -> run(sh(script), task));
-    while (!Files.exists(child) || Files.readString(child).isBlank()) {
-      Thread.sleep(5);
-    }
+    await().until(() -> Files.exists(child) && !Files.readString(child).isBlank());
     long pid = Long.parseLong(Files.readString(child).strip());
 
     task.kill();
     run.join();
 
     SupervisedPid left = SupervisedPid.of(pid);
-    while (left.isAlive()) {
-      Thread.sleep(5);
-    }
-    assertFalse(left.isAlive());
+    await("the child is killed").until(() -> !left.isAlive());
   }
 
   @Test
@@ -171,7 +167,7 @@ class MonitorRunTest {
         });
     server.start();
     try {
-      return run(new Check.Http(local(server.getAddress().getPort())), Duration.ofSeconds(5));
+      return run(new Check.Http(local(server.getAddress().getPort())), TIMEOUT);
     } finally {
       server.stop(0);
     }

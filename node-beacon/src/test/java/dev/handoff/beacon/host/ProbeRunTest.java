@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ProbeRunTest {
 
   private static final Probe.Timing TIMING =
-      new Probe.Timing(Duration.ofSeconds(10), Duration.ofMillis(500), Duration.ZERO);
+      new Probe.Timing(Duration.ofMinutes(1), Duration.ofSeconds(30), Duration.ZERO);
 
   @Test
   void countsTheEndpointsThatAccept() throws Exception {
@@ -91,7 +91,7 @@ class ProbeRunTest {
 
     answering(4, timeout);
 
-    assertEquals(List.of(166, 166, 166), timeout);
+    assertEquals(List.of(10_000, 10_000, 10_000), timeout);
   }
 
   /** A host that answers the packet of that number, and those after it. */

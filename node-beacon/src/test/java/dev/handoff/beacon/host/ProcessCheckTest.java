@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -174,9 +175,7 @@ class ProcessCheckTest {
   void countsNoZombies() throws Exception {
     Path program = program("hf-zombie");
     Process parent = start("sh", "-c", program + " 0 & exec sleep 1000");
-    while (ProcessCheckTest.dead(parent) == 0) {
-      Thread.sleep(5);
-    }
+    await("a zombie").until(() -> dead(parent) != 0);
 
     assertEquals(
         new TaskResult.Failed("no process is called hf-zombie (and 1 that died: zombies)"),
@@ -235,16 +234,15 @@ class ProcessCheckTest {
     return program;
   }
 
-  private void run(Path program) throws IOException, InterruptedException {
+  private void run(Path program) throws IOException {
     String name = program.getFileName().toString();
     awaitName(start(program.toString(), "1000"), name.substring(0, Math.min(15, name.length())));
   }
 
   /** A new process briefly has the name of the JVM's spawn helper. */
-  private static void awaitName(Process process, String name) throws InterruptedException {
-    while (ProcessStat.of(process.pid()).filter(s -> s.name().equals(name)).isEmpty()) {
-      Thread.sleep(5);
-    }
+  private static void awaitName(Process process, String name) {
+    await()
+        .until(() -> ProcessStat.of(process.pid()).filter(s -> s.name().equals(name)).isPresent());
   }
 
   private Process start(String... command) throws IOException {
@@ -254,14 +252,9 @@ class ProcessCheckTest {
   }
 
   /** Creates a process that its parent never reaps. */
-  private long zombie() throws IOException, InterruptedException {
+  private long zombie() throws IOException {
     Process parent = start("sh", "-c", "true & exec sleep 1000");
-    long child = dead(parent);
-    while (child == 0) {
-      Thread.sleep(5);
-      child = dead(parent);
-    }
-    return child;
+    return await("a zombie").until(() -> dead(parent), child -> child != 0);
   }
 
   private static long dead(Process parent) {

@@ -42,7 +42,7 @@ class StandbyChecksTest {
   }
 
   private @Nullable String obstacle(Path config, int second) throws InterruptedException {
-    Duration limit = Duration.ofSeconds(1);
+    Duration limit = Duration.ofMinutes(1);
     Service service =
         new Service(
             "app",

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +71,7 @@ class SupervisedDriverTest {
     var caller =
         new FutureTask<>(() -> {
           TaskResult result = start(service);
-          waitUntil("the signal is set", () -> Files.exists(ready));
+          await("the signal is set").until(() -> Files.exists(ready));
           return result;
         });
 
@@ -132,7 +132,7 @@ class SupervisedDriverTest {
   void stopsProcessGracefully() throws Exception {
     Path lastBeat = folder.resolve("farewell");
     start(sh("trap 'echo bye > " + lastBeat + "; exit 0' TERM; while :; do sleep 0.05; done"));
-    waitUntil("the trap is set", () -> hasStarted(1));
+    await("the trap is set").until(() -> hasStarted(1));
 
     assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
 
@@ -144,12 +144,12 @@ class SupervisedDriverTest {
   @Test
   void killsAProcessThatIgnoresTheSignal() throws Exception {
     start(sh("trap '' TERM; while :; do sleep 0.05; done"));
-    waitUntil("the trap is set", () -> hasStarted(1));
+    await("the trap is set").until(() -> hasStarted(1));
     SupervisedPid pid = state.running("web").orElseThrow();
     Task stop = new Task(2);
     AtomicReference<@Nullable TaskResult> outcome = new AtomicReference<>();
     Thread stopping = Thread.startVirtualThread(() -> outcome.set(stopped(stop)));
-    waitUntil("the stop has been asked for", () -> stopping.getState() != Thread.State.NEW);
+    await("the stop has been asked for").until(() -> stopping.getState() != Thread.State.NEW);
 
     stop.kill();
     stopping.join();
@@ -174,7 +174,7 @@ class SupervisedDriverTest {
   @Test
   void stopsTheWholeTree() throws Exception {
     start(sh("sleep 1000 & echo $! > " + folder + "/child; wait"));
-    waitUntil("the child has started", () -> childPid() > 0);
+    await("the child has started").until(() -> childPid() > 0);
     SupervisedPid child = SupervisedPid.of(childPid());
 
     assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
@@ -278,14 +278,6 @@ class SupervisedDriverTest {
       return text.isEmpty() ? 0 : Long.parseLong(text);
     } catch (IOException e) {
       throw new AssertionError(e);
-    }
-  }
-
-  private static void waitUntil(String what, BooleanSupplier holds) throws InterruptedException {
-    long end = System.nanoTime() + 20_000_000_000L;
-    while (!holds.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, () -> "waited for: " + what);
-      Thread.sleep(5);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -114,9 +115,8 @@ class SystemdDriverTest {
 
     driver.stop(HTTPD, new Task(8));
     main.destroyForcibly().waitFor();
-    Thread.sleep(UnitWatch.POLL.multipliedBy(4));
 
-    assertTrue(reported.isEmpty(), reported::toString);
+    await().during(UnitWatch.POLL.multipliedBy(4)).until(reported::isEmpty);
   }
 
   /** Active as long as its main process lives. */

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -61,9 +62,7 @@ class UnitWatchTest {
     Thread.startVirtualThread(watch);
     awaitRequests(1);
 
-    Thread.sleep(UnitWatch.POLL.multipliedBy(4));
-
-    assertEquals(1, asked.get());
+    await().during(UnitWatch.POLL.multipliedBy(4)).until(() -> asked.get() == 1);
   }
 
   @Test
@@ -151,10 +150,8 @@ class UnitWatchTest {
     return new UnitProperties(Map.of("ActiveState", active, "MainPID", Long.toString(pid)));
   }
 
-  private void awaitRequests(int count) throws InterruptedException {
-    while (asked.get() < count) {
-      Thread.sleep(5);
-    }
+  private void awaitRequests(int count) {
+    await().until(() -> asked.get() >= count);
   }
 
   private Process sleeper() throws IOException {

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -91,9 +92,7 @@ class UpstreamAgentsTest {
     ProcessHandle.of(pid).orElseThrow().destroyForcibly();
     all.forEach(ProcessHandle::destroyForcibly);
     SupervisedPid gone = SupervisedPid.of(pid);
-    while (gone.isAlive()) {
-      Thread.onSpinWait();
-    }
+    await("apache is gone").until(() -> !gone.isAlive());
 
     TaskResult crashed = assertInstanceOf(TaskResult.Failed.class, driver.check(apache, task()));
     assertTrue(crashed.detail().startsWith("heartbeat:apache "), crashed.detail());

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.link;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -200,10 +201,8 @@ class LinkSocketTest {
     }
   }
 
-  private void awaitRejected(int count) throws InterruptedException {
-    while (socket.rejected() < count) {
-      Thread.sleep(1);
-    }
+  private void awaitRejected(int count) {
+    await().until(() -> socket.rejected() >= count);
   }
 
   private List<Event> drain() {

@@ -34,6 +34,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -104,11 +107,15 @@ final class AcceptanceIT {
     return CommandProcess.start(folder, variables, words);
   }
 
-  private void await(Process process, BooleanSupplier moment) throws InterruptedException {
-    long end = System.nanoTime() + LONGEST.toNanos();
-    while (!moment.getAsBoolean()) {
-      assertTrue(process.isAlive() && System.nanoTime() < end, this::output);
-      Thread.sleep(100);
+  private void await(Process process, BooleanSupplier moment) {
+    try {
+      Awaitility.await()
+          .atMost(LONGEST)
+          .pollInterval(Duration.ofMillis(100))
+          .failFast(() -> !process.isAlive())
+          .until(moment::getAsBoolean);
+    } catch (ConditionTimeoutException | TerminalFailureException e) {
+      throw new AssertionError(output(), e);
     }
   }
 

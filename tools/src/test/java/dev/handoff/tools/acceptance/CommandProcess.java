@@ -29,6 +29,7 @@ final class CommandProcess {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dhandoff.dynamodb-local=" + classPathFile,
+                "-Duser.home=" + folder,
                 "-Dhandoff.home=" + root(),
                 "-cp",
                 classPath,

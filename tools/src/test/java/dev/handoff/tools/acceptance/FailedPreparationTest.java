@@ -1,5 +1,6 @@
 package dev.handoff.tools.acceptance;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,12 +9,13 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.aws.AwsSite;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.regions.Region;
@@ -25,7 +27,7 @@ final class FailedPreparationTest {
 
   @TempDir private Path folder = Path.of("");
 
-  private final List<String> progress = new ArrayList<>();
+  private final List<String> progress = new CopyOnWriteArrayList<>();
 
   private Acceptance acceptance(RunFolder opened) throws Exception {
     Path program = folder.resolve("terraform");
@@ -50,14 +52,23 @@ final class FailedPreparationTest {
     try (RunFolder opened = RunFolder.open(folder.resolve("run"))) {
       Path module = module(opened);
       Process former =
-          new ProcessBuilder("sh", "-c", "sleep 1; echo '{}' >terraform.tfstate")
+          new ProcessBuilder("sh", "-c", "read go; echo '{}' >terraform.tfstate")
               .directory(module.toFile())
               .start();
       Instant started = former.info().startInstant().orElseThrow();
       Files.writeString(module.resolve("terraform.pid"), former.pid() + " " + started);
       Acceptance acceptance = acceptance(opened);
+      Thread.startVirtualThread(() -> endOnceAwaited(former));
 
       assertThrows(ClusterClientException.class, acceptance::remove, progress::toString);
+    }
+  }
+
+  private void endOnceAwaited(Process terraform) {
+    try (var _ = terraform.getOutputStream()) {
+      await().until(() -> progress.toString().contains("waiting for terraform"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

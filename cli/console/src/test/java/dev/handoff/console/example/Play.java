@@ -1,5 +1,7 @@
 package dev.handoff.console.example;
 
+import static org.awaitility.Awaitility.await;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -17,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * The output of a {@code handoff lab --json --scenario FILE} process.
@@ -30,8 +32,6 @@ record Play(
     Scenario scenario, long labPid, int exitCode, List<JsonObject> events, String troubles) {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
-  private static final Duration BURIAL = Duration.ofSeconds(10);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   Play {
     events = List.copyOf(events);
@@ -104,13 +104,11 @@ record Play(
 
   /** Returns the command lines of lab processes still alive after a grace period. */
   List<String> processesLeft() {
-    long end = System.nanoTime() + BURIAL.toNanos();
-    List<String> left = started();
-    while (!left.isEmpty() && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-      left = started();
+    try {
+      return await().until(this::started, List::isEmpty);
+    } catch (ConditionTimeoutException e) {
+      return started();
     }
-    return left;
   }
 
   private List<String> started() {

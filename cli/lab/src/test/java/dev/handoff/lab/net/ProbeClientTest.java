@@ -1,5 +1,6 @@
 package dev.handoff.lab.net;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
@@ -9,14 +10,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 @SuppressWarnings("NullAway.Init") // set before the test
-@Timeout(30)
 class ProbeClientTest {
 
   private static final Duration LONG = Duration.ofMillis(300);
@@ -48,44 +46,29 @@ class ProbeClientTest {
 
   @Test
   void gapGrowsWhileServerIsDown() {
-    await(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
+    await().until(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
     client.gaps().mark(System.nanoTime());
 
     server.stop(0);
 
-    await(() -> client.gaps().largest(System.nanoTime()).compareTo(LONG) > 0);
+    await().until(() -> client.gaps().largest(System.nanoTime()).compareTo(LONG) > 0);
     assertTrue(client.gaps().steadyFor(System.nanoTime()).isZero());
   }
 
   @Test
   void errorStatusIsAFailure() {
-    await(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
+    await().until(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
     client.gaps().mark(System.nanoTime());
 
     status.set(503);
 
-    await(() -> client.gaps().largest(System.nanoTime()).compareTo(LONG) > 0);
+    await().until(() -> client.gaps().largest(System.nanoTime()).compareTo(LONG) > 0);
   }
 
   @Test
   void redirectIsASuccess() {
     status.set(302);
 
-    await(() -> client.gaps().steadyFor(System.nanoTime()).compareTo(LONG) > 0);
-  }
-
-  private static void await(BooleanSupplier there) {
-    while (!there.getAsBoolean()) {
-      pause();
-    }
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(10);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+    await().until(() -> client.gaps().steadyFor(System.nanoTime()).compareTo(LONG) > 0);
   }
 }

@@ -1,5 +1,7 @@
 package dev.handoff.aws.local;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.handoff.testing.Tool;
 import java.io.File;
 import java.io.IOException;
@@ -67,22 +69,13 @@ public final class MotoServer implements AutoCloseable {
 
   private void awaitStart() {
     HttpRequest request = HttpRequest.newBuilder(endpoint.resolve("/moto-api/")).build();
-    long end = System.nanoTime() + START.toNanos();
     try (HttpClient client = HttpClient.newHttpClient()) {
-      while (true) {
-        try {
-          client.send(request, HttpResponse.BodyHandlers.discarding());
-          return;
-        } catch (IOException e) {
-          if (!process.isAlive() || System.nanoTime() > end) {
-            throw new IllegalStateException("moto_server does not answer at " + endpoint, e);
-          }
-          Thread.sleep(100);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while moto_server started", e);
+      await("moto_server answers at " + endpoint)
+          .atMost(START)
+          .failFast("moto_server has ended", () -> !process.isAlive())
+          .ignoreExceptionsInstanceOf(IOException.class)
+          .until(() ->
+              client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.handoff.oci.beacon;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -232,14 +232,10 @@ class BeaconByOciTest {
     assertEquals(2, test.oci.faults().calls(call -> true).size());
   }
 
-  private OciRequest invocation() throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    List<OciRequest> calls = test.oci.faults().calls(TestNodes::isInvocation);
-    while (calls.isEmpty() && System.nanoTime() < end) {
-      Thread.sleep(5);
-      calls = test.oci.faults().calls(TestNodes::isInvocation);
-    }
-    return calls.getFirst();
+  private OciRequest invocation() {
+    return await("an invocation")
+        .until(() -> test.oci.faults().calls(TestNodes::isInvocation), calls -> !calls.isEmpty())
+        .getFirst();
   }
 
   /** Reads the peer a few seconds after the previous read. */

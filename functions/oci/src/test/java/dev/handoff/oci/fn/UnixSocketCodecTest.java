@@ -1,5 +1,6 @@
 package dev.handoff.oci.fn;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,10 +41,7 @@ class UnixSocketCodecTest {
     socket = directory.resolve("lsnr.sock");
     UnixSocketCodec codec = new UnixSocketCodec("unix:" + socket);
     function = Thread.ofPlatform().daemon().start(() -> codec.runCodec(this::echo));
-    while (!Files.exists(socket)) {
-      assertTrue(function.isAlive());
-      Thread.onSpinWait();
-    }
+    await().failFast(() -> !function.isAlive()).until(() -> Files.exists(socket));
   }
 
   @AfterEach

@@ -1,5 +1,7 @@
 package dev.handoff.oci.local;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,20 +96,11 @@ public final class FnContainer implements AutoCloseable {
   }
 
   private void waitUntilReady() throws IOException {
-    while (!Files.exists(socket)) {
-      if (!process.isAlive()) {
-        throw new IOException("the function has ended: " + output());
-      }
-      pause();
-    }
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(10);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a container started", e);
+    await("the function listens")
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> Files.exists(socket) || !process.isAlive());
+    if (!Files.exists(socket)) {
+      throw new IOException("the function has ended: " + output());
     }
   }
 

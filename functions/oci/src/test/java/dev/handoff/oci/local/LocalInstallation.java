@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -287,17 +288,10 @@ public final class LocalInstallation implements AutoCloseable {
    * @throws AssertionError with all logs, on timeout
    */
   public void await(String what, BooleanSupplier there) {
-    Instant end = clock.instant().plus(TIMEOUT);
-    while (!there.getAsBoolean()) {
-      if (clock.instant().isAfter(end)) {
-        throw new AssertionError("no " + what + "\n" + logs());
-      }
-      try {
-        Thread.sleep(50);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new AssertionError("interrupted while waiting for " + what, e);
-      }
+    try {
+      Awaitility.await(what).atMost(TIMEOUT).until(there::getAsBoolean);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(e.getMessage() + "\n" + logs(), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.handoff.packages.network;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.lab.cloud.EmbeddedFence;
@@ -91,9 +92,7 @@ final class Node implements EmbeddedFence.Machine {
         own.resolve("store.conf"),
         resource("store.conf").replace("@STORE@", transport.getOrDefault("url", "")));
     Node node = new Node(name, namespace, own, config(name, transport), holder);
-    while (holder.isAlive() && !node.comm().equals("sleep")) {
-      Thread.sleep(5);
-    }
+    await("the mounts of " + name).until(() -> !holder.isAlive() || node.comm().equals("sleep"));
     assertTrue(
         holder.isAlive(),
         () -> "nothing can be mounted here: " + read(folder.resolve("holder.log")));

@@ -13,15 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Two machines with packaged beacons, their networks, cloud, controller and observers. */
 final class Stage {
-
-  /** Much longer than any step takes. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
 
   private static final String HEAD =
       """
@@ -124,12 +120,10 @@ final class Stage {
 
   /** Waits for a condition. Fails with diagnostics on timeout. */
   void await(String what, Condition condition) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.holds()) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("waited in vain for " + what + "\n" + everything());
-      }
-      LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+    try {
+      Awaitility.await(what).until(condition::holds);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(e.getMessage() + "\n" + everything(), e);
     }
   }
 

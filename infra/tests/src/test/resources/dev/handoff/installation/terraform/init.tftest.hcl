@@ -1,12 +1,12 @@
 # Applies the output of handoff init with a mock provider.
 
 mock_provider "oci" {
-  source = "../../infra/terraform/mocks/oci"
+  source = "../infra/terraform/mocks/oci"
 }
 
 mock_provider "oci" {
   alias  = "home"
-  source = "../../infra/terraform/mocks/oci"
+  source = "../infra/terraform/mocks/oci"
 }
 
 variables {
