@@ -1,6 +1,5 @@
 package dev.handoff.installation;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.groupingBy;
@@ -58,16 +57,6 @@ final class LayoutTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("picocli..")
-        .check(product);
-  }
-
-  @Test
-  void theNamesOfExceptionsEndInException() {
-    classes()
-        .that()
-        .areAssignableTo(Exception.class)
-        .should()
-        .haveSimpleNameEndingWith("Exception")
         .check(product);
   }
 

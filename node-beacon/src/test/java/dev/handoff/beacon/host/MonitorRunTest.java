@@ -2,6 +2,7 @@ package dev.handoff.beacon.host;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -70,8 +71,10 @@ class MonitorRunTest {
     try (ServerSocket rude = listen()) {
       Thread.startVirtualThread(() -> hangUp(rude));
 
-      assertInstanceOf(
-          TaskResult.Failed.class, run(new Check.Http(local(rude.getLocalPort())), TIMEOUT));
+      TaskResult result = run(new Check.Http(local(rude.getLocalPort())), TIMEOUT);
+
+      String detail = assertInstanceOf(TaskResult.Failed.class, result).detail();
+      assertFalse(detail.startsWith("no answer within"), detail);
     }
   }
 
@@ -193,11 +196,14 @@ class MonitorRunTest {
     return new Check.Command(List.of("/bin/sh", "-c", script));
   }
 
+  /** Closes every connection, because the JDK's client tries a second one. */
   private static void hangUp(ServerSocket server) {
     try {
-      server.accept().close();
+      while (true) {
+        server.accept().close();
+      }
     } catch (IOException e) {
-      throw new AssertionError(e);
+      // The test has closed the server.
     }
   }
 
