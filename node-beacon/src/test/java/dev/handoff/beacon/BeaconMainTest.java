@@ -10,6 +10,7 @@ import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
+import dev.handoff.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A beacon in a process of its own, with real services. */
+@Slow
 class BeaconMainTest {
 
   @TempDir Path folder;

@@ -12,6 +12,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioTarget;
+import dev.handoff.testing.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests drills in a lab with real beacons, a real service and a polling client. */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Slow
 final class DrillInLabTest {
 
   private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.cli.ExitCode;
 import dev.handoff.importer.KeepalivedSamples;
+import dev.handoff.testing.Slow;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code handoff import FILE | handoff lab -}. All samples: {@code -Dhandoff.all-imports=true}. */
+@Slow
 final class ImportInLabTest {
   static List<String> samples() throws IOException {
     return Boolean.getBoolean("handoff.all-imports")

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.lab.client.LabFile;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs scenarios on real processes, in real time. */
+@Slow
 final class LabCommandTest {
 
   private static final Path QUICKSTART = LabRun.EXAMPLES.resolve("quickstart");

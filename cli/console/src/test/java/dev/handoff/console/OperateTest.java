@@ -18,6 +18,7 @@ import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.scenario.ScenarioTarget;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests each operator command and its output against a running lab. */
+@Slow
 final class OperateTest {
 
   private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;

@@ -1,11 +1,13 @@
 package dev.handoff.console;
 
 import dev.handoff.cli.ExitCode;
+import dev.handoff.testing.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example of the peer link on real processes and sockets. */
+@Slow
 final class PeerLinkInLabTest {
 
   @Test

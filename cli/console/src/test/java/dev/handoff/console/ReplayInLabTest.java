@@ -12,6 +12,7 @@ import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.scenario.ScenarioTarget;
+import dev.handoff.testing.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports and replays the history of a real lab. */
+@Slow
 final class ReplayInLabTest {
 
   private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;

@@ -1,6 +1,7 @@
 package dev.handoff.console;
 
 import dev.handoff.cli.ExitCode;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests unattended failures with real processes. The service recovers, or an alert is sent. */
+@Slow
 final class UnattendedFailuresTest {
 
   @TempDir private Path directory = Path.of("");

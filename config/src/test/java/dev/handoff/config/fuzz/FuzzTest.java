@@ -10,6 +10,7 @@ import dev.handoff.events.fuzz.Fuzz;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.JsonSamples;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+@Sampled
 class FuzzTest {
 
   private static final List<String> RULES =

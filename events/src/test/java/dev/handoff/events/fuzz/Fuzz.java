@@ -1,6 +1,7 @@
 package dev.handoff.events.fuzz;
 
 import com.sun.management.ThreadMXBean;
+import dev.handoff.testing.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -66,12 +67,12 @@ public final class Fuzz {
    *
    * @param name of the target; what once broke it is kept in the resource folder {@code fuzz/NAME}
    * @param good input to begin with, at least one
-   * @param mutations how many, in the ordinary build
+   * @param mutations how many at the full level; the default level makes a tenth
    */
   public static void run(String name, List<String> good, int mutations, Target target) {
     List<String> inputs = new ArrayList<>(good);
     inputs.addAll(kept(Path.of("src", "test", "resources", "fuzz", name)));
-    new Fuzz(name, inputs, target).run(mutations * TIMES);
+    new Fuzz(name, inputs, target).run(Level.cases(mutations / 10, mutations) * TIMES);
   }
 
   private static List<String> kept(Path folder) {

@@ -28,6 +28,7 @@ import dev.handoff.events.fuzz.Nasty;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.Lifetime;
+import dev.handoff.testing.Sampled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * Sends malformed input through the function's entry point. A healthy cluster is still evaluated,
  * and the input gets its expected result.
  */
+@Sampled
 class PoisonTest {
 
   private static final Lifetime FIVE_MINUTES = Lifetime.of(Duration.ofMinutes(5));

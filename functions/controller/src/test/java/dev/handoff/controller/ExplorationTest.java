@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.testing.Level;
+import dev.handoff.testing.Sampled;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,9 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every state of a two-node cluster that a few events can reach keeps the invariants and recovers.
  * Tries all faults to a small depth; {@code -Dhandoff.depth=4} goes further.
  */
+@Sampled
 class ExplorationTest {
 
-  private static final int DEPTH = Integer.getInteger("handoff.depth", 2);
+  private static final int DEPTH = Integer.getInteger("handoff.depth", Level.cases(1, 2));
 
   /** Clusters that take different paths through a handover. */
   @SuppressWarnings("ImmutableEnumChecker") // a spec is immutable; it is not annotated so

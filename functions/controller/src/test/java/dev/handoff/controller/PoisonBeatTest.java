@@ -23,6 +23,7 @@ import dev.handoff.events.fuzz.Fuzz;
 import dev.handoff.events.fuzz.Nasty;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Sampled;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a node writes under its own key, the cluster keeps working and sizes stay bounded. */
+@Sampled
 class PoisonBeatTest {
 
   /** A record of two nodes and one group has two kilobytes. */

@@ -7,6 +7,8 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.testing.Level;
+import dev.handoff.testing.Sampled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +23,13 @@ import org.junit.jupiter.api.TestFactory;
  * calls are refused, lost or late; evaluations are killed; operators interfere; clocks jump. Safety
  * is checked at every step. When the faults end, the group must be served again.
  */
+@Sampled
 class RandomScenesTest {
 
   /** More for a longer run: {@code ./mvnw verify -Dhandoff.seeds=10000}. */
   private static final OnFail[] DEMANDS = {OnFail.STOP, OnFail.BLOCK, OnFail.STANDBY};
 
-  private static final int SEEDS = Integer.getInteger("handoff.seeds", 200);
+  private static final int SEEDS = Integer.getInteger("handoff.seeds", Level.cases(20, 200));
 
   private static final int TROUBLES = 40;
 

@@ -22,6 +22,7 @@ import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -44,6 +45,7 @@ import org.slf4j.helpers.NOPLogger;
 
 /** Runs a whole beacon against a fake store. The test plays its peer. */
 @Timeout(60)
+@Slow
 class LinkInBeaconTest {
 
   @TempDir Path folder;

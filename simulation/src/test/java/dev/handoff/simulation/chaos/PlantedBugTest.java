@@ -2,11 +2,13 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testing.Slow;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each planted bug is reported by the checker of the guarantee that it breaks. */
+@Slow
 class PlantedBugTest {
 
   private static final int SEEDS = 60;

@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
+import dev.handoff.testing.Slow;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The part of {@code handoff chaos} that every build runs: fixed seeds, no violation. */
+/** The part of {@code handoff chaos} that the tests run: fixed seeds, no violation. */
 class QuickRunTest {
 
   private static final long FIRST = 1;
+  private static final int SAMPLE = 10;
   private static final int SEEDS = 220;
   private static final int ORACLE_SEEDS = 80;
   private static final int MIN_HOURS = 10_000;
@@ -21,6 +25,7 @@ class QuickRunTest {
   private static final int WORKERS = Runtime.getRuntime().availableProcessors();
 
   @Test
+  @Slow
   void everyGuaranteeIsKeptForTenThousandHours() {
     Report report = played(Provider.AWS, SEEDS);
 
@@ -28,8 +33,21 @@ class QuickRunTest {
   }
 
   @Test
+  @Slow
   void everyGuaranteeIsKeptOnOracleCloudToo() {
     played(Provider.OCI, ORACLE_SEEDS);
+  }
+
+  /** The sample of the default level. It is too small to meet every kind of fault. */
+  @ParameterizedTest
+  @EnumSource(Provider.class)
+  void everyGuaranteeIsKeptInTheFirstSeeds(Provider provider) {
+    Chaos chaos = new Chaos(provider, Set.of(), WORKERS);
+
+    Report report = chaos.run(FIRST, SAMPLE, result -> true);
+
+    assertEquals(List.of(), traces(chaos, report));
+    assertTrue(report.tally().failovers() > 0, "nothing ever moved");
   }
 
   private static Report played(Provider provider, int seeds) {

@@ -20,6 +20,7 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.local.OciRequest;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests both directions between beacon and controller, through services that verify signatures. The
  * services use a test clock, and the beacon uses the system clock.
  */
+@Slow
 class BeaconByOciTest {
 
   @TempDir Path folder;
