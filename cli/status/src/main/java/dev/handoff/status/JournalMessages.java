@@ -1,11 +1,11 @@
 package dev.handoff.status;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.Timestamps;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Meta;
+import dev.handoff.events.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
 /** Describes events for readers who are new to clusters. */
@@ -27,7 +27,7 @@ public final class JournalMessages {
           "the cluster is deleted: " + h.disposal().describe() + addresses(h);
       case ClusterEvent.NodeReturned h -> h.node() + " is online";
       case ClusterEvent.NodeSilent h ->
-          h.node() + " is unreachable: no beat for " + DurationFormat.describe(h.silentFor());
+          h.node() + " is unreachable: no beat for " + TimeText.span(h.silentFor());
       case ClusterEvent.ProbeChanged h ->
           h.describe() + (h.before() == null ? "" : " (was " + h.before() + ")");
       case ClusterEvent.NodeLeft h -> h.node() + " is shutting down cleanly";
@@ -72,7 +72,7 @@ public final class JournalMessages {
   }
 
   private static String recovered(ClusterEvent.ResourceRecovered h) {
-    String after = h.lasted().isZero() ? "" : " after " + DurationFormat.describe(h.lasted());
+    String after = h.lasted().isZero() ? "" : " after " + TimeText.span(h.lasted());
     return h.resource() + " runs on " + h.node() + " again" + after;
   }
 
@@ -107,9 +107,9 @@ public final class JournalMessages {
             h.group(),
             h.to(),
             addresses,
-            DurationFormat.describe(h.detect()),
-            DurationFormat.describe(h.move()),
-            DurationFormat.describe(h.serve()));
+            TimeText.span(h.detect()),
+            TimeText.span(h.move()),
+            TimeText.span(h.serve()));
   }
 
   private static String because(@Nullable String detail) {

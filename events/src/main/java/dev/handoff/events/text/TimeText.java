@@ -9,20 +9,43 @@ import org.jspecify.annotations.Nullable;
 public final class TimeText {
   private TimeText() {}
 
-  /** Returns a duration rounded down to one unit, such as {@code 70 s}; a negative one is zero. */
+  /**
+   * Returns a duration for people to read, rounded down: {@code 84 ms}, {@code 2.4 s}, {@code 70
+   * s}, {@code 3 min 20 s}, {@code 59 min}, {@code 2 h 5 min}. Only a number below ten gets a
+   * smaller unit after it. A negative duration is {@code 0 s}. For the syntax of the spec, see
+   * {@link Durations#format}.
+   */
   public static String span(Duration time) {
+    if (time.toMillis() <= 0) {
+      return "0 s";
+    }
+    if (time.toSeconds() < 1) {
+      return time.toMillis() + " ms";
+    }
     if (time.toSeconds() < 100) {
-      return Math.max(0, time.toSeconds()) + " s";
+      int tenths = time.toSeconds() < 10 ? time.toMillisPart() / 100 : 0;
+      return time.toSeconds() + (tenths == 0 ? "" : "." + tenths) + " s";
     }
     if (time.toMinutes() < 100) {
-      return time.toMinutes() + " min";
+      return twoUnits(time.toMinutes(), "min", time.toSecondsPart(), "s");
     }
-    return time.toHours() < 48 ? time.toHours() + " h" : time.toDays() + " d";
+    return time.toHours() < 48
+        ? twoUnits(time.toHours(), "h", time.toMinutesPart(), "min")
+        : twoUnits(time.toDays(), "d", time.toHoursPart(), "h");
+  }
+
+  private static String twoUnits(long count, String unit, int rest, String smallerUnit) {
+    return count + " " + unit + (count < 10 && rest > 0 ? " " + rest + " " + smallerUnit : "");
+  }
+
+  /** Returns a {@link #span} in whole seconds, for a time that grows while it is being read. */
+  public static String age(Duration time) {
+    return span(time.truncatedTo(ChronoUnit.SECONDS));
   }
 
   /** Returns the time left, such as {@code in 59 min}. */
   public static String in(Instant now, Instant end) {
-    return "in " + span(Duration.between(now, end));
+    return "in " + age(Duration.between(now, end));
   }
 
   /** Returns a moment to the second, for text that is stored and read later. */

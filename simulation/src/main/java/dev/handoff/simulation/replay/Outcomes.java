@@ -1,5 +1,7 @@
 package dev.handoff.simulation.replay;
 
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -7,10 +9,10 @@ import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,14 +47,11 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
   }
 
   private static List<JournalEntry> outcomes(List<JournalEntry> entries) {
-    Set<String> finished = new HashSet<>();
-    for (JournalEntry entry : entries) {
-      switch (entry.details()) {
-        case ClusterEvent.OwnerChanged h -> finished.add(h.group() + h.epoch());
-        case ClusterEvent.GroupPartiallyActive h -> finished.add(h.group() + h.epoch());
-        default -> {}
-      }
-    }
+    Set<Long> unfinished =
+        HandoverFinder.of(entries).stream()
+            .filter(handover -> handover.to() != null && !handover.reachedItsNode())
+            .map(Handover::entry)
+            .collect(Collectors.toSet());
     List<JournalEntry> outcomes = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {
       JournalEntry entry = entries.get(i);
@@ -66,8 +65,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
                 ClusterEvent.ResourceRecovered _,
                 ClusterEvent.StartFailed _ ->
                 true;
-            case ClusterEvent.HandoverBegun h ->
-                h.to() != null && !finished.contains(h.group() + h.epoch());
+            case ClusterEvent.HandoverBegun _ -> unfinished.contains(entry.number());
             case ClusterEvent.ResourceFailed h ->
                 !isAnswered(h, entries.subList(i + 1, entries.size()));
             case ClusterEvent.SpecApplied _,

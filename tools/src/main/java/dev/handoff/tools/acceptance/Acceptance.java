@@ -1,8 +1,8 @@
 package dev.handoff.tools.acceptance;
 
 import com.google.gson.JsonObject;
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
 import dev.handoff.tools.acceptance.Run.Phase;
@@ -122,8 +122,7 @@ public final class Acceptance {
         new CheckResult(
             AcceptanceCheck.CREATION,
             Outcome.PASSED,
-            "%d resources in %s"
-                .formatted(terraform.state().size(), DurationFormat.describe(since(begin)))));
+            "%d resources in %s".formatted(terraform.state().size(), TimeText.span(since(begin)))));
     enter(Phase.TESTING);
   }
 

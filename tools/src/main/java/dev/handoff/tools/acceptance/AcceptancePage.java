@@ -1,7 +1,7 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.Timestamps;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.status.report.Html;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,11 +57,11 @@ public final class AcceptancePage {
             List.of(
                 failover.check().title(),
                 arrival.address(),
-                DurationFormat.describe(failover.noticed()),
-                DurationFormat.describe(failover.decided()),
+                TimeText.span(failover.noticed()),
+                TimeText.span(failover.decided()),
                 ReportText.orUnknown(arrival.accepted()),
-                DurationFormat.describe(arrival.seen()),
-                DurationFormat.describe(arrival.waited()) + ", " + arrival.client()));
+                TimeText.span(arrival.seen()),
+                TimeText.span(arrival.waited()) + ", " + arrival.client()));
       }
     }
     html.table(

@@ -1,7 +1,7 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
 import java.time.Duration;
@@ -58,9 +58,7 @@ final class Checks {
     Instant begin = time.now();
     player.awaitHealthy(BOOT_TIMEOUT);
     if (!run.has(AcceptanceCheck.START)) {
-      pass(
-          AcceptanceCheck.START,
-          "after " + DurationFormat.describe(Duration.between(begin, time.now())));
+      pass(AcceptanceCheck.START, "after " + TimeText.span(Duration.between(begin, time.now())));
     }
     for (AcceptanceCheck check : FAILOVERS) {
       if (!run.has(check)) {
@@ -88,8 +86,7 @@ final class Checks {
       pass(
           check,
           "%s -> %s, clients waited %s at most"
-              .formatted(
-                  failover.from(), failover.to(), DurationFormat.describe(failover.waited())));
+              .formatted(failover.from(), failover.to(), TimeText.span(failover.waited())));
       if (mailbox && check != AcceptanceCheck.OPERATOR_MOVE) {
         alert(failover);
       }
@@ -114,7 +111,7 @@ final class Checks {
         .findFirst()
         .ifPresentOrElse(
             failover -> {
-              String detail = "decided after " + DurationFormat.describe(failover.reported());
+              String detail = "decided after " + TimeText.span(failover.reported());
               if (failover.reported().compareTo(MAX_URGENT_DELAY) <= 0) {
                 pass(AcceptanceCheck.URGENT_HEARTBEAT, detail);
               } else {

@@ -1,5 +1,7 @@
 package dev.handoff.tools.acceptance;
 
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -20,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /** Causes a failover of the cluster's only group, and measures it step by step. */
 final class FailoverPlayer {
@@ -151,18 +152,13 @@ final class FailoverPlayer {
         changed.to(),
         at,
         since(at, entries.getFirst().at()),
-        since(at, decision(entries, changed).orElse(end).at()),
+        since(
+            at,
+            HandoverFinder.find(HandoverFinder.of(entries), group.name(), changed.epoch())
+                .map(Handover::begun)
+                .orElse(end.at())),
         changed.detect(),
         arrivals(at, seen));
-  }
-
-  private static Optional<JournalEntry> decision(
-      List<JournalEntry> entries, ClusterEvent.OwnerChanged changed) {
-    return entries.stream()
-        .filter(entry ->
-            entry.details() instanceof ClusterEvent.HandoverBegun begun
-                && begun.epoch() == changed.epoch())
-        .findFirst();
   }
 
   /** Clamps to zero, because clock skew may exceed a step's duration. */

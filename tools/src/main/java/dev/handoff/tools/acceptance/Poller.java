@@ -1,7 +1,7 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ public final class Poller {
       if (time.nanos() > end) {
         throw new ClusterClientException(
             "timed out after %s waiting until %s: %s"
-                .formatted(DurationFormat.describe(timeout), what, poll.missing()),
+                .formatted(TimeText.span(timeout), what, poll.missing()),
             true);
       }
       time.pause(FailoverPlayer.INTERVAL);

@@ -1,8 +1,8 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.Timestamps;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.tools.acceptance.Failover.Arrival;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,22 +69,22 @@ public final class ReportText {
                 failover.check().title(),
                 failover.from(),
                 failover.to(),
-                DurationFormat.describe(failover.noticed()),
-                DurationFormat.describe(failover.decided())));
+                TimeText.span(failover.noticed()),
+                TimeText.span(failover.decided())));
     for (Arrival arrival : failover.arrivals()) {
       lines.add(
           "  %-11s  accepted %-8s  seen %-8s  waited %-8s  client: %s"
               .formatted(
                   arrival.address(),
                   orUnknown(arrival.accepted()),
-                  DurationFormat.describe(arrival.seen()),
-                  DurationFormat.describe(arrival.waited()),
+                  TimeText.span(arrival.seen()),
+                  TimeText.span(arrival.waited()),
                   arrival.client()));
     }
     return lines;
   }
 
   static String orUnknown(@Nullable Duration duration) {
-    return duration == null ? "unknown" : DurationFormat.describe(duration);
+    return duration == null ? "unknown" : TimeText.span(duration);
   }
 }

@@ -1,10 +1,10 @@
 package dev.handoff.console.doctor;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -119,7 +119,7 @@ final class BeatChecks {
           Check.fail(
               BEATS,
               "%s has not sent a beat in %s; its last is number %d"
-                  .formatted(label, DurationFormat.describe(readings.between), beat.sequence()),
+                  .formatted(label, TimeText.span(readings.between), beat.sequence()),
               "check that the machine is up, then run 'journalctl -u handoff-beacon' there"));
       return false;
     }
@@ -149,9 +149,7 @@ final class BeatChecks {
               CLOCKS,
               "%s: its clock is about %s %s"
                   .formatted(
-                      label,
-                      DurationFormat.describe(age.abs()),
-                      age.isNegative() ? "ahead" : "behind"),
+                      label, TimeText.span(age.abs()), age.isNegative() ? "ahead" : "behind"),
               "decisions do not depend on it, but AWS rejects calls at five minutes of "
                   + "skew: run chrony with 169.254.169.123"));
     }

@@ -4,13 +4,13 @@ import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.operator.OperatorVerbs;
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.console.drill.Drill.Exercise;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.net.ProbeClient;
 import dev.handoff.lab.net.UrlProbe;
@@ -186,15 +186,13 @@ public final class DrillCommand extends BaseCommand {
             .formatted(
                 changed.from(),
                 changed.to(),
-                DurationFormat.describe(changed.move()),
-                DurationFormat.describe(changed.serve())));
+                TimeText.span(changed.move()),
+                TimeText.span(changed.serve())));
     if (client == null) {
       return true;
     }
     boolean served = isSteady(client, RECOVERY_TIMEOUT);
-    print(
-        "client   waited %s at most"
-            .formatted(DurationFormat.describe(client.largest(time.nanos()))));
+    print("client   waited %s at most".formatted(TimeText.span(client.largest(time.nanos()))));
     return served;
   }
 

@@ -1,10 +1,10 @@
 package dev.handoff.console.replay;
 
 import dev.handoff.cli.text.AnsiColors;
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.LineWrapper;
 import dev.handoff.cli.text.RelativeTime;
 import dev.handoff.cli.text.Table;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.simulation.replay.Comparison;
 import dev.handoff.simulation.replay.Comparison.Row;
 import dev.handoff.simulation.replay.RecordedHistory;
@@ -119,10 +119,9 @@ public record ComparisonText(
 
   private static String unserved(ReplayTotals balance) {
     return balance.down().isEmpty()
-        ? DurationFormat.describe(balance.allUnserved())
+        ? TimeText.span(balance.allUnserved())
         : "%s (%s at the end)"
-            .formatted(
-                DurationFormat.describe(balance.allUnserved()), String.join(", ", balance.down()));
+            .formatted(TimeText.span(balance.allUnserved()), String.join(", ", balance.down()));
   }
 
   /** Reports whether the replay is reliable. */

@@ -1,10 +1,10 @@
 package dev.handoff.console.replay;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.simulation.replay.Comparison.Row;
 import dev.handoff.simulation.replay.Comparison.Side;
 import dev.handoff.simulation.replay.Occurrence;
@@ -69,8 +69,7 @@ final class OutcomeText {
     return later(row)
         .map(time ->
             "the same, %s %s"
-                .formatted(
-                    DurationFormat.describe(time.abs()), time.isNegative() ? "earlier" : "later"))
+                .formatted(TimeText.span(time.abs()), time.isNegative() ? "earlier" : "later"))
         .orElse("the same" + (row.control() == null ? after(row) : ""));
   }
 
@@ -78,7 +77,7 @@ final class OutcomeText {
   private static String after(Row row) {
     Instant decided = decided(row.changed());
     return row.occurrence() instanceof Occurrence.NodeGoes && decided != null
-        ? ", after " + DurationFormat.describe(Duration.between(row.at(), decided))
+        ? ", after " + TimeText.span(Duration.between(row.at(), decided))
         : "";
   }
 
@@ -144,9 +143,7 @@ final class OutcomeText {
     }
     boolean timed = row.occurrence() instanceof Occurrence.NodeGoes;
     String after =
-        timed
-            ? " after " + DurationFormat.describe(Duration.between(row.at(), decided(entry)))
-            : "";
+        timed ? " after " + TimeText.span(Duration.between(row.at(), decided(entry))) : "";
     return "%s moves %s -> %s%s%s".formatted(h.group(), h.from(), h.to(), after, why(h.cause()));
   }
 

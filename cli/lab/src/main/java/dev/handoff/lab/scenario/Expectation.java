@@ -1,8 +1,8 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.status.GroupState;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -84,13 +84,12 @@ public sealed interface Expectation {
       case AddressAt e -> e.address + " points to " + e.node + within(e.within);
       case AlertSent e ->
           "an alert about '" + e.about + "' that contains '" + e.contains + "'" + within(e.within);
-      case GapUnder e ->
-          "clients of " + e.address + " waited less than " + DurationFormat.describe(e.under);
-      case Still e -> e.group + " stays on " + e.node + " for " + DurationFormat.describe(e.period);
+      case GapUnder e -> "clients of " + e.address + " waited less than " + TimeText.span(e.under);
+      case Still e -> e.group + " stays on " + e.node + " for " + TimeText.span(e.period);
     };
   }
 
   private static String within(Duration within) {
-    return within.isZero() ? "" : " within " + DurationFormat.describe(within);
+    return within.isZero() ? "" : " within " + TimeText.span(within);
   }
 }

@@ -1,6 +1,5 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
@@ -9,6 +8,7 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.status.ClusterView;
@@ -79,10 +79,10 @@ final class ExpectationChecker {
       Duration largest = gaps.largest(now);
       if (largest.compareTo(expected.under()) >= 0) {
         return StepResult.notMet(
-            "clients of " + expected.address() + " waited " + DurationFormat.describe(largest));
+            "clients of " + expected.address() + " waited " + TimeText.span(largest));
       }
       if (gaps.steadyFor(now).compareTo(STEADY) >= 0) {
-        return StepResult.met("they waited " + DurationFormat.describe(largest) + " at most");
+        return StepResult.met("they waited " + TimeText.span(largest) + " at most");
       }
       time.pause(POLL_INTERVAL);
     }

@@ -1,8 +1,8 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.text.Durations;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.net.LabLink;
 import java.time.Duration;
 
@@ -134,7 +134,7 @@ public sealed interface ScenarioStep {
       case Jam s -> "jam " + s.node + ": its peer link carries only noise";
       case Join s -> "join " + s.node + " with " + target(s.from) + " again";
       case Run s -> "operator: " + s.line;
-      case Wait s -> "wait " + DurationFormat.describe(s.duration);
+      case Wait s -> "wait " + TimeText.span(s.duration);
       case Status s -> "status: " + s.title;
       case Explain s -> "explain " + s.group;
       case Mail s -> "mail about " + s.about;

@@ -1,13 +1,13 @@
 package dev.handoff.lab.scenario;
 
 import dev.handoff.cli.text.AnsiColors;
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.LineWrapper;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.status.JournalMessages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,17 +101,10 @@ public final class TextReporter implements LabReporter {
   public synchronized void onStepEnd(
       Scenario.Placed step, boolean ok, String detail, Duration took) {
     if (!ok) {
-      line(
-          "     "
-              + colors.red("FAILED")
-              + " after "
-              + DurationFormat.describe(took)
-              + ": "
-              + detail);
+      line("     " + colors.red("FAILED") + " after " + TimeText.span(took) + ": " + detail);
       line("     " + step.place());
     } else if (step.step() instanceof ScenarioStep.Expect) {
-      line(
-          "     " + colors.green("ok") + " after " + DurationFormat.describe(took) + ": " + detail);
+      line("     " + colors.green("ok") + " after " + TimeText.span(took) + ": " + detail);
     } else if (!detail.isEmpty()) {
       line("     " + detail);
     }
@@ -125,9 +118,7 @@ public final class TextReporter implements LabReporter {
   @Override
   public synchronized void gap(String address, Duration longest) {
     worst.merge(address, longest, (a, b) -> a.compareTo(b) > 0 ? a : b);
-    note(
-        "clients of " + address + " waited " + DurationFormat.describe(longest) + " at most",
-        colors::bold);
+    note("clients of " + address + " waited " + TimeText.span(longest) + " at most", colors::bold);
   }
 
   @Override
@@ -136,13 +127,10 @@ public final class TextReporter implements LabReporter {
     int steps = scenario.steps().size();
     line(
         ok
-            ? colors.green("All " + steps + " steps passed")
-                + " in "
-                + DurationFormat.describe(took)
-                + "."
+            ? colors.green("All " + steps + " steps passed") + " in " + TimeText.span(took) + "."
             : colors.red("Scenario failed") + ": " + scenario.name());
     worst.forEach((address, gap) ->
-        line("Longest client wait for %s: %s.".formatted(address, DurationFormat.describe(gap))));
+        line("Longest client wait for %s: %s.".formatted(address, TimeText.span(gap))));
   }
 
   /** Prints a timestamped message, wrapped for a narrow terminal. */

@@ -2,12 +2,12 @@ package dev.handoff.lab.screen;
 
 import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.operator.OperatorLine;
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.Timestamps;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.Lab;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.scenario.LabTarget;
@@ -173,11 +173,7 @@ final class Prompt {
       noticed |= steady.isZero();
       if (noticed && steady.compareTo(STEADY) >= 0) {
         out.accept(
-            "clients of "
-                + address
-                + " waited "
-                + DurationFormat.describe(gaps.largest(now))
-                + " at most");
+            "clients of " + address + " waited " + TimeText.span(gaps.largest(now)) + " at most");
         return;
       }
       if (!noticed && now - begin > WATCH_TIMEOUT.toNanos()) {

@@ -1,12 +1,12 @@
 package dev.handoff.status.dashboard;
 
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.JournalMessages;
-import dev.handoff.status.report.Handover;
-import dev.handoff.status.report.HandoverFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

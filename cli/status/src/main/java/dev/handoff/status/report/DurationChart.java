@@ -1,6 +1,7 @@
 package dev.handoff.status.report;
 
-import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.controller.history.Handover;
+import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.util.Locale;
 
@@ -39,9 +40,9 @@ final class DurationChart {
   private String label() {
     return "noticed within %s, address moved in %s, served after %s"
         .formatted(
-            DurationFormat.describe(course.detect()),
-            DurationFormat.describe(course.move()),
-            DurationFormat.describe(course.serve()));
+            TimeText.span(course.detect()),
+            TimeText.span(course.move()),
+            TimeText.span(course.serve()));
   }
 
   private String bar(int row, String name, String style, Duration from, Duration takes) {
@@ -65,6 +66,6 @@ final class DurationChart {
         ROW - 10,
         x + width + 8,
         middle,
-        Html.escaped(DurationFormat.describe(takes)));
+        Html.escaped(TimeText.span(takes)));
   }
 }

@@ -2,6 +2,8 @@ package dev.handoff.status.report;
 
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;

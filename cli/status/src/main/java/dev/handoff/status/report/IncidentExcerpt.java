@@ -1,5 +1,7 @@
 package dev.handoff.status.report;
 
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;

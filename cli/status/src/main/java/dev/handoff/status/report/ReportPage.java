@@ -1,12 +1,13 @@
 package dev.handoff.status.report;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.Timestamps;
+import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.status.ExplanationText;
 import dev.handoff.status.JournalMessages;
 import dev.handoff.status.StatusText;
@@ -102,21 +103,17 @@ public final class ReportPage {
   private String course(Handover.Timing course) {
     String noticed =
         handover.isFailover()
-            ? " It had noticed the fault within %s."
-                .formatted(DurationFormat.describe(course.detect()))
+            ? " It had noticed the fault within %s.".formatted(TimeText.span(course.detect()))
             : "";
     String addresses =
         handover.addresses().isEmpty()
             ? ""
             : " The cloud moved %s there after %s."
-                .formatted(
-                    String.join(", ", handover.addresses()),
-                    DurationFormat.describe(course.move()));
+                .formatted(String.join(", ", handover.addresses()), TimeText.span(course.move()));
     String served =
-        " It was served there %s after the decision"
-                .formatted(DurationFormat.describe(course.serve()))
+        " It was served there %s after the decision".formatted(TimeText.span(course.serve()))
             + (handover.isFailover()
-                ? ", %s after the fault.".formatted(DurationFormat.describe(course.outage()))
+                ? ", %s after the fault.".formatted(TimeText.span(course.outage()))
                 : ".");
     return noticed + addresses + served;
   }
@@ -132,18 +129,11 @@ public final class ReportPage {
     html.table(
         List.of("Step", "Begins", "Takes"),
         List.of(
+            List.of("Noticed: fault → decision", "the fault", TimeText.span(course.detect())),
             List.of(
-                "Noticed: fault → decision", "the fault", DurationFormat.describe(course.detect())),
-            List.of(
-                "Address: decision → at the new owner",
-                "decision",
-                DurationFormat.describe(course.move())),
-            List.of(
-                "Service: decision → runs there",
-                "decision",
-                DurationFormat.describe(course.serve())),
-            List.of(
-                "Fault → served again", "the fault", DurationFormat.describe(course.outage()))));
+                "Address: decision → at the new owner", "decision", TimeText.span(course.move())),
+            List.of("Service: decision → runs there", "decision", TimeText.span(course.serve())),
+            List.of("Fault → served again", "the fault", TimeText.span(course.outage()))));
   }
 
   private void timeline() {
@@ -158,9 +148,7 @@ public final class ReportPage {
 
   private String offset(Instant at) {
     Duration off = Duration.between(handover.begun(), at);
-    return off.isZero()
-        ? "0"
-        : (off.isNegative() ? "− " : "+ ") + DurationFormat.describe(off.abs());
+    return off.isZero() ? "0" : (off.isNegative() ? "− " : "+ ") + TimeText.span(off.abs());
   }
 
   private void nodes() {

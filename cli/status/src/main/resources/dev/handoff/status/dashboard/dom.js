@@ -102,12 +102,15 @@ export function millis(iso) {
 
 export const at = (iso) => Date.parse(iso);
 
+/** Writes a duration as TimeText.span does. */
 export function span(ms) {
-  if (ms < 1000) return `${Math.round(ms)} ms`;
-  if (ms < 10_000) return `${(ms / 1000).toFixed(ms % 1000 < 10 ? 0 : 2)} s`;
-  if (ms < 120_000) return `${Math.round(ms / 1000)} s`;
-  if (ms < 7_200_000) return `${Math.floor(ms / 60_000)} min`;
-  return ms < 172_800_000 ? `${Math.floor(ms / 3_600_000)} h` : `${Math.floor(ms / 86_400_000)} days`;
+  if (ms < 1000) return ms < 1 ? "0 s" : `${Math.floor(ms)} ms`;
+  if (ms < 10_000) return `${Math.floor(ms / 100) / 10} s`;
+  const [s, min, h, d] = [1000, 60_000, 3_600_000, 86_400_000].map((unit) => Math.floor(ms / unit));
+  const two = (count, unit, rest, smaller) => `${count} ${unit}${count < 10 && rest ? ` ${rest} ${smaller}` : ""}`;
+  if (s < 100) return `${s} s`;
+  if (min < 100) return two(min, "min", s % 60, "s");
+  return h < 48 ? two(h, "h", min % 60, "min") : two(d, "d", h % 24, "h");
 }
 
 export function ago(ms) {

@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.Handover.Outcome;
+import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.status.report.Handover.Outcome;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Answer.NodeLine;
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Cause;

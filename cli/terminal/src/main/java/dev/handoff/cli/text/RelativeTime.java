@@ -22,7 +22,7 @@ public final class RelativeTime {
 
   /** Formats the remaining time to the second. */
   public static String left(Instant now, Instant until) {
-    return DurationFormat.describe(Duration.between(now, until).truncatedTo(ChronoUnit.SECONDS));
+    return TimeText.span(Duration.between(now, until).truncatedTo(ChronoUnit.SECONDS));
   }
 
   /** Formats a timestamp and its age. */
@@ -36,6 +36,6 @@ public final class RelativeTime {
     if (passed.isNegative()) {
       return "just now"; // The timestamp is from another clock.
     }
-    return TimeText.span(passed) + " ago";
+    return TimeText.age(passed) + " ago";
   }
 }

@@ -5,6 +5,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.text.Columns;
+import dev.handoff.events.text.TimeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ final class AlertText {
           "again:    "
               + Phrases.times(incident.times())
               + " in a row, each within "
-              + Phrases.span(Incident.QUIET)
+              + TimeText.span(Incident.QUIET)
               + " of the last");
     }
   }

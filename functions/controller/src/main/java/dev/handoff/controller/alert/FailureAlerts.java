@@ -1,7 +1,7 @@
 package dev.handoff.controller.alert;
 
 import static dev.handoff.controller.alert.Phrases.place;
-import static dev.handoff.controller.alert.Phrases.span;
+import static dev.handoff.events.text.TimeText.span;
 
 import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;

@@ -1,7 +1,6 @@
 package dev.handoff.controller.alert;
 
 import dev.handoff.events.JournalEntry;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -9,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats durations, times and names for alerts. */
+/** Formats times and names for alerts. */
 final class Phrases {
 
   private static final DateTimeFormatter CLOCK =
@@ -19,24 +18,6 @@ final class Phrases {
           .withZone(ZoneOffset.UTC);
 
   private Phrases() {}
-
-  /** Formats a duration: {@code 2.1 s}, {@code 3 min 20 s}, {@code 2 h 5 min}. */
-  static String span(Duration duration) {
-    Duration d = duration.isNegative() ? Duration.ZERO : duration;
-    if (d.toSeconds() < 60) {
-      return String.format(Locale.ROOT, "%.1f s", d.toMillis() / 1000.0);
-    }
-    if (d.toMinutes() < 60) {
-      return d.toMinutes() + " min" + rest(d.toSecondsPart(), "s");
-    }
-    return d.toHours() < 48
-        ? d.toHours() + " h" + rest(d.toMinutesPart(), "min")
-        : d.toDays() + " days" + rest(d.toHoursPart(), "h");
-  }
-
-  private static String rest(int part, String unit) {
-    return part == 0 ? "" : " " + part + " " + unit;
-  }
 
   static String clock(Instant instant) {
     return CLOCK.format(instant);

@@ -1,6 +1,7 @@
 package dev.handoff.controller.alert;
 
 import dev.handoff.events.text.Columns;
+import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class Timeline {
     List<List<String>> rows = new ArrayList<>();
     for (Moment moment : moments) {
       Duration passed = Duration.between(moments.getFirst().at(), moment.at());
-      String since = rows.isEmpty() ? "" : "+ " + Phrases.span(passed);
+      String since = rows.isEmpty() ? "" : "+ " + TimeText.span(passed);
       rows.add(List.of(Phrases.clock(moment.at()), moment.what(), since));
     }
     return Columns.lines(rows);

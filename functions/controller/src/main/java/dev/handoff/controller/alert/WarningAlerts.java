@@ -4,6 +4,7 @@ import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Warning;
+import dev.handoff.events.text.TimeText;
 import java.util.List;
 
 /** The alerts of warnings. Each says what the condition means and what ends it. */
@@ -17,7 +18,7 @@ final class WarningAlerts {
   static AlertContent raised(JournalEntry entry, ClusterEvent.WarningRaised raised) {
     Warning w = raised.warning();
     String lasted =
-        raised.lasted().isPositive() ? " (for " + Phrases.span(raised.lasted()) + ")" : "";
+        raised.lasted().isPositive() ? " (for " + TimeText.span(raised.lasted()) + ")" : "";
     String subject = Phrases.place(entry, w.group()) + ": " + w.title() + lasted;
     AlertContent content =
         switch (w.kind()) {

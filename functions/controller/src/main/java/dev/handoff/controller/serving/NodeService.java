@@ -83,14 +83,14 @@ record NodeService(
       return ServiceStatus.unknown(
           node(),
           "the clock of %s is %s ahead, so the age of its beat is not known"
-              .formatted(node(), TimeText.span(age.reported().abs())));
+              .formatted(node(), TimeText.age(age.reported().abs())));
     }
     if (reported.isDown() && !isOrderedToRun()) {
       return reported;
     }
     Isolation isolation = record.spec().isolation();
     Instant heard = now.minus(age.reported());
-    String silence = "no beat from " + node() + " for " + TimeText.span(age.reported());
+    String silence = "no beat from " + node() + " for " + TimeText.age(age.reported());
     String rule = "; with isolation: " + Kebab.of(isolation.action());
     Duration stopped = isolation.stoppedAfter(group.stopTime());
     if (isolates()

@@ -3,9 +3,9 @@ package dev.handoff.tools.acceptance.command;
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInputException;
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.init.cost.Cost;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.Acceptance;
@@ -148,7 +148,7 @@ public final class AcceptanceCommand extends BaseCommand {
     err()
         .printf(
             "It takes about %s. Everything is removed afterwards.%n",
-            DurationFormat.describe(site.expected()));
+            TimeText.span(site.expected()));
     err()
         .printf(
             Locale.ROOT,

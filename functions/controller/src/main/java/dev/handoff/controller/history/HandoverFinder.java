@@ -1,10 +1,10 @@
-package dev.handoff.status.report;
+package dev.handoff.controller.history;
 
+import dev.handoff.controller.history.Handover.Outcome;
+import dev.handoff.controller.history.Handover.Timing;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.HandoverBegun;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.status.report.Handover.Outcome;
-import dev.handoff.status.report.Handover.Timing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
-package dev.handoff.status.report;
+package dev.handoff.controller.history;
 
-import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.events.Cause;
+import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -69,6 +69,11 @@ public record Handover(
     return from != null && cause.isUnplanned();
   }
 
+  /** Returns whether the group, or a part of it, started on the new owner. */
+  public boolean reachedItsNode() {
+    return outcome == Outcome.MOVED || outcome == Outcome.INCOMPLETE;
+  }
+
   /** Returns a one-line summary. */
   public String describe() {
     String what =
@@ -80,7 +85,7 @@ public record Handover(
           case START_FAILED -> "did not start on " + to;
           case OVERTAKEN -> "was to go to " + to;
         };
-    String time = course == null ? "" : " in " + DurationFormat.describe(course.serve());
+    String time = course == null ? "" : " in " + TimeText.span(course.serve());
     return "%s: %s%s (%s)".formatted(group, what, time, cause.describe());
   }
 }
