@@ -18,8 +18,6 @@ public final class Questions {
   private static final Path FILE =
       Path.of(System.getProperty("basedir", "")).resolve("target/iam-questions.jsonl");
 
-  private static boolean started;
-
   private Questions() {}
 
   /**
@@ -34,11 +32,8 @@ public final class Questions {
     query.add("policies", gson.toJsonTree(policies));
     query.addProperty("allowed", allowed);
     try {
-      if (!started) {
-        Files.createDirectories(FILE.getParent());
-        Files.deleteIfExists(FILE);
-        started = true;
-      }
+      // Appends, because the two levels of tests run in different JVMs.
+      Files.createDirectories(FILE.getParent());
       Files.writeString(FILE, query + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException("a question cannot be kept", e);

@@ -234,7 +234,7 @@ final class AcceptanceSite {
       }
     }
     throw new InvalidInputException(
-        "there is no %s in %s; './mvnw package -DskipTests' builds it, or name one with %s"
+        "there is no %s in %s; './mvnw package -Prelease -DskipTests' builds it, or name one with %s"
             .formatted(pattern, built, option));
   }
 
