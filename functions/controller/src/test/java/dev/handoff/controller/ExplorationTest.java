@@ -55,6 +55,6 @@ class ExplorationTest {
     System.out.printf(
         "%s: %d states within %d troubles, %d steps%n",
         cluster, explorer.states(), DEPTH, explorer.steps());
-    assertTrue(explorer.states() > Trouble.values().length, "hardly anything happens");
+    assertTrue(explorer.states() > DEPTH * Trouble.values().length / 2, "hardly anything happens");
   }
 }

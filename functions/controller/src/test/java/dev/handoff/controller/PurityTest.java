@@ -49,6 +49,7 @@ class PurityTest {
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
               "dev.handoff.controller..",
+              "dev.handoff.config",
               "dev.handoff.events..",
               "dev.handoff.placement..",
               "java.lang..",

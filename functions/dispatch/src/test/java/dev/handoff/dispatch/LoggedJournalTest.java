@@ -34,9 +34,9 @@ class LoggedJournalTest extends JournalContract {
 
     assertEquals(
         "{\"level\":\"info\",\"event\":\"journal\",\"request\":\"request-1\",\"cluster\":\"web\","
-            + "\"entry\":\"web-3-mjve7pff\",\"details\":{\"type\":\"handover-begun\",\"group\":\"front\","
+            + "\"details\":{\"type\":\"handover-begun\",\"group\":\"front\","
             + "\"from\":\"n1\",\"to\":\"n2\",\"epoch\":3,"
-            + "\"cause\":{\"type\":\"node-silent\",\"node\":\"n1\"}}}",
+            + "\"cause\":{\"type\":\"node-silent\",\"node\":\"n1\"}},\"entry\":\"web-3-mjve7pff\"}",
         lines.getFirst());
   }
 }
