@@ -2,11 +2,13 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.testing.Slow;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** One of the few simulations that have as many clusters as a company. */
+@Slow
 class CrowdTest {
 
   private static final long SEED = 5754;

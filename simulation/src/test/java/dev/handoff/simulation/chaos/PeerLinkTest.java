@@ -19,6 +19,7 @@ import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
+import dev.handoff.testing.Slow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cases of docs/explanation/peer-link.md, with the production loop and controller. */
+@Slow
 class PeerLinkTest extends ScriptedCluster {
 
   private static final String SPEC =

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.handoff.simulation.invariant.History;
+import dev.handoff.testing.Slow;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
+@Slow
 class ReplayTest {
 
   private static final int SEEDS = 6;
