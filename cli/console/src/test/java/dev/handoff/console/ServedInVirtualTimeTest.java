@@ -6,6 +6,7 @@ import dev.handoff.console.status.StatusCommand;
 import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.status.dashboard.SimulatedClient;
+import dev.handoff.testing.Slow;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares status and the dashboard with a client each second, for every row of
  * docs/reference/faults.md.
  */
+@Slow
 final class ServedInVirtualTimeTest {
   private int answeredFor;
   private int looks;

@@ -38,9 +38,13 @@ public final class TimeText {
     return count + " " + unit + (count < 10 && rest > 0 ? " " + rest + " " + smallerUnit : "");
   }
 
-  /** Returns a {@link #span} in whole seconds, for a time that grows while it is being read. */
+  /** Returns a {@link #span} in one whole unit, for a time that changes while it is being read. */
   public static String age(Duration time) {
-    return span(time.truncatedTo(ChronoUnit.SECONDS));
+    ChronoUnit unit = time.toSeconds() < 100 ? ChronoUnit.SECONDS : ChronoUnit.MINUTES;
+    if (time.toMinutes() >= 100) {
+      unit = time.toHours() < 48 ? ChronoUnit.HOURS : ChronoUnit.DAYS;
+    }
+    return span(time.truncatedTo(unit));
   }
 
   /** Returns the time left, such as {@code in 59 min}. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Failures that followed each other faster than simulated services start. */
+@Slow
 class QuickFailuresTest {
 
   private static final Duration STARTED = Duration.ofSeconds(7);

@@ -23,6 +23,7 @@ import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.LocalStreaming;
 import dev.handoff.oci.local.Principal;
 import dev.handoff.oci.local.Vcn;
+import dev.handoff.testing.Slow;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how doctor reports each problem on Oracle Cloud. */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Slow
 final class OciDoctorTest {
 
   private static final String NAME = "handoff";
