@@ -38,13 +38,10 @@ public final class TimeText {
     return count + " " + unit + (count < 10 && rest > 0 ? " " + rest + " " + smallerUnit : "");
   }
 
-  /** Returns a {@link #span} in one whole unit, for a time that changes while it is being read. */
+  /** Returns the first whole unit of a {@link #span}, for a time that changes while it is being read. */
   public static String age(Duration time) {
-    ChronoUnit unit = time.toSeconds() < 100 ? ChronoUnit.SECONDS : ChronoUnit.MINUTES;
-    if (time.toMinutes() >= 100) {
-      unit = time.toHours() < 48 ? ChronoUnit.HOURS : ChronoUnit.DAYS;
-    }
-    return span(time.truncatedTo(unit));
+    String[] words = span(time.truncatedTo(ChronoUnit.SECONDS)).split(" ", -1);
+    return words[0] + " " + words[1];
   }
 
   /** Returns the time left, such as {@code in 59 min}. */

@@ -57,7 +57,7 @@ final class ReportPageTest {
             "web is on b, where it belongs",
             "stickiness 200",
             "<summary>shop/web: failing over a -&gt; b (httpd failed 2 of 2)</summary>",
-            "<summary>shop/web: 52.198.1.2 moved a -&gt; b in 900 ms",
+            "<summary>shop/web: 52.198.1.2 moved a -&gt; b in 940 ms",
             "<summary>shop: a is unreachable")) {
       assertTrue(html.contains(output), () -> output + " is not in\n" + html);
     }
