@@ -37,6 +37,36 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <!-- DynamoDB and the credentials of the instance's role. Both SDKs are optional, so that
+           the lab and the simulation run without them; the packages and the command add them. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>dynamodb</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <!-- The beacon has its own HTTP client. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Signs requests to Oracle Cloud, and gets the instance's token. -->
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-common</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- The HTTP client with which Oracle's SDK asks for that token. -->
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>
@@ -122,12 +152,6 @@
           <groupId>dev.handoff</groupId>
           <artifactId>events</artifactId>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- The signer of AWS's own SDK, which ours has to agree with. -->
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>http-auth-aws</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -25,6 +25,32 @@
       <artifactId>node-beacon</artifactId>
     </dependency>
     <dependency>
+      <!-- This and the next two are the beacon's optional SDKs. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>dynamodb</artifactId>
+      <exclusions>
+        <!-- The beacon has its own HTTP client. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Signs requests to Oracle Cloud, and gets the instance's token. -->
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-common</artifactId>
+    </dependency>
+    <dependency>
+      <!-- The HTTP client with which Oracle's SDK asks for that token. -->
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
+    </dependency>
+    <dependency>
       <!-- Writes the packages, and is not part of them. -->
       <groupId>org.eclipse.packager</groupId>
       <artifactId>packager-rpm</artifactId>

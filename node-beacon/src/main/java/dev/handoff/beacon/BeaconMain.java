@@ -9,6 +9,7 @@ import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.log.BeaconLog;
 import dev.handoff.beacon.metrics.MetricsSocket;
+import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.beacon.transport.Transport;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -121,6 +122,7 @@ public final class BeaconMain {
       return null;
     }
     HostHeader.allow();
+    StoreHttp.disableDnsCache();
     return switch (ConfigReader.read(Path.of(args.getLast()), System.getenv())) {
       case ConfigResult.Invalid invalid -> {
         invalid.problems().forEach(problem -> errors.accept(problem.toString()));

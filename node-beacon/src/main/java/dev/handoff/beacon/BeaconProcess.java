@@ -36,14 +36,6 @@ import org.slf4j.event.Level;
  */
 public final class BeaconProcess {
 
-  /**
-   * Delay of the full GC that releases unused heap. It runs soon after startup, which leaves most
-   * of the garbage, and then rarely. It takes tens of milliseconds.
-   */
-  private static final long FIRST_COLLECTION_NANOS = Duration.ofMinutes(1).toNanos();
-
-  private static final long NEXT_COLLECTION_NANOS = Duration.ofHours(1).toNanos();
-
   private static final long LOG_TRIM_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -62,7 +54,6 @@ public final class BeaconProcess {
   /** How far the loop's clock is ahead of Java's. */
   private volatile long aheadNanos;
 
-  private long nextCollectionNanos;
   private long nextLogTrimNanos;
 
   /**
@@ -107,7 +98,6 @@ public final class BeaconProcess {
   }
 
   private void run(BeaconLoop loop, Meter meter) throws InterruptedException {
-    nextCollectionNanos = clock.nowNanos() + FIRST_COLLECTION_NANOS;
     boolean running = true;
     while (running) {
       running = step(loop, meter);
@@ -129,10 +119,6 @@ public final class BeaconProcess {
     if (nowNanos >= nextLogTrimNanos) {
       Background.run(state::trimLogs);
       nextLogTrimNanos = nowNanos + LOG_TRIM_INTERVAL_NANOS;
-    }
-    if (nowNanos > nextCollectionNanos) {
-      Runtime.getRuntime().gc();
-      nextCollectionNanos = nowNanos + NEXT_COLLECTION_NANOS;
     }
     return actions.isEmpty() || !(actions.getLast() instanceof Action.Exit);
   }

@@ -104,8 +104,9 @@ public final class Assembly {
     }
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
-    // For gson and snakeyaml, java.sql and java.desktop are optional.
-    Runtime25.link(List.of("java.base"), home.resolve("runtime"));
+    // Only Oracle's SDK needs more than java.base.
+    Runtime25.link(
+        List.of("java.base", "java.logging", "java.naming", "java.xml"), home.resolve("runtime"));
     writeClassList("aws");
     writeClassList("oci");
   }

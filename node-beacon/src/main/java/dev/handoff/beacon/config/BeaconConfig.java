@@ -68,7 +68,7 @@ public record BeaconConfig(
      * A DynamoDB table.
      *
      * @param table the full name, for example {@code handoff-nodes}
-     * @param endpoint null: the regional AWS endpoint, with the domain from the instance metadata
+     * @param endpoint null: the region's endpoint, as the SDK knows it
      * @param paths network interfaces to try, in order; empty: use the machine's routing
      */
     record DynamoDb(

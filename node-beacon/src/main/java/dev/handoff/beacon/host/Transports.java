@@ -13,7 +13,7 @@ import dev.handoff.beacon.transport.oci.OciTransport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Creates the configured transport. */
+/** Creates the configured transport. A cloud's SDK is loaded only if its transport is used. */
 public final class Transports {
 
   private Transports() {}
@@ -30,7 +30,7 @@ public final class Transports {
         String key = given == null ? config.cluster() + "/" + config.node() : given;
         yield new HttpTransport(http.url(), http.token(), key);
       }
-      case TransportConfig.DynamoDb dynamo -> DynamoDbTransport.open(config, dynamo);
+      case TransportConfig.DynamoDb dynamo -> DynamoDbTransport.open(config, dynamo, log);
       case OciConfig oci -> OciTransport.open(config, oci, log);
     };
   }

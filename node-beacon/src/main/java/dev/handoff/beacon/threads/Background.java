@@ -13,7 +13,7 @@ import java.util.concurrent.FutureTask;
  * a minute. Thread-safe.
  *
  * <p>These are platform threads. The beacon has few tasks at a time, and a virtual thread needs
- * about twice as many wake-ups for each of them; see docs/engineering/footprint.md.
+ * about twice as many wake-ups for each of them.
  */
 public final class Background {
 

@@ -1,26 +1,25 @@
 package dev.handoff.beacon.transport;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.TreeMap;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One HTTP exchange over the JDK's own connections, which are kept open between calls. Small on
- * purpose: every other client costs the beacon 10 to 20 MB.
- */
+/** One HTTP exchange over the JDK's own connections, which are kept open between calls. */
 public final class HttpCall {
 
   /** Larger than any valid response: a DynamoDB item is at most 400 KB. */
-  private static final int MAX_BYTES = 1 << 20;
+  public static final int MAX_BYTES = 1 << 20;
 
   private HttpCall() {}
 
@@ -28,21 +27,26 @@ public final class HttpCall {
   public static final class TooLargeException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    TooLargeException() {
-      super("an answer of more than " + MAX_BYTES + " bytes");
+    TooLargeException(int maxBytes) {
+      super("an answer of more than " + maxBytes + " bytes");
     }
   }
 
   /**
+   * The limits of an exchange.
+   *
+   * @param connect how long to wait for a connection
+   * @param read how long to wait for the server's next bytes
+   * @param maxBytes the largest body that is read
+   */
+  record CallLimits(Duration connect, Duration read, int maxBytes) {}
+
+  /**
    * The server's answer, whatever its status.
    *
-   * @param headers returns the value for a name
+   * @param headers by name, ignoring case
    */
-  public record Response(int status, String body, Function<String, @Nullable String> headers) {
-
-    Response(int status, String body) {
-      this(status, body, _ -> null);
-    }
+  public record Response(int status, String body, Map<String, List<String>> headers) {
 
     public boolean isOk() {
       return status == 200;
@@ -50,7 +54,8 @@ public final class HttpCall {
 
     /** Returns the value of a header, ignoring case, or null. */
     public @Nullable String header(String name) {
-      return headers.apply(name);
+      List<String> values = headers.get(name);
+      return values == null ? null : values.getFirst();
     }
   }
 
@@ -64,7 +69,7 @@ public final class HttpCall {
   public static Response send(
       String method, URI url, Map<String, List<String>> headers, String body, Duration timeout)
       throws IOException {
-    return send(method, url, headers, body, timeout, null);
+    return send(method, url, headers, body, new CallLimits(timeout, timeout, MAX_BYTES), null);
   }
 
   /**
@@ -77,19 +82,15 @@ public final class HttpCall {
       URI url,
       Map<String, List<String>> headers,
       String body,
-      Duration timeout,
+      CallLimits limits,
       @Nullable SSLSocketFactory sockets)
       throws IOException {
-    if ("https".equals(url.getScheme())) {
-      CompactTrustManager.install();
-    }
     HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
     if (sockets != null && connection instanceof HttpsURLConnection tls) {
       tls.setSSLSocketFactory(sockets);
     }
-    int millis = Math.toIntExact(timeout.toMillis());
-    connection.setConnectTimeout(millis);
-    connection.setReadTimeout(millis);
+    connection.setConnectTimeout(Math.toIntExact(limits.connect.toMillis()));
+    connection.setReadTimeout(Math.toIntExact(limits.read.toMillis()));
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
     connection.setRequestMethod(method);
@@ -100,7 +101,8 @@ public final class HttpCall {
       connection.setDoOutput(true); // Not streamed, because the body of a 401 would be unreadable.
       connection.getOutputStream().write(bytes);
     }
-    return answer(connection);
+    int status = connection.getResponseCode();
+    return new Response(status, body(connection, status, limits.maxBytes), headers(connection));
   }
 
   /** Returns the {@code Host} header for this URL, for signing. */
@@ -111,20 +113,41 @@ public final class HttpCall {
   }
 
   /** Reads the answer to its end, so that the connection can be used again. */
-  private static Response answer(HttpURLConnection connection) throws IOException {
-    int status = connection.getResponseCode();
+  private static String body(HttpURLConnection connection, int status, int maxBytes)
+      throws IOException {
     InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
     if (stream == null) {
-      return new Response(status, "", connection::getHeaderField);
+      return "";
     }
     try (stream) {
-      byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES) {
-        connection.disconnect();
-        throw new TooLargeException();
+      ByteArrayOutputStream body = new ByteArrayOutputStream();
+      byte[] buffer = new byte[4096];
+      for (int count = stream.read(buffer); count >= 0; count = stream.read(buffer)) {
+        body.write(buffer, 0, count);
+        if (body.size() > maxBytes) {
+          connection.disconnect();
+          throw new TooLargeException(maxBytes);
+        }
+        // An answer that trickles in never reaches the read timeout. The AWS SDK's timer then
+        // interrupts this thread, which a socket alone would ignore.
+        if (Thread.currentThread().isInterrupted()) {
+          connection.disconnect();
+          throw new InterruptedIOException("the answer took too long");
+        }
       }
-      return new Response(
-          status, new String(bytes, StandardCharsets.UTF_8), connection::getHeaderField);
+      return body.toString(StandardCharsets.UTF_8);
     }
+  }
+
+  private static Map<String, List<String>> headers(HttpURLConnection connection) {
+    Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    connection
+        .getHeaderFields()
+        .forEach((name, values) -> {
+          if (name != null) { // The status line has no name.
+            headers.put(name, values);
+          }
+        });
+    return headers;
   }
 }

@@ -35,10 +35,6 @@ final class InterfaceFailover {
     this.nanos = nanos;
   }
 
-  int count() {
-    return interfaces.size();
-  }
-
   /**
    * Tries each interface until one gets a response.
    *
@@ -52,6 +48,9 @@ final class InterfaceFailover {
         worked(path);
         return answer;
       } catch (IOException e) {
+        if (!StoreHttp.mayBeThePath(e)) {
+          throw e;
+        }
         if (failure == null) {
           failure = new IOException("by " + interfaces.get(path) + ": " + e, e);
         } else {

@@ -9,9 +9,9 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wall clock of a cloud's services, learned from the {@code Date} of their answers. Both clouds
- * refuse a request that was signed more than five minutes off their own time. A node with a wrong
- * clock must not be cut off for that.
+ * The wall clock of Oracle's services, learned from the {@code Date} of their answers. They refuse
+ * a request that was signed more than five minutes off their own time. A node whose clock jumps can
+ * then use its token until that ends.
  */
 public final class ServerClock implements InstantSource {
 

@@ -37,7 +37,7 @@ import java.util.concurrent.Executors;
 public final class Footprint {
 
   private static final String LINK = "+link";
-  private static final String PASSWORD = "changeit";
+  static final String PASSWORD = "changeit";
   private static final Duration BEAT = Duration.ofSeconds(1);
   private static final Duration WARM_UP = Duration.ofSeconds(20);
 
@@ -95,8 +95,7 @@ public final class Footprint {
   }
 
   /** Trusts the runtime's default CAs, as in the cloud, plus the store's. */
-  private static String trusting(Path keys, String java)
-      throws IOException, GeneralSecurityException {
+  static String trusting(Path keys, String java) throws IOException, GeneralSecurityException {
     Path authorities = Path.of(java).resolveSibling("../lib/security/cacerts").normalize();
     KeyStore trust = KeyStore.getInstance(authorities.toFile(), (char[]) null);
     KeyStore own = KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray());
@@ -236,7 +235,7 @@ public final class Footprint {
    * A key pair for {@code localhost}, made by the JDK's own tool; its certificate serves as that of
    * an instance, too.
    */
-  private static Path withKeys(Path file)
+  static Path withKeys(Path file)
       throws IOException, InterruptedException, GeneralSecurityException {
     Process keytool =
         new ProcessBuilder(
@@ -251,7 +250,7 @@ public final class Footprint {
                 "-dname",
                 "CN=localhost, OU=opc-tenant:ocid1.tenancy.oc1..t",
                 "-ext",
-                "san=dns:localhost",
+                "san=dns:localhost,dns:" + FaultyCloud.NAME,
                 "-storetype",
                 "PKCS12",
                 "-storepass",

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.handoff.beacon.transport.oci.SecurityTokens;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -50,6 +51,9 @@ final class Stores {
   /** It appears in the orders once it is started. */
   final QuietPeer peer = new QuietPeer();
 
+  /** How long the next tokens of Oracle's identity service last. */
+  volatile Duration tokenLifetime = Duration.ofHours(1);
+
   Stores(Plan plan) {
     this.plan = plan;
   }
@@ -67,6 +71,18 @@ final class Stores {
 
   /** As DynamoDB and as Oracle Cloud, with TLS. */
   HttpServer withTls(Path keyStore, String password) throws IOException, GeneralSecurityException {
+    HttpsServer server = HttpsServer.create(loopback(), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(tls(keyStore, password)));
+    return asClouds(server);
+  }
+
+  /** As DynamoDB and as Oracle Cloud, without TLS. */
+  HttpServer withoutTls() throws IOException {
+    return asClouds(HttpServer.create(loopback(), 0));
+  }
+
+  static SSLContext tls(Path keyStore, String password)
+      throws IOException, GeneralSecurityException {
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(keyStore)) {
       keys.load(in, password.toCharArray());
@@ -76,13 +92,15 @@ final class Stores {
     managers.init(keys, password.toCharArray());
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(managers.getKeyManagers(), null, null);
-    HttpsServer server = HttpsServer.create(loopback(), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    return tls;
+  }
+
+  private HttpServer asClouds(HttpServer server) {
     server.createContext("/", this::answerAsDynamoDb);
     server.createContext("/20180418/", this::answerAsStreaming);
     server.createContext("/20181201/", exchange -> reply(exchange, 202, "", Map.of()));
     server.createContext("/n/", this::answerAsObjectStorage);
-    server.createContext("/v1/x509", exchange -> reply(exchange, token()));
+    server.createContext("/v1/x509", this::answerAsIdentityService);
     return started(server);
   }
 
@@ -226,20 +244,20 @@ final class Stores {
     }
   }
 
-  /** A token for an hour. */
-  private static String token() {
-    String claims =
-        "{\"exp\": %d}".formatted(Instant.now().plus(Duration.ofHours(1)).getEpochSecond());
-    return "{\"token\": \"e30.%s.c2ln\"}".formatted(base64(claims));
+  private void answerAsIdentityService(HttpExchange exchange) throws IOException {
+    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    JsonObject request = JsonParser.parseString(body).getAsJsonObject();
+    String token = SecurityTokens.issue(request, Instant.now().plus(tokenLifetime));
+    reply(
+        exchange,
+        200,
+        "{\"token\": \"%s\"}".formatted(token),
+        Map.of("Content-Type", "application/json"));
   }
 
   private static String pem(String label, byte[] der) {
     return "-----BEGIN %1$s-----%n%2$s%n-----END %1$s-----%n"
         .formatted(label, Base64.getMimeEncoder().encodeToString(der));
-  }
-
-  private static String base64(String text) {
-    return Base64.getUrlEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String holder(String name, String attribute, String text) {

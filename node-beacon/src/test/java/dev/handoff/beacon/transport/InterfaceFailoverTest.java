@@ -8,12 +8,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class InterfaceFailoverTest {
 
-  private static final Response ANSWER = new Response(200, "{}");
+  private static final Response ANSWER = new Response(200, "{}", Map.of());
 
   private final Set<String> broken = new HashSet<>();
   private final List<String> tried = new ArrayList<>();

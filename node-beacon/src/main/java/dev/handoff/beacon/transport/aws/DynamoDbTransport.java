@@ -1,12 +1,9 @@
 package dev.handoff.beacon.transport.aws;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.loop.PeerBeat;
-import dev.handoff.beacon.transport.ServerClock;
-import dev.handoff.beacon.transport.StoreHttp;
+import dev.handoff.beacon.transport.PeerBeats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.aws.NodeTable.Batch;
@@ -16,12 +13,12 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import java.net.URI;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
  * Stores beats in a DynamoDB table. The node's role may write only under the node's key. Orders and
@@ -54,8 +51,8 @@ public final class DynamoDbTransport implements Transport {
   /**
    * @param key of this node's items
    */
-  DynamoDbTransport(DynamoDbCall call, String table, NodeKey key) {
-    this.table = new NodeTable(call, table);
+  DynamoDbTransport(DynamoDbClient client, String table, NodeKey key) {
+    this.table = new NodeTable(client, table);
     this.key = key;
   }
 
@@ -63,44 +60,22 @@ public final class DynamoDbTransport implements Transport {
    * Opens the transport without sending any request.
    *
    * @param config the configuration that contains {@code dynamo}
+   * @param log receives problems that are not returned to the caller, from many threads
    */
-  public static DynamoDbTransport open(BeaconConfig config, TransportConfig.DynamoDb dynamo) {
-    ServerClock clock = new ServerClock(InstantSource.system());
-    URI endpoint = dynamo.endpoint();
-    String key = config.key();
-    return switch (dynamo.credentials()) {
-      case BeaconConfig.Credentials.Static fixed -> {
-        AwsKeys keys = new AwsKeys(fixed.accessKey(), fixed.secretKey(), fixed.sessionToken());
-        String own = key == null ? config.cluster() + "/" + config.node() : key;
-        yield open(
-            dynamo,
-            new CachedValue<>(() -> requireNonNull(endpoint)),
-            () -> keys,
-            clock,
-            () -> own);
-      }
-      case BeaconConfig.Credentials.Instance instance -> {
-        InstanceMetadata metadata = new InstanceMetadata(instance.metadata(), clock);
-        yield open(
-            dynamo,
-            new CachedValue<>(
-                () -> endpoint == null ? metadata.dynamoDb(dynamo.region()) : endpoint),
-            metadata,
-            clock,
-            key == null ? NodeKey.ofInstance(metadata) : () -> key);
-      }
-    };
+  public static DynamoDbTransport open(
+      BeaconConfig config, TransportConfig.DynamoDb dynamo, Logger log) {
+    return new DynamoDbTransport(
+        BeaconSdk.dynamoDb(dynamo, log), dynamo.table(), key(config, dynamo));
   }
 
-  private static DynamoDbTransport open(
-      TransportConfig.DynamoDb config,
-      CachedValue<URI> endpoint,
-      Credentials credentials,
-      ServerClock clock,
-      NodeKey key) {
-    StoreHttp http = new StoreHttp(config.paths());
-    return new DynamoDbTransport(
-        new DynamoDbCall(endpoint, config.region(), credentials, http, clock), config.table(), key);
+  private static NodeKey key(BeaconConfig config, TransportConfig.DynamoDb dynamo) {
+    String given = config.key();
+    if (given != null) {
+      return () -> given;
+    }
+    return dynamo.credentials() instanceof BeaconConfig.Credentials.Instance instance
+        ? NodeKey.ofInstance(new InstanceMetadata(instance.metadata()))
+        : () -> config.cluster() + "/" + config.node();
   }
 
   @Override
@@ -124,8 +99,8 @@ public final class DynamoDbTransport implements Transport {
   }
 
   /**
-   * Reads the orders together with the peers' beats. If a peer's item is too large or access is
-   * denied, reads only the orders.
+   * Reads the orders together with the peers' beats. If that fails for any reason, reads only the
+   * orders: a peer controls its item, and must not be able to cut this node off with it.
    */
   private Reply acknowledged(ItemKey orders, List<Plan.Peer> peers)
       throws StoreUnavailableException {
@@ -137,7 +112,10 @@ public final class DynamoDbTransport implements Transport {
     Batch batch;
     try {
       batch = table.read(keys);
-    } catch (Refusal _) {
+    } catch (StoreUnavailableException _) {
+      return acknowledged(orders, List.of());
+    }
+    if (batch.unread().contains(orders)) {
       return acknowledged(orders, List.of());
     }
     Orders found = orders(orders, batch);
@@ -186,13 +164,9 @@ public final class DynamoDbTransport implements Transport {
     List<PeerBeat> beats = new ArrayList<>();
     for (Plan.Peer peer : peers) {
       String json = batch.text(new ItemKey(peer.key(), "beat"), "beat");
-      try {
-        if (json != null) {
-          Beat beat = Json.read(json, Beat.class);
-          beats.add(new PeerBeat(peer.key(), beat.boot(), beat.sequence()));
-        }
-      } catch (MalformedMessageException _) {
-        // Skipped.
+      PeerBeat beat = json == null ? null : PeerBeats.read(peer.key(), json);
+      if (beat != null) {
+        beats.add(beat);
       }
     }
     return beats;

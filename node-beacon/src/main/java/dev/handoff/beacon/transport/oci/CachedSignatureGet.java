@@ -43,7 +43,7 @@ final class CachedSignatureGet {
         && Duration.between(known.at, now).abs().compareTo(SIGNATURE_TTL) < 0) {
       return known;
     }
-    Signed fresh = new Signed(key, now, RequestSignature.headers(request, key, now));
+    Signed fresh = new Signed(key, now, key.sign(request, now));
     last = fresh;
     return fresh;
   }

@@ -1,249 +1,200 @@
 package dev.handoff.beacon.transport.oci;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import com.oracle.bmc.auth.InstancePrincipalsAuthenticationDetailsProvider;
+import com.oracle.bmc.model.BmcException;
+import com.oracle.bmc.util.CircuitBreakerUtils;
+import dev.handoff.beacon.config.OciConfig;
+import dev.handoff.beacon.transport.HttpCall;
 import dev.handoff.beacon.transport.HttpCall.Response;
+import dev.handoff.beacon.transport.RenewedCredentials;
 import dev.handoff.beacon.transport.ServerClock;
-import dev.handoff.beacon.transport.StoreHttp;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.PrivateKey;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Instance principal authentication. Uses the certificate from the metadata service to get a token
- * for a session key from the identity service, and signs calls with that key.
- *
- * <p>The token is renewed in the background {@link #RENEWAL_MARGIN} before it expires, so no beat
- * waits for it. A failed renewal is retried, and the old token is used while it is valid. The token
- * survives a beacon restart.
+ * The instance's own identity. Oracle's SDK exchanges the instance's certificate for a token and a
+ * session key; {@link RenewedCredentials} keeps that off the path of beats. The token survives a
+ * restart of the beacon.
  */
 final class InstancePrincipal implements OciCredentials {
 
+  /** How long before its end a token is renewed. */
   static final Duration RENEWAL_MARGIN = Duration.ofMinutes(5);
-  static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
-  private static final int BITS = 2048;
-  private static final Base64.Encoder BASE64 = Base64.getEncoder();
+  /** Leaves a slow machine time for a key pair, and the margin time for several attempts. */
+  static final Duration FETCH_TIMEOUT = Duration.ofMinutes(1);
 
-  private final Sources sources;
-  private final ServerClock clock;
-  private final Executor executor;
+  /** Longer than any token lasts, so the SDK renews it. */
+  private static final Duration ALWAYS = Duration.ofDays(365);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
+  private static final int NOT_AUTHENTICATED = 401;
+
+  /**
+   * The SDK's HTTP client would warn that the beacon's runtime has no classes for images. The field
+   * keeps the logger, and with it its level, from being collected.
+   */
+  private static final java.util.logging.Logger JERSEY_PROVIDERS =
+      java.util.logging.Logger.getLogger("org.glassfish.jersey.message.internal.MessagingBinders");
+
+  static {
+    JERSEY_PROVIDERS.setLevel(Level.SEVERE);
+  }
+
+  private final OciConfig.Identity.Instance config;
+  private final @Nullable SessionTokenCache cache;
   private final Logger log;
-  private final AtomicReference<@Nullable KeyPair> unused = new AtomicReference<>();
-  private volatile @Nullable Session session;
-  private volatile Attempt last = new Attempt(Instant.MIN, null);
-  private boolean renewing;
-  private boolean cacheChecked;
+  private final RenewedCredentials<SigningKey> keys;
+
+  private volatile @Nullable InstancePrincipalsAuthenticationDetailsProvider sdk;
+  private volatile @Nullable SigningKey fetched;
+  private volatile @Nullable SigningKey refused;
+
+  /** Whether the SDK has a key pair for which it got no token. A new one costs a second of CPU. */
+  private volatile boolean hasUnusedPair;
 
   /**
-   * Dependencies.
+   * Creates the principal without sending any request.
    *
-   * @param metadata the instance metadata service
-   * @param federation the identity service, for example {@code
-   *     https://auth.eu-frankfurt-1.oraclecloud.com}
-   * @param pairs generates key pairs
-   * @param kept persists tokens across restarts; null: no cache
+   * @param cache keeps the token for the next beacon; null: none
+   * @param fetchTimeout after this time a renewal is given up, and later tried again
    */
-  record Sources(
-      URI metadata,
-      URI federation,
-      StoreHttp http,
-      Supplier<KeyPair> pairs,
-      @Nullable SessionTokenCache kept) {}
-
-  /** A token with its key and renewal time. */
-  private record Session(SigningKey key, Instant renewal, Instant end) {}
-
-  /** The latest attempt to get a token. The failure is null on success. */
-  private record Attempt(Instant at, @Nullable IOException failure) {}
-
-  /**
-   * @param clock decides when a token expires; corrected by responses
-   * @param host runs background renewals and logs their errors
-   */
-  InstancePrincipal(Sources sources, ServerClock clock, HostEnvironment host) {
-    this.sources = sources;
-    this.clock = clock;
-    this.executor = host.background();
+  InstancePrincipal(
+      OciConfig.Identity.Instance config,
+      @Nullable SessionTokenCache cache,
+      Duration fetchTimeout,
+      HostEnvironment host) {
+    this.config = config;
+    this.cache = cache;
     this.log = host.log();
+    this.keys = new RenewedCredentials<>(this::fetch, cached(), fetchTimeout, host.nanos(), log);
   }
 
   @Override
   public SigningKey get() throws IOException {
-    Session known = session;
-    Instant now = clock.instant();
-    if (known == null || !now.isBefore(known.end)) {
-      return renewedNow(known, last);
-    }
-    if (!now.isBefore(known.renewal) && tryBeginRenewal(now)) {
-      executor.execute(this::renewInBackground);
-    }
-    return known.key;
+    return keys.get();
   }
 
-  /** Renews a token that may have been revoked, unless it was just issued. */
+  /** Has the next fetch replace a token that may have been revoked. */
   @Override
-  public synchronized boolean refused(SigningKey key) {
-    Session known = session;
-    if (known == null || !known.key.equals(key)) {
-      return true;
-    }
-    if (isTooSoon(clock.instant())) {
-      return false;
-    }
+  public boolean refused(SigningKey key) throws IOException {
+    refused = key;
+    return !keys.awaitFetch().equals(key);
+  }
+
+  private SigningKey fetch() throws IOException {
+    SigningKey known = fetched;
     try {
-      renew();
-      return true;
-    } catch (IOException e) {
-      log.warn("the instance's token was refused, and there is no other: " + e.getMessage());
-      return false;
-    }
-  }
-
-  /** Renews one at a time. A caller that waited for a failed attempt does not retry. */
-  private synchronized SigningKey renewedNow(@Nullable Session before, Attempt seen)
-      throws IOException {
-    Session known = session;
-    if (known != null && !known.equals(before)) {
-      return known.key;
-    }
-    Session found = known == null ? found() : null;
-    if (found != null) {
-      session = found;
-      return found.key;
-    }
-    Attempt newest = last;
-    if (!newest.equals(seen) && newest.failure != null) {
-      throw new IOException(newest.failure.getMessage(), newest.failure);
-    }
-    return renew().key;
-  }
-
-  /** Returns the previous beacon's session if it is still valid, or null. */
-  private @Nullable Session found() {
-    SessionTokenCache kept = sources.kept;
-    if (kept == null || cacheChecked) {
-      return null;
-    }
-    cacheChecked = true;
-    try {
-      SessionTokenCache.Content content = kept.read();
-      return content == null || !clock.instant().isBefore(content.token().expires())
-          ? null
-          : session(content.token(), content.key());
-    } catch (IOException e) {
-      log.warn("the cached instance token cannot be used: " + e.getMessage());
-      return null;
-    }
-  }
-
-  private void keep(SecurityToken token, PrivateKey key) {
-    if (sources.kept != null) {
-      try {
-        sources.kept.write(new SessionTokenCache.Content(token, key));
-      } catch (IOException e) {
-        log.warn("the instance's token cannot be kept for the next start: " + e);
+      InstancePrincipalsAuthenticationDetailsProvider provider = sdk();
+      Duration margin = known != null && known.equals(refused) ? ALWAYS : RENEWAL_MARGIN;
+      boolean newPair = !hasUnusedPair;
+      hasUnusedPair = true;
+      String id = "ST$" + provider.refreshIfExpiringWithin(margin, newPair);
+      hasUnusedPair = false;
+      if (known != null && known.id().equals(id)) {
+        return known;
       }
+      try (InputStream pem = provider.getPrivateKey()) {
+        return keep(new SigningKey(id, new String(pem.readAllBytes(), StandardCharsets.UTF_8)));
+      }
+    } catch (BmcException e) {
+      throw new IOException(config.federation() + " gave no token: " + why(e), e);
+    } catch (RuntimeException e) {
+      throw new IOException("Oracle's SDK got no token: " + RenewedCredentials.rootCause(e), e);
     }
   }
 
-  private synchronized boolean tryBeginRenewal(Instant now) {
-    if (renewing || isTooSoon(now)) {
-      return false;
+  private InstancePrincipalsAuthenticationDetailsProvider sdk() throws IOException {
+    InstancePrincipalsAuthenticationDetailsProvider provider = sdk;
+    if (provider == null) {
+      requireMetadataService();
+      provider =
+          InstancePrincipalsAuthenticationDetailsProvider.builder()
+              .metadataBaseUrl(config.metadata() + "/opc/v2/")
+              .federationEndpoint(config.federation().toString())
+              .detectEndpointRetries(0)
+              .timeoutForEachRetry(Math.toIntExact(TIMEOUT.toMillis()))
+              .circuitBreakerConfigurator(CircuitBreakerUtils.getNoCircuitBreakerConfiguration())
+              .build();
+      sdk = provider;
     }
-    renewing = true;
-    return true;
+    return provider;
   }
 
-  private boolean isTooSoon(Instant now) {
-    return now.isBefore(last.at.plus(RETRY_INTERVAL));
-  }
-
-  private void renewInBackground() {
+  /**
+   * At boot the beacon may start before the metadata service can be reached. The SDK would then
+   * sleep for 30 s, and the node would send no beat for that long.
+   */
+  private void requireMetadataService() throws IOException {
+    URI url = URI.create(config.metadata() + "/opc/v2/identity/cert.pem");
+    Map<String, List<String>> headers = Map.of("Authorization", List.of("Bearer Oracle"));
+    Response answer;
     try {
-      renew();
+      answer = HttpCall.send("GET", url, headers, "", TIMEOUT);
     } catch (IOException e) {
-      log.warn("the instance's token is not renewed yet: " + e.getMessage());
-    } finally {
-      ended();
+      throw new IOException("the metadata service at " + url + " does not answer: " + e, e);
     }
-  }
-
-  private synchronized void ended() {
-    renewing = false;
-  }
-
-  private Session renew() throws IOException {
-    KeyPair given = unused.getAndSet(null);
-    KeyPair keys = given == null ? sources.pairs.get() : given;
-    try {
-      SecurityToken token = token(keys);
-      Session fresh = session(token, keys.getPrivate());
-      session = fresh;
-      last = new Attempt(clock.instant(), null);
-      keep(token, keys.getPrivate());
-      return fresh;
-    } catch (IOException e) {
-      unused.set(keys); // Generating a key pair costs a second of CPU.
-      last = new Attempt(clock.instant(), e);
-      throw e;
-    }
-  }
-
-  private SecurityToken token(KeyPair keys) throws IOException {
-    InstanceCertificate certificate = InstanceCertificate.of(sources.metadata);
-    OciRequest request =
-        OciRequest.post(
-            URI.create(sources.federation + "/v1/x509"), requestBody(certificate, keys));
-    OciCall call = new OciCall(sources.http, OciCredentials.fixed(certificate.key()), clock);
-    Response answer = call.send(request);
     if (!answer.isOk()) {
-      throw new IOException(
-          "the identity service gave no token: " + request.url() + ": " + OciCall.refusal(answer));
+      throw new IOException("the metadata service at " + url + " answered " + answer.status());
     }
-    return SecurityToken.of(answer.body());
   }
 
-  private Session session(SecurityToken token, PrivateKey key) {
-    Instant now = clock.instant();
-    Duration lifetime = Duration.between(now, token.expires());
-    Duration half = lifetime.dividedBy(2);
-    Duration early = RENEWAL_MARGIN.compareTo(half) < 0 ? RENEWAL_MARGIN : half;
-    return new Session(
-        new SigningKey("ST$" + token.text(), key), token.expires().minus(early), token.expires());
+  private String why(BmcException failure) {
+    if (failure.getStatusCode() < 0) {
+      return RenewedCredentials.rootCause(failure);
+    }
+    return failure.getStatusCode()
+        + (" " + failure.getServiceCode() + ": " + failure.getUnmodifiedMessage())
+        + (failure.getStatusCode() == NOT_AUTHENTICATED ? clockAdvice() : "");
   }
 
-  private static String requestBody(InstanceCertificate certificate, KeyPair keys) {
-    JsonArray intermediates = new JsonArray();
-    intermediates.add(certificate.intermediate());
-    JsonObject requestBody = new JsonObject();
-    requestBody.addProperty("certificate", certificate.certificate());
-    requestBody.addProperty("publicKey", BASE64.encodeToString(keys.getPublic().getEncoded()));
-    requestBody.add("intermediateCertificates", intermediates);
-    requestBody.addProperty("purpose", "DEFAULT");
-    requestBody.addProperty("fingerprintAlgorithm", "SHA256");
-    return requestBody.toString();
-  }
-
-  /** Generates a key pair for the identity service. */
-  static KeyPair pair() {
+  /**
+   * The SDK dates its request for a token by the machine's clock, and offers no way to correct it.
+   * The refusal does not name that cause, so this compares the clock with the service's.
+   */
+  private String clockAdvice() {
+    ServerClock service = new ServerClock(InstantSource.system());
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(BITS);
-      return generator.generateKeyPair();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("RSA is not available", e);
+      service.adjust(
+          HttpCall.send("GET", config.federation(), Map.of(), "", TIMEOUT).header("date"));
+    } catch (IOException _) {
+      return "";
     }
+    Duration skew = Duration.between(Instant.now(), service.instant()).abs();
+    return skew.compareTo(MAX_CLOCK_SKEW) < 0
+        ? ""
+        : "; this machine's clock is %d s off: synchronize it".formatted(skew.toSeconds());
+  }
+
+  private @Nullable SigningKey cached() {
+    try {
+      return cache == null ? null : cache.read();
+    } catch (IOException e) {
+      log.warn("the cached instance token cannot be used: {}", e.getMessage());
+      return null;
+    }
+  }
+
+  private SigningKey keep(SigningKey key) {
+    fetched = key;
+    try {
+      if (cache != null) {
+        cache.write(key);
+      }
+    } catch (IOException e) {
+      log.warn("the instance's token cannot be kept for the next start", e);
+    }
+    return key;
   }
 }

@@ -51,7 +51,7 @@ final class OciCall {
   /**
    * Sends a request with a custom timeout.
    *
-   * @param timeout connect and read timeout
+   * @param timeout how long to wait for the answer
    */
   Response send(OciRequest request, Duration timeout) throws IOException {
     return send(key ->
@@ -117,7 +117,7 @@ final class OciCall {
   }
 
   private Map<String, List<String>> signed(OciRequest request, SigningKey key) {
-    return all(RequestSignature.headers(request, key, clock.instant()), request.headers());
+    return all(key.sign(request, clock.instant()), request.headers());
   }
 
   private static Map<String, List<String>> all(

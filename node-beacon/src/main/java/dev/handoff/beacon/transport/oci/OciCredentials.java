@@ -3,40 +3,24 @@ package dev.handoff.beacon.transport.oci;
 import dev.handoff.beacon.config.OciConfig;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the key for each request, because an instance token lasts less than an hour. */
 interface OciCredentials {
 
   /**
-   * Returns a valid key, and the same object while it stays valid.
+   * Returns the latest key.
    *
    * @throws IOException if none is available
    */
   SigningKey get() throws IOException;
 
   /**
-   * Reports that a service rejected this key. Blocks while it gets a new one.
+   * Reports that a service rejected this key. May block for some seconds while it gets a new one.
    *
    * @return whether {@link #get} now returns a new key
    */
-  boolean refused(SigningKey key);
-
-  /** A key that never changes. */
-  static OciCredentials fixed(SigningKey key) {
-    return new OciCredentials() {
-      @Override
-      public SigningKey get() {
-        return key;
-      }
-
-      @Override
-      public boolean refused(SigningKey refused) {
-        return false;
-      }
-    };
-  }
+  boolean refused(SigningKey key) throws IOException;
 
   /** The API key of a user, read when it is first needed. */
   static OciCredentials of(OciConfig.Identity.ApiKey user) {
@@ -48,8 +32,8 @@ interface OciCredentials {
         if (known == null) {
           try {
             String id = user.tenancy() + "/" + user.user() + "/" + user.fingerprint();
-            known = new SigningKey(id, Pem.of(Files.readString(user.keyFile())).rsaKey());
-          } catch (GeneralSecurityException e) {
+            known = new SigningKey(id, Files.readString(user.keyFile()));
+          } catch (IOException e) {
             throw new IOException(user.keyFile() + ": " + e.getMessage(), e);
           }
         }

@@ -87,11 +87,7 @@ public final class OciTransport implements Transport {
         switch (config.identity()) {
           case OciConfig.Identity.ApiKey user -> OciCredentials.of(user);
           case OciConfig.Identity.Instance own ->
-              new InstancePrincipal(
-                  new InstancePrincipal.Sources(
-                      own.metadata(), own.federation(), http, InstancePrincipal::pair, kept),
-                  clock,
-                  here);
+              new InstancePrincipal(own, kept, InstancePrincipal.FETCH_TIMEOUT, here);
         };
     OciCall call = new OciCall(http, credentials, clock);
     OciConfig.Function function = config.function();

@@ -4,13 +4,12 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.HttpCall;
 import dev.handoff.beacon.transport.HttpCall.Response;
+import dev.handoff.beacon.transport.PeerBeats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
-import dev.handoff.events.Beat;
-import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -241,7 +240,8 @@ final class PeerStream {
       long found = newest.get("offset").getAsLong();
       if (found > offset) {
         offset = found;
-        beat = beat(newest.get("value").getAsString());
+        beat =
+            newest.get("value") instanceof JsonPrimitive value ? beat(value.getAsString()) : null;
       }
     }
     Position after = new Position(before.request, before.since, offset, beat, before.searched);
@@ -254,9 +254,8 @@ final class PeerStream {
   private @Nullable PeerBeat beat(String value) {
     try {
       String json = new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8);
-      Beat beat = Json.read(json, Beat.class);
-      return new PeerBeat(key, beat.boot(), beat.sequence());
-    } catch (IllegalArgumentException | MalformedMessageException _) {
+      return PeerBeats.read(key, json);
+    } catch (IllegalArgumentException _) {
       return null; // No evidence.
     }
   }

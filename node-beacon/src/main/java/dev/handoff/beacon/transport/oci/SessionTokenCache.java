@@ -1,21 +1,17 @@
 package dev.handoff.beacon.transport.oci;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves a token and its key in a file for the next beacon. Getting new ones takes a second of CPU,
+ * Saves a token and its key in a file for the next beacon. Getting new ones takes seconds of CPU,
  * during which the node sends no beats. The file adds no risk, because any local process can query
  * the metadata service. It is valid for one boot only, because a machine cloned from this disk has
  * another identity.
@@ -28,7 +24,7 @@ final class SessionTokenCache {
   private final String boot;
 
   /** The file's content. */
-  record Content(SecurityToken token, PrivateKey key) {}
+  record SavedSession(String boot, String id, String pem) {}
 
   /**
    * @param boot id of the machine's boot
@@ -53,21 +49,13 @@ final class SessionTokenCache {
    *
    * @throws IOException if the file is corrupt
    */
-  @Nullable Content read() throws IOException {
+  @Nullable SigningKey read() throws IOException {
     try {
-      JsonObject kept = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
-      if (!kept.getAsJsonPrimitive("boot").getAsString().equals(boot)) {
-        return null;
-      }
-      return new Content(
-          SecurityToken.of(kept.toString()),
-          Pem.of(kept.getAsJsonPrimitive("key").getAsString()).rsaKey());
+      SavedSession saved = Json.read(Files.readString(file), SavedSession.class);
+      return saved.boot.equals(boot) ? new SigningKey(saved.id, saved.pem) : null;
     } catch (NoSuchFileException _) {
       return null;
-    } catch (JsonParseException
-        | IllegalStateException
-        | NullPointerException
-        | GeneralSecurityException e) {
+    } catch (MalformedMessageException e) {
       throw new IOException(file + " is damaged", e);
     }
   }
@@ -77,21 +65,12 @@ final class SessionTokenCache {
    *
    * @throws IOException if the write fails
    */
-  void write(Content content) throws IOException {
-    JsonObject kept = new JsonObject();
-    kept.addProperty("boot", boot);
-    kept.addProperty("token", content.token().text());
-    kept.addProperty("key", pem(content.key()));
+  void write(SigningKey key) throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".next");
     Files.deleteIfExists(next);
     Files.createFile(
         next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(next, kept.toString());
+    Files.writeString(next, Json.write(new SavedSession(boot, key.id(), key.pem())));
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-  }
-
-  private static String pem(PrivateKey key) {
-    String base64 = Base64.getEncoder().encodeToString(key.getEncoded());
-    return "-----BEGIN PRIVATE KEY-----\n" + base64 + "\n-----END PRIVATE KEY-----\n";
   }
 }

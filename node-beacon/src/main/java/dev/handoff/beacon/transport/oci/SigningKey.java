@@ -1,19 +1,116 @@
 package dev.handoff.beacon.transport.oci;
 
-import java.security.PrivateKey;
+import com.oracle.bmc.auth.BasicAuthenticationDetailsProvider;
+import com.oracle.bmc.http.signing.DefaultRequestSigner;
+import com.oracle.bmc.http.signing.RequestSigner;
+import dev.handoff.beacon.transport.HttpCall;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A private key and its id.
- *
- * @param id by which the service finds the public key: {@code TENANCY/USER/FINGERPRINT}, {@code
- *     TENANCY/fed-x509-sha256/FINGERPRINT} or {@code ST$TOKEN}
- * @param key an RSA key
- */
-record SigningKey(String id, PrivateKey key) {
+/** A private key and its id, with the SDK's signer for them. Immutable. */
+final class SigningKey {
+
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
+          .withZone(ZoneOffset.UTC);
+
+  private final String id;
+  private final String pem;
+  private final RequestSigner signer;
+
+  /**
+   * Reads a key.
+   *
+   * @param id by which the service finds the public key: {@code TENANCY/USER/FINGERPRINT} or {@code
+   *     ST$TOKEN}
+   * @param pem an RSA key without a password
+   * @throws IOException if it is no such key
+   */
+  SigningKey(String id, String pem) throws IOException {
+    this.id = id;
+    this.pem = pem;
+    try {
+      this.signer = DefaultRequestSigner.createRequestSigner(new Details());
+    } catch (RuntimeException _) {
+      // The SDK's exception may quote the key.
+      throw new IOException("not an RSA key as PEM without a password");
+    }
+  }
+
+  String id() {
+    return id;
+  }
+
+  String pem() {
+    return pem;
+  }
+
+  /**
+   * Returns the signed headers of a request.
+   *
+   * @param now a service refuses a date that is more than five minutes off its own
+   */
+  Map<String, List<String>> sign(OciRequest request, Instant now) {
+    Map<String, List<String>> headers = new HashMap<>();
+    headers.put("date", List.of(DATE.format(now)));
+    // The SDK would sign an explicit port 443, which the connection does not send.
+    headers.put("host", List.of(HttpCall.host(request.url())));
+    String body = request.body().isEmpty() ? null : request.body();
+    if (body != null) {
+      headers.put("content-type", List.of("application/json"));
+    }
+    signer
+        .signRequest(request.url(), request.method(), headers, body)
+        .forEach((name, value) -> headers.put(name, List.of(value)));
+    return headers;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof SigningKey key && id.equals(key.id) && pem.equals(key.pem);
+  }
+
+  @Override
+  public int hashCode() {
+    return id.hashCode();
+  }
 
   /** Keeps the token out of logs: it is a secret. */
   @Override
   public String toString() {
     return "SigningKey[" + id.substring(0, Math.min(id.length(), 3)) + "…]";
+  }
+
+  private final class Details implements BasicAuthenticationDetailsProvider {
+    @Override
+    public String getKeyId() {
+      return id;
+    }
+
+    @Override
+    public InputStream getPrivateKey() {
+      return new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Deprecated
+    @Override
+    public @Nullable String getPassPhrase() {
+      return null;
+    }
+
+    @Override
+    public char @Nullable [] getPassphraseCharacters() {
+      return null;
+    }
   }
 }

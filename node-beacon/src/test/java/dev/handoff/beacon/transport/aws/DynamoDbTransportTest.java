@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromS;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.config.BeaconConfig.Credentials;
+import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
-import dev.handoff.beacon.transport.ServerClock;
-import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.events.Beat;
@@ -25,7 +24,6 @@ import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.requests.AwsRequestRecorder;
 import java.net.URI;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,38 +33,40 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.slf4j.helpers.NOPLogger;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.BillingMode;
+import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
+import software.amazon.awssdk.services.dynamodb.model.KeyType;
+import software.amazon.awssdk.services.dynamodb.model.ResourceInUseException;
 
 /** Against DynamoDB Local, with the table that the controller uses too. */
 class DynamoDbTransportTest {
 
   /** The test's own credentials. Its requests are not recorded. */
   private static final Credentials TEST =
-      () -> new AwsKeys(AwsRequestRecorder.TEST, "secret", null);
+      new Credentials.Static(AwsRequestRecorder.TEST, "secret", null);
 
   private static final String INSTANCES = "arn:aws:ec2:eu-central-1:1:instance/";
 
   private static LocalDynamoDb dynamo;
-  private static DynamoDbCall call;
+  private static DynamoDbClient client;
 
   private String node;
 
   /** With the credentials of the node's instance. */
-  private DynamoDbCall nodeCall;
+  private DynamoDbClient nodeClient;
 
   private DynamoDbTransport transport;
 
   @BeforeAll
   static void opensTheStore() throws Exception {
     dynamo = new LocalDynamoDb();
-    call = call(dynamo.endpoint(), new ServerClock(InstantSource.system()));
-    createTable(
-        """
-        {"TableName": "nodes", "BillingMode": "PAY_PER_REQUEST",
-         "AttributeDefinitions": [{"AttributeName": "node", "AttributeType": "S"},
-                                  {"AttributeName": "kind", "AttributeType": "S"}],
-         "KeySchema": [{"AttributeName": "node", "KeyType": "HASH"},
-                       {"AttributeName": "kind", "KeyType": "RANGE"}]}\
-        """);
+    client = client(dynamo.endpoint(), TEST);
+    createTable();
   }
 
   @AfterAll
@@ -77,12 +77,8 @@ class DynamoDbTransportTest {
   @BeforeEach
   void takesANodeOfItsOwn(TestInfo test) {
     node = INSTANCES + test.getDisplayName();
-    nodeCall =
-        call(
-            dynamo.endpoint(),
-            new ServerClock(InstantSource.system()),
-            () -> new AwsKeys("node", "secret", node));
-    transport = new DynamoDbTransport(nodeCall, "nodes", () -> node);
+    nodeClient = client(dynamo.endpoint(), new Credentials.Static("node", "secret", node));
+    transport = new DynamoDbTransport(nodeClient, "nodes", () -> node);
   }
 
   @Test
@@ -118,7 +114,7 @@ class DynamoDbTransportTest {
     AtomicBoolean known = new AtomicBoolean();
     DynamoDbTransport early =
         new DynamoDbTransport(
-            nodeCall,
+            nodeClient,
             "nodes",
             () -> {
               if (!known.getAndSet(true)) {
@@ -137,10 +133,10 @@ class DynamoDbTransportTest {
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(beat));
 
-    JsonObject item = item("beat");
+    Map<String, AttributeValue> item = item("beat");
     assertEquals(Json.write(beat), text(item, "beat"));
     assertEquals("node", text(item, "by"));
-    assertTrue(!item.has("urgent"), item::toString);
+    assertTrue(!item.containsKey("urgent"), item::toString);
   }
 
   @Test
@@ -150,7 +146,7 @@ class DynamoDbTransportTest {
 
     transport.publish(Beats.beat(2, false));
 
-    assertTrue(!item("beat").has("urgent"));
+    assertTrue(!item("beat").containsKey("urgent"));
   }
 
   @Test
@@ -196,6 +192,23 @@ class DynamoDbTransportTest {
         transport.exchange(Beats.beat(1, false), List.of(new Plan.Peer("b", INSTANCES + "flood")));
 
     assertEquals(Optional.of(new Reply.Acknowledged(orders, null)), reply);
+  }
+
+  @Test
+  void readsAPeersBeatWithoutTheRestOfItsItem() {
+    String peer = INSTANCES + "padded";
+    put(
+        Map.of(
+            "node", fromS(peer),
+            "kind", fromS("beat"),
+            "beat", fromS(Json.write(Beats.beat(7, false))),
+            "padding", fromS("x".repeat(SdkOverStoreHttp.MAX_BATCH_BYTES))));
+
+    Optional<Reply> reply =
+        transport.exchange(Beats.beat(1, false), List.of(new Plan.Peer("b", peer)));
+
+    List<PeerBeat> peers = List.of(new PeerBeat(peer, "boot", 7));
+    assertEquals(Optional.of(new Reply.Acknowledged(null, peers)), reply);
   }
 
   @Test
@@ -249,7 +262,7 @@ class DynamoDbTransportTest {
 
   @Test
   void namesTheErrorOfARefusal() {
-    DynamoDbTransport lost = new DynamoDbTransport(nodeCall, "absent-nodes", () -> node);
+    DynamoDbTransport lost = new DynamoDbTransport(nodeClient, "absent-nodes", () -> node);
 
     Reply.Failed reply = assertInstanceOf(Reply.Failed.class, lost.publish(Beats.beat(1, false)));
 
@@ -261,79 +274,62 @@ class DynamoDbTransportTest {
   @Test
   void reportsAStoreThatDoesNotAnswer() {
     URI nobody = URI.create("http://127.0.0.1:1");
-    ServerClock clock = new ServerClock(InstantSource.system());
-    DynamoDbTransport lost = new DynamoDbTransport(call(nobody, clock), "nodes", () -> node);
+    DynamoDbTransport lost = new DynamoDbTransport(client(nobody, TEST), "nodes", () -> node);
 
     Reply.Failed reply = assertInstanceOf(Reply.Failed.class, lost.publish(Beats.beat(1, false)));
 
-    assertTrue(reply.detail().contains("UpdateItem at " + nobody), reply::detail);
+    assertTrue(reply.detail().startsWith("UpdateItem failed: " + nobody), reply::detail);
   }
 
-  private static DynamoDbCall call(URI endpoint, ServerClock clock) {
-    return call(endpoint, clock, TEST);
+  private static DynamoDbClient client(URI endpoint, Credentials credentials) {
+    return BeaconSdk.dynamoDb(
+        new TransportConfig.DynamoDb("nodes", "eu-central-1", endpoint, credentials, List.of()),
+        NOPLogger.NOP_LOGGER);
   }
 
-  private static DynamoDbCall call(URI endpoint, ServerClock clock, Credentials credentials) {
-    return new DynamoDbCall(
-        new CachedValue<>(() -> endpoint),
-        "eu-central-1",
-        credentials,
-        new StoreHttp(List.of()),
-        clock);
+  private static void put(String node, String kind, String attribute, String text) {
+    put(Map.of("node", fromS(node), "kind", fromS(kind), attribute, fromS(text)));
   }
 
-  private static void put(String node, String kind, String attribute, String text)
-      throws StoreUnavailableException {
-    JsonObject item = new JsonObject();
-    Map.of("node", node, "kind", kind, attribute, text)
-        .forEach((name, value) -> {
-          JsonObject string = new JsonObject();
-          string.addProperty("S", value);
-          item.add(name, string);
-        });
-    JsonObject input = new JsonObject();
-    input.addProperty("TableName", "nodes");
-    input.add("Item", item);
-    call.send("PutItem", input);
+  private static void put(Map<String, AttributeValue> item) {
+    client.putItem(request -> request.tableName("nodes").item(item));
   }
 
-  private JsonObject item(String kind) throws StoreUnavailableException {
-    return call.send("GetItem", key(kind)).getAsJsonObject("Item");
+  private Map<String, AttributeValue> item(String kind) {
+    Map<String, AttributeValue> key = Map.of("node", fromS(node), "kind", fromS(kind));
+    return client.getItem(request -> request.tableName("nodes").key(key)).item();
   }
 
-  private JsonObject key(String kind) {
-    JsonObject key = new JsonObject();
-    JsonObject name = new JsonObject();
-    name.addProperty("S", node);
-    key.add("node", name);
-    JsonObject sort = new JsonObject();
-    sort.addProperty("S", kind);
-    key.add("kind", sort);
-    JsonObject input = new JsonObject();
-    input.addProperty("TableName", "nodes");
-    input.add("Key", key);
-    return input;
-  }
-
-  private static String text(JsonObject item, String attribute) {
-    return item.getAsJsonObject(attribute).get("S").getAsString();
+  private static String text(Map<String, AttributeValue> item, String attribute) {
+    return requireNonNull(item.get(attribute)).s();
   }
 
   /** The first call of a cold DynamoDB Local may take longer than a beacon waits. */
-  private static void createTable(String json) throws StoreUnavailableException {
-    JsonObject table = JsonParser.parseString(json).getAsJsonObject();
+  private static void createTable() {
     for (int attempt = 1; ; attempt++) {
       try {
-        call.send("CreateTable", table);
+        client.createTable(table ->
+            table
+                .tableName("nodes")
+                .billingMode(BillingMode.PAY_PER_REQUEST)
+                .attributeDefinitions(List.of(textAttribute("node"), textAttribute("kind")))
+                .keySchema(List.of(key("node", KeyType.HASH), key("kind", KeyType.RANGE))));
         return;
-      } catch (Refusal e) {
-        assertTrue(attempt > 1 && e.toString().contains("ResourceInUse"), e::toString);
+      } catch (ResourceInUseException _) {
         return;
-      } catch (StoreUnavailableException e) {
+      } catch (SdkClientException e) {
         if (attempt == 10) {
           throw e;
         }
       }
     }
+  }
+
+  private static AttributeDefinition textAttribute(String name) {
+    return AttributeDefinition.builder().attributeName(name).attributeType("S").build();
+  }
+
+  private static KeySchemaElement key(String name, KeyType type) {
+    return KeySchemaElement.builder().attributeName(name).keyType(type).build();
   }
 }

@@ -11,12 +11,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** A fake of the instance metadata service and the identity service. */
 final class FakeIdentity implements AutoCloseable {
@@ -31,7 +29,7 @@ final class FakeIdentity implements AutoCloseable {
   private String keyId = "";
   private boolean broken;
   private boolean refusing;
-  private @Nullable String fixed;
+  private boolean silent;
 
   /**
    * @param end when the next token expires
@@ -52,23 +50,17 @@ final class FakeIdentity implements AutoCloseable {
     broken = now;
   }
 
+  /** Leaves the next request unanswered, with its connection open. */
+  synchronized void ignoreNextRequest() {
+    silent = true;
+  }
+
   synchronized void refuse(boolean now) {
     refusing = now;
   }
 
-  /** Gives this answer in place of a token. */
-  synchronized void answer(String text) {
-    fixed = text;
-  }
-
   synchronized List<String> tokens() {
     return List.copyOf(tokens);
-  }
-
-  /** The token that a principal gets when it asks now. */
-  String token(InstancePrincipal principal) throws IOException {
-    principal.get();
-    return tokens().getLast();
   }
 
   synchronized JsonObject request() {
@@ -85,6 +77,10 @@ final class FakeIdentity implements AutoCloseable {
   }
 
   private synchronized void handle(HttpExchange exchange) throws IOException {
+    if (silent) {
+      silent = false;
+      return;
+    }
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       String authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
@@ -99,7 +95,7 @@ final class FakeIdentity implements AutoCloseable {
         request = JsonParser.parseString(body).getAsJsonObject();
         Matcher matcher = KEY.matcher(authorization);
         keyId = matcher.find() ? matcher.group(1) : "";
-        reply(exchange, 200, fixed == null ? token() : fixed);
+        reply(exchange, 200, token());
       } else if (!authorization.equals("Bearer Oracle")) {
         reply(exchange, 401, "");
       } else {
@@ -118,19 +114,14 @@ final class FakeIdentity implements AutoCloseable {
   }
 
   private String token() {
-    String claims = "{\"exp\": %d, \"n\": %d}".formatted(end.get().getEpochSecond(), tokens.size());
-    String token =
-        "e30."
-            + Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(claims.getBytes(StandardCharsets.UTF_8))
-            + ".c2ln";
+    String token = SecurityTokens.issue(request, end.get());
     tokens.add(token);
     return "{\"token\": \"%s\"}".formatted(token);
   }
 
   private static void reply(HttpExchange exchange, int status, String body) throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+    exchange.getResponseHeaders().set("Content-Type", "application/json");
     exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
     exchange.getResponseBody().write(bytes);
   }

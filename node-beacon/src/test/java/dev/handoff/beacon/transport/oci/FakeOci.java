@@ -12,6 +12,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.requests.OciRequestRecorder;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -41,7 +42,20 @@ import java.util.function.Predicate;
 final class FakeOci implements AutoCloseable {
 
   static final KeyPair KEYS = keys();
-  static final SigningKey KEY = new SigningKey("tenancy/user/fingerprint", KEYS.getPrivate());
+  static final SigningKey KEY = key("tenancy/user/fingerprint");
+
+  private static final OciCredentials FIXED =
+      new OciCredentials() {
+        @Override
+        public SigningKey get() {
+          return KEY;
+        }
+
+        @Override
+        public boolean refused(SigningKey key) {
+          return false;
+        }
+      };
 
   /** Uses the names in the test configurations. */
   private static final OciRequestRecorder RECORDER =
@@ -131,7 +145,7 @@ final class FakeOci implements AutoCloseable {
   }
 
   OciCall call(InstantSource clock) {
-    return new OciCall(new StoreHttp(List.of()), OciCredentials.fixed(KEY), new ServerClock(clock));
+    return new OciCall(new StoreHttp(List.of()), FIXED, new ServerClock(clock));
   }
 
   /** Injects this response the given number of times. */
@@ -327,6 +341,15 @@ final class FakeOci implements AutoCloseable {
       try (OutputStream out = exchange.getResponseBody()) {
         out.write(bytes);
       }
+    }
+  }
+
+  /** Returns the private one of {@link #KEYS} under this id. */
+  static SigningKey key(String id) {
+    try {
+      return new SigningKey(id, Pems.of("PRIVATE KEY", KEYS.getPrivate().getEncoded()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

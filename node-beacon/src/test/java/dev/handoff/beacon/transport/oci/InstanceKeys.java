@@ -7,7 +7,6 @@ import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -41,14 +40,6 @@ record InstanceKeys(X509Certificate x509, PrivateKey privateKey) {
     } catch (CertificateEncodingException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  String certificate() {
-    return Base64.getEncoder().encodeToString(der());
-  }
-
-  String intermediate() {
-    return certificate();
   }
 
   String fingerprint() throws Exception {

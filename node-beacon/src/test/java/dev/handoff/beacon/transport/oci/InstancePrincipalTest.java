@@ -1,69 +1,62 @@
 package dev.handoff.beacon.transport.oci;
 
+import static java.util.Objects.requireNonNull;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.log.RecordedLog;
-import dev.handoff.beacon.transport.ServerClock;
-import dev.handoff.beacon.transport.StoreHttp;
+import dev.handoff.beacon.transport.RenewedCredentials;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.KeyFactory;
-import java.security.KeyPair;
-import java.security.PublicKey;
 import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Queue;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Against a small fake of the metadata service and of the identity service. */
+/** Oracle's SDK against a small fake of the metadata service and of the identity service. */
+@Slow
 class InstancePrincipalTest {
 
-  private static final Duration LASTS = Duration.ofMinutes(20);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir static Path folder;
-
   private static InstanceKeys keys;
 
-  /** Generating a pair takes a second. */
-  private static KeyPair[] pairs;
-
-  private final Queue<Runnable> aside = new ArrayDeque<>();
-  private final List<String> log = new ArrayList<>();
-  private final Instant start = Instant.now();
-  private Instant now = start;
+  private final List<String> log = new CopyOnWriteArrayList<>();
+  private final AtomicLong nanos = new AtomicLong();
+  private volatile Duration lifetime = Duration.ofMinutes(20);
+  @TempDir Path state;
   private FakeIdentity identity;
-  private InstancePrincipal principal;
-  private @Nullable SessionTokenCache kept;
-  private int made;
 
   @BeforeAll
   static void makesACertificate() throws Exception {
     keys = InstanceKeys.generate(folder.resolve("instance.p12"));
-    pairs = new KeyPair[] {InstancePrincipal.pair(), FakeOci.KEYS};
   }
 
   @BeforeEach
   void opensTheServices() throws IOException {
-    identity = new FakeIdentity(keys, () -> now.plus(LASTS));
-    principal = principal(() -> pairs[made++ % pairs.length]);
+    identity = new FakeIdentity(keys, () -> Instant.now().plus(lifetime));
   }
 
   @AfterEach
@@ -72,232 +65,139 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void exchangesCertificateForSessionToken() throws Exception {
-    SigningKey key = principal.get();
+  void signsWithTheKeyForWhichItGotTheToken() throws Exception {
+    SigningKey key = first(principal("boot-1"));
 
-    assertEquals("ST$" + identity.tokens().getLast(), key.id());
-    PublicKey reported =
-        KeyFactory.getInstance("RSA")
-            .generatePublic(
-                new X509EncodedKeySpec(
-                    Base64.getDecoder().decode(identity.request().get("publicKey").getAsString())));
-    byte[] text = {1, 2, 3};
-    Signature signature = Signature.getInstance("SHA256withRSA");
-    signature.initSign(key.key());
-    signature.update(text);
-    byte[] signed = signature.sign();
-    signature.initVerify(reported);
-    signature.update(text);
-    assertTrue(signature.verify(signed));
-  }
+    Map<String, List<String>> headers =
+        key.sign(OciRequest.get(URI.create("https://store.example:443/n?a=b")), Instant.EPOCH);
 
-  @Test
-  void sendsValidTokenRequest() throws Exception {
-    principal.get();
-
-    assertEquals(keys.certificate(), identity.request().get("certificate").getAsString());
-    assertEquals(
-        keys.intermediate(),
-        identity.request().getAsJsonArray("intermediateCertificates").get(0).getAsString());
-    assertEquals("DEFAULT", identity.request().get("purpose").getAsString());
-    assertEquals("SHA256", identity.request().get("fingerprintAlgorithm").getAsString());
+    String authorization = requireNonNull(headers.get("authorization")).getFirst();
+    assertTrue(authorization.contains("keyId=\"ST$" + identity.tokens().getLast() + "\""));
+    Signature check = Signature.getInstance("SHA256withRSA");
+    check.initVerify(SecurityTokens.sessionKey(identity.request()));
+    check.update(
+        "date: Thu, 01 Jan 1970 00:00:00 GMT\n(request-target): get /n?a=b\nhost: store.example"
+            .getBytes(StandardCharsets.UTF_8));
+    String signature = authorization.replaceAll(".*signature=\"([^\"]+)\".*", "$1");
+    assertTrue(check.verify(Base64.getDecoder().decode(signature)));
     assertEquals(InstanceKeys.TENANCY + "/fed-x509-sha256/" + keys.fingerprint(), identity.keyId());
   }
 
   @Test
-  void cachesTokenUntilNearExpiry() throws Exception {
-    SigningKey first = principal.get();
-    now = start.plus(LASTS).minus(InstancePrincipal.RENEWAL_MARGIN).minusSeconds(2);
+  void keepsATokenThatIsFarFromItsEnd() throws Exception {
+    InstancePrincipal principal = principal("boot-1");
+    SigningKey first = first(principal);
+
+    nanos.addAndGet(RenewedCredentials.CHECK_INTERVAL.toNanos());
+    boolean _ = principal.refused(FakeOci.KEY); // Waits for the check.
 
     assertEquals(first, principal.get());
-    assertEquals(0, aside.size());
-  }
-
-  @Test
-  void renewsTokenInBackground() throws Exception {
-    SigningKey first = principal.get();
-    now = start.plus(LASTS).minus(InstancePrincipal.RENEWAL_MARGIN);
-
-    assertEquals(first, principal.get());
-    assertEquals(first, principal.get());
-    assertEquals(1, aside.size());
-    aside.remove().run();
-
-    assertNotEquals(first, principal.get());
-    assertEquals(List.of(), log);
-  }
-
-  @Test
-  void retriesFailedRenewalAndKeepsOldToken() throws Exception {
-    SigningKey first = principal.get();
-    now = start.plus(LASTS).minus(InstancePrincipal.RENEWAL_MARGIN);
-    identity.breakDown(true);
-
-    assertEquals(first, principal.get());
-    aside.remove().run();
-    assertEquals(first, principal.get());
-    assertEquals(0, aside.size(), "not again at once");
-    now = now.plus(InstancePrincipal.RETRY_INTERVAL);
-    assertEquals(first, principal.get());
-    assertEquals(1, aside.size());
-
-    assertEquals(1, log.size(), log::toString);
-    assertTrue(
-        log.getFirst().startsWith("the instance's token is not renewed yet: "), log::toString);
-  }
-
-  @Test
-  void doesNotSignWithExpiredToken() throws Exception {
-    principal.get();
-    now = start.plus(LASTS);
-    identity.breakDown(true);
-
-    assertThrows(IOException.class, principal::get);
-
-    identity.breakDown(false);
-    assertEquals("ST$" + identity.token(principal), principal.get().id());
-  }
-
-  @Test
-  void aTokenThatIsRefusedIsReplaced() throws Exception {
-    SigningKey first = principal.get();
-    now = now.plus(InstancePrincipal.RETRY_INTERVAL);
-
-    assertTrue(principal.refused(first));
-
-    assertNotEquals(first, principal.get());
-  }
-
-  @Test
-  void aBrandNewTokenIsNotReplaced() throws Exception {
-    SigningKey first = principal.get();
-
-    assertFalse(principal.refused(first));
-
-    assertEquals(first, principal.get());
-  }
-
-  @Test
-  void aTokenThatIsRefusedIsKeptWhereThereIsNoOther() throws Exception {
-    SigningKey first = principal.get();
-    now = now.plus(InstancePrincipal.RETRY_INTERVAL);
-    identity.breakDown(true);
-
-    assertFalse(principal.refused(first));
-
-    assertEquals(first, principal.get());
-    assertEquals(1, log.size(), log::toString);
-  }
-
-  @Test
-  void reportsMissingToken() {
-    identity.refuse(true);
-
-    IOException thrown = assertThrows(IOException.class, principal::get);
-
-    assertEquals(
-        "the identity service gave no token: "
-            + identity.url()
-            + "/v1/x509: 401 NotAuthenticated: who are you",
-        thrown.getMessage());
-  }
-
-  @Test
-  void reportsMalformedToken() {
-    for (String answer : List.of("{}", "{\"token\": \"abc\"}", "{\"token\": \"a.b.c\"}", "")) {
-      identity.answer(answer);
-
-      IOException thrown = assertThrows(IOException.class, principal::get);
-
-      assertEquals("the identity service returned no valid token", thrown.getMessage());
-    }
-  }
-
-  @Test
-  void toStringHidesToken() throws Exception {
-    assertEquals("SigningKey[ST$…]", principal.get().toString());
-  }
-
-  @Test
-  void reusesKeyPairAfterFailure() throws Exception {
-    identity.breakDown(true);
-    assertThrows(IOException.class, principal::get);
-    assertThrows(IOException.class, principal::get);
-    identity.breakDown(false);
-
-    principal.get();
-
-    assertEquals(1, made);
-  }
-
-  @Test
-  void reusesCachedTokenAfterRestart(@TempDir Path state) throws Exception {
-    SigningKey left = keeping(state, "boot-1").get();
-
-    SigningKey found = keeping(state, "boot-1").get();
-
-    assertEquals(left, found);
     assertEquals(1, identity.tokens().size());
-    assertEquals(
-        "rw-------",
-        PosixFilePermissions.toString(
-            Files.getPosixFilePermissions(state.resolve("session.json"))));
   }
 
   @Test
-  void renewsCachedTokenOnTime(@TempDir Path state) throws Exception {
-    SigningKey left = keeping(state, "boot-1").get();
-    now = start.plus(LASTS).minusSeconds(30);
+  void renewsATokenBeforeItEnds() throws Exception {
+    lifetime = InstancePrincipal.RENEWAL_MARGIN.minusSeconds(1);
+    InstancePrincipal principal = principal("boot-1");
 
-    InstancePrincipal next = keeping(state, "boot-1");
-
-    assertEquals(left, next.get());
-    now = start.plus(LASTS).minusSeconds(10);
-    assertEquals(left, next.get());
-    aside.remove().run();
-    assertNotEquals(left, next.get());
+    awaitAnotherKey(principal, first(principal));
   }
 
   @Test
-  void aTokenOfAnotherBootIsNotUsed(@TempDir Path state) throws Exception {
-    SigningKey left = keeping(state, "boot-1").get();
+  void replacesATokenThatWasRefused() throws Exception {
+    InstancePrincipal principal = principal("boot-1");
+    SigningKey first = first(principal);
 
-    assertNotEquals(left, keeping(state, "boot-2").get());
+    assertFalse(principal.refused(first), "not at once, because the token is brand new");
+
+    awaitAnotherKey(principal, first);
   }
 
   @Test
-  void ignoresExpiredCachedToken(@TempDir Path state) throws Exception {
-    SigningKey left = keeping(state, "boot-1").get();
-    now = start.plus(LASTS);
+  void givesUpARenewalThatHangsAndTriesAgain() throws Exception {
+    lifetime = InstancePrincipal.RENEWAL_MARGIN.minusSeconds(1);
+    InstancePrincipal principal = principal("boot-1", Duration.ofSeconds(10));
+    SigningKey first = first(principal);
+    identity.ignoreNextRequest();
 
-    assertNotEquals(left, keeping(state, "boot-1").get());
+    awaitAnotherKey(principal, first);
+
+    assertTrue(
+        log.stream().anyMatch(line -> line.endsWith("no answer within 10 s")), log::toString);
   }
 
   @Test
-  void logsAndReplacesCorruptCache(@TempDir Path state) throws Exception {
-    for (String damage : List.of("{", "{}", "{\"boot\": \"boot-1\"}")) {
-      Files.writeString(state.resolve("session.json"), damage);
-      log.clear();
+  void saysWhyTheIdentityServiceGaveNoToken() {
+    identity.refuse(true);
+    InstancePrincipal principal = principal("boot-1");
 
-      keeping(state, "boot-1").get();
-
-      assertEquals(1, log.size(), log::toString);
-      assertTrue(log.getFirst().startsWith("the cached instance token cannot be used: "));
-    }
-    keeping(state, "boot-1").get();
-    assertEquals(1, log.size(), log::toString);
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() ->
+            assertEquals(
+                "the instance has no credentials yet: %s gave no token: 401 NotAuthenticated: who are you"
+                    .formatted(identity.url()),
+                assertThrows(IOException.class, principal::get).getMessage()));
   }
 
-  private InstancePrincipal keeping(Path folder, String boot) {
-    kept = new SessionTokenCache(folder.resolve("session.json"), boot);
-    return principal(() -> pairs[made++ % pairs.length]);
+  @Test
+  void toStringHidesToken() {
+    assertEquals("SigningKey[ST$…]", FakeOci.key("ST$secret").toString());
   }
 
-  private InstancePrincipal principal(Supplier<KeyPair> source) {
+  @Test
+  void aRestartedBeaconSignsAtOnceWithTheSavedToken() throws Exception {
+    SigningKey left = first(principal("boot-1"));
+    identity.breakDown(true);
+
+    assertEquals(left, principal("boot-1").get());
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
+  }
+
+  @Test
+  void aTokenOfAnotherBootIsNotUsed() throws Exception {
+    new SessionTokenCache(file(), "boot-1").write(FakeOci.KEY);
+    identity.breakDown(true);
+
+    assertThrows(IOException.class, principal("boot-2")::get);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{", "{}", "{\"boot\": \"boot-1\", \"id\": \"a\", \"pem\": \"b\"}"})
+  void logsADamagedCache(String damage) throws Exception {
+    Files.writeString(file(), damage);
+
+    var _ = principal("boot-1");
+
+    assertLinesMatch(List.of("the cached instance token cannot be used: .*"), log);
+  }
+
+  private static SigningKey first(InstancePrincipal principal) {
+    return await().atMost(PATIENCE).ignoreExceptions().until(principal::get, _ -> true);
+  }
+
+  private void awaitAnotherKey(InstancePrincipal principal, SigningKey old) {
+    await()
+        .atMost(PATIENCE)
+        .until(() -> {
+          nanos.addAndGet(RenewedCredentials.CHECK_INTERVAL.toNanos());
+          return !principal.get().equals(old);
+        });
+  }
+
+  private Path file() {
+    return state.resolve("session.json");
+  }
+
+  private InstancePrincipal principal(String boot) {
+    return principal(boot, InstancePrincipal.FETCH_TIMEOUT);
+  }
+
+  private InstancePrincipal principal(String boot, Duration fetchTimeout) {
     return new InstancePrincipal(
-        new InstancePrincipal.Sources(
-            identity.url(), identity.url(), new StoreHttp(List.of()), source, kept),
-        new ServerClock(() -> now),
-        new HostEnvironment(System::nanoTime, aside::add, RecordedLog.into(log)));
+        new OciConfig.Identity.Instance(identity.url(), identity.url()),
+        new SessionTokenCache(file(), boot),
+        fetchTimeout,
+        new HostEnvironment(nanos::get, Runnable::run, RecordedLog.into(log)));
   }
 }

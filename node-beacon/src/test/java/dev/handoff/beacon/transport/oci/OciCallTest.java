@@ -99,7 +99,7 @@ class OciCallTest {
 
   @Test
   void replacesRejectedKeyIfPossible() throws Exception {
-    SigningKey better = new SigningKey("better", FakeOci.KEYS.getPrivate());
+    SigningKey better = FakeOci.key("better");
     SigningKey[] current = {FakeOci.KEY};
     OciCredentials credentials =
         new OciCredentials() {

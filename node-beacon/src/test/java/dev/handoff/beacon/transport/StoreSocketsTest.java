@@ -2,19 +2,21 @@ package dev.handoff.beacon.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.SelfSigned;
+import dev.handoff.beacon.transport.HttpCall.CallLimits;
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.URI;
@@ -23,11 +25,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BoundSocketsTest {
+class StoreSocketsTest {
 
   private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");
 
@@ -37,10 +40,7 @@ class BoundSocketsTest {
 
   @Test
   void aSocketIsBoundToTheInterfacesOwnAddress() throws Exception {
-    try (Socket socket = bound("lo").createSocket()) {
-      assertTrue(socket.isBound());
-      assertEquals(HERE, socket.getLocalAddress());
-    }
+    assertEquals(HERE, sourceOn("lo"));
   }
 
   /** Tests both orders, because Java may list either address first. */
@@ -50,13 +50,9 @@ class BoundSocketsTest {
     ip("add");
     try {
       FloatingAddresses.follow(movingBetweenNodes(SECOND));
-      try (Socket socket = bound("lo").createSocket()) {
-        assertEquals(HERE, socket.getLocalAddress());
-      }
+      assertEquals(HERE, sourceOn("lo"));
       FloatingAddresses.follow(movingBetweenNodes(HERE));
-      try (Socket socket = bound("lo").createSocket()) {
-        assertEquals(SECOND, socket.getLocalAddress());
-      }
+      assertEquals(SECOND, sourceOn("lo"));
     } finally {
       FloatingAddresses.follow(Plans.of("0"));
       ip("del");
@@ -74,7 +70,7 @@ class BoundSocketsTest {
   }
 
   @Test
-  void tlsCallUsesBoundSocket() throws Exception {
+  void tlsOverTheseSocketsAcceptsOnlyTheCertificatesName() throws Exception {
     SSLContext context = SelfSigned.context(folder.resolve("keys.p12"), "localhost");
     HttpsServer server = HttpsServer.create(new InetSocketAddress(HERE, 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(context));
@@ -89,12 +85,18 @@ class BoundSocketsTest {
     server.start();
     try {
       URI url = URI.create("https://localhost:" + server.getAddress().getPort() + "/");
-      BoundSockets bound = new BoundSockets("lo", context.getSocketFactory());
+      StoreSockets bound = new StoreSockets(context.getSocketFactory(), "lo");
+      Duration timeout = Duration.ofSeconds(20);
+      CallLimits limits = new CallLimits(timeout, timeout, HttpCall.MAX_BYTES);
 
-      Response answer = HttpCall.send("GET", url, Map.of(), "", Duration.ofSeconds(20), bound);
+      Response answer = HttpCall.send("GET", url, Map.of(), "", limits, bound);
 
       assertEquals(200, answer.status());
       assertEquals("well", answer.body());
+      URI otherName = URI.create(url.toString().replace("localhost", "127.0.0.1"));
+      assertThrows(
+          SSLHandshakeException.class,
+          () -> HttpCall.send("GET", otherName, Map.of(), "", limits, bound));
     } finally {
       server.stop(0);
     }
@@ -102,13 +104,17 @@ class BoundSocketsTest {
 
   @Test
   void missingInterfaceFailsThePath() {
-    SocketException failure =
-        assertThrows(SocketException.class, () -> bound("nothing0").createSocket());
+    SocketException failure = assertThrows(SocketException.class, () -> sourceOn("nothing0"));
 
     assertEquals("there is no interface nothing0", failure.getMessage());
   }
 
-  private static BoundSockets bound(String networkInterface) {
-    return new BoundSockets(networkInterface, (SSLSocketFactory) SSLSocketFactory.getDefault());
+  private static InetAddress sourceOn(String networkInterface) throws IOException {
+    SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
+    try (ServerSocket server = new ServerSocket(0, 1, HERE);
+        Socket socket = new StoreSockets(tls, networkInterface).createSocket()) {
+      socket.connect(server.getLocalSocketAddress());
+      return socket.getLocalAddress();
+    }
   }
 }

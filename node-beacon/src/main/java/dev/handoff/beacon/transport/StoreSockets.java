@@ -1,0 +1,154 @@
+package dev.handoff.beacon.transport;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses both ends of the connections to one host of a store. TLS on top of them is the JDK's
+ * default, which checks the certificate against the host's name.
+ *
+ * <p>The JDK connects only to the first address of a name. When a zone fails, that address may be
+ * dead while the others work. These sockets prefer an address that has not failed.
+ */
+final class StoreSockets extends SSLSocketFactory {
+
+  /** More than a store's name has at one time. */
+  private static final int MAX_REMEMBERED = 16;
+
+  private final SSLSocketFactory tls;
+  private final @Nullable String networkInterface;
+
+  /** The addresses that have failed, the most recent one last. */
+  private final List<InetAddress> failed;
+
+  private volatile @Nullable InetAddress used;
+
+  /**
+   * @param networkInterface whose own address is the source; null: the machine's routing decides.
+   *     The machine needs a routing rule for that source, which cloud images have
+   */
+  StoreSockets(SSLSocketFactory tls, @Nullable String networkInterface) {
+    this(tls, networkInterface, List.of());
+  }
+
+  private StoreSockets(
+      SSLSocketFactory tls, @Nullable String networkInterface, List<InetAddress> failed) {
+    this.tls = tls;
+    this.networkInterface = networkInterface;
+    this.failed = failed;
+  }
+
+  /**
+   * Returns the sockets to use after a call on these has failed. The JDK pools connections by their
+   * factory, so the idle connections to the dead address are not used again either.
+   */
+  StoreSockets afterFailure() {
+    List<InetAddress> known = new ArrayList<>(failed);
+    InetAddress dead = used;
+    if (dead != null) {
+      known.remove(dead);
+      known.add(dead);
+    }
+    if (known.size() > MAX_REMEMBERED) {
+      known.removeFirst();
+    }
+    return new StoreSockets(tls, networkInterface, known);
+  }
+
+  /** Returns a plain socket, which the JDK connects and then passes back for TLS. */
+  @Override
+  public Socket createSocket() {
+    return new Socket() {
+      @Override
+      public void connect(SocketAddress endpoint, int timeoutMillis) throws IOException {
+        InetSocketAddress first = (InetSocketAddress) endpoint;
+        InetAddress target = target(first);
+        if (networkInterface != null) {
+          bind(new InetSocketAddress(source(networkInterface), 0));
+        }
+        used = target;
+        super.connect(new InetSocketAddress(target, first.getPort()), timeoutMillis);
+      }
+    };
+  }
+
+  @Override
+  public Socket createSocket(Socket connected, String host, int port, boolean close)
+      throws IOException {
+    return tls.createSocket(connected, host, port, close);
+  }
+
+  @Override
+  public Socket createSocket(String host, int port) throws IOException {
+    throw withoutTimeout();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port) throws IOException {
+    throw withoutTimeout();
+  }
+
+  @Override
+  public Socket createSocket(String host, int port, InetAddress local, int localPort)
+      throws IOException {
+    throw withoutTimeout();
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
+      throws IOException {
+    throw withoutTimeout();
+  }
+
+  @Override
+  public String[] getDefaultCipherSuites() {
+    return tls.getDefaultCipherSuites();
+  }
+
+  @Override
+  public String[] getSupportedCipherSuites() {
+    return tls.getSupportedCipherSuites();
+  }
+
+  private static SocketException withoutTimeout() {
+    return new SocketException("a connection to the store needs a timeout");
+  }
+
+  /** Returns an address that has not failed, or else the one whose failure is the oldest. */
+  private InetAddress target(InetSocketAddress first) throws UnknownHostException {
+    if (!first.isUnresolved() && !failed.contains(first.getAddress())) {
+      return first.getAddress();
+    }
+    return Stream.of(InetAddress.getAllByName(first.getHostString()))
+        .min(Comparator.comparingInt(failed::indexOf))
+        .orElseThrow();
+  }
+
+  /** Returns a non-floating address. Java lists addresses in no useful order. */
+  private static InetAddress source(String networkInterface) throws SocketException {
+    NetworkInterface found = NetworkInterface.getByName(networkInterface);
+    if (found == null) {
+      throw new SocketException("there is no interface " + networkInterface);
+    }
+    return found
+        .inetAddresses()
+        .filter(Inet4Address.class::isInstance)
+        .filter(address -> !FloatingAddresses.contains(address))
+        .findFirst()
+        .orElseThrow(
+            () -> new SocketException(networkInterface + " has no IPv4 address of its own"));
+  }
+}

@@ -1,0 +1,177 @@
+package dev.handoff.beacon.footprint;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.handoff.beacon.Plans;
+import dev.handoff.events.Plan;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a beacon on DynamoDB or Oracle Cloud talks to, on loopback and with faults: the store under
+ * the name {@link #NAME} with TLS, the look-up of that name, and the metadata service.
+ */
+public final class FaultyCloud implements AutoCloseable {
+
+  static final String NAME = "store.test";
+
+  /** The key of the node's only peer. */
+  public static final String PEER = "ocid1.stream.oc1.peer";
+
+  /** The address to which the store's name points at first. */
+  public static final String FIRST_ADDRESS = "127.0.0.2";
+
+  private final Path folder;
+  private final Path keys;
+  private final SSLContext tls;
+  private final Stores stores;
+  private final HttpServer storeService;
+  private final HttpServer metadataService;
+  private final FaultyFront store;
+  private final int metadataPort;
+  private final List<FaultyFront> fronts = new ArrayList<>();
+  private @Nullable Process beacon;
+
+  /**
+   * Starts the store, but not yet the metadata service.
+   *
+   * @param keys from {@link #keys}
+   * @param withPeer whether the plan names a peer, whose beats the fake store does not have
+   */
+  public FaultyCloud(Path folder, Path keys, boolean withPeer)
+      throws IOException, GeneralSecurityException {
+    this.folder = folder;
+    this.keys = keys;
+    tls = Stores.tls(keys, Footprint.PASSWORD);
+    stores = new Stores(plan(withPeer));
+    storeService = stores.withoutTls();
+    metadataService = Stores.metadata(keys, Footprint.PASSWORD);
+    store = storeAt(FIRST_ADDRESS, 0);
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      metadataPort = free.getLocalPort();
+    }
+    resolveTo(FIRST_ADDRESS);
+  }
+
+  /** Writes the keys of the store and of the instance into the folder, and returns their file. */
+  public static Path keys(Path folder) throws Exception {
+    return Footprint.withKeys(folder.resolve("keys.p12"));
+  }
+
+  private static Plan plan(boolean withPeer) {
+    return new Plan(
+        "1",
+        "web",
+        "a",
+        BeatSpec.DEFAULT,
+        Isolation.IGNORE,
+        List.of(
+            Plans.group(
+                "front",
+                3,
+                Plans.service(
+                    "web",
+                    new Kind.External(),
+                    Plans.monitor(new Monitor.Check.Command(List.of("/bin/true")))))),
+        List.of(),
+        withPeer ? List.of(new Plan.Peer("b", PEER)) : List.of());
+  }
+
+  /** Returns the store at {@link #FIRST_ADDRESS}. */
+  public FaultyFront store() {
+    return store;
+  }
+
+  /** Serves the same store at another address of loopback. */
+  public void addStoreAt(String address) throws IOException {
+    var _ = storeAt(address, store.port());
+  }
+
+  private FaultyFront storeAt(String address, int port) throws IOException {
+    InetAddress local = InetAddress.ofLiteral(address);
+    return front(tls.getServerSocketFactory().createServerSocket(port, 50, local), storeService);
+  }
+
+  /** Starts the metadata service, whose port was closed until now. */
+  public FaultyFront startMetadata() throws IOException {
+    return front(
+        new ServerSocket(metadataPort, 50, InetAddress.getLoopbackAddress()), metadataService);
+  }
+
+  private FaultyFront front(ServerSocket socket, HttpServer service) {
+    FaultyFront front = new FaultyFront(socket, service.getAddress());
+    fronts.add(front);
+    return front;
+  }
+
+  /** Sets how long the next tokens of Oracle's identity service last. */
+  public void issueTokensFor(Duration lifetime) {
+    stores.tokenLifetime = lifetime;
+  }
+
+  /** Sets the addresses of the store's name, in order. With none, the look-up fails. */
+  public void resolveTo(String... addresses) throws IOException {
+    String hosts =
+        Stream.of(addresses).map(each -> each + " " + NAME + "\n").collect(Collectors.joining());
+    Path next = Files.writeString(folder.resolve("hosts.next"), hosts);
+    Files.move(next, folder.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /**
+   * Starts a beacon.
+   *
+   * @param transport {@code dynamodb} or {@code oci}
+   * @param command starts a beacon, without {@code --config}; the first word is {@code java}
+   */
+  public void startBeacon(String transport, List<String> command)
+      throws IOException, GeneralSecurityException {
+    Path config = Footprint.config(folder, transport, store.port(), metadataPort);
+    Files.writeString(config, Files.readString(config).replace("localhost", NAME));
+    List<String> words = new ArrayList<>(command);
+    words.add(1, Footprint.trusting(keys, command.getFirst()));
+    words.add(1, "-Djdk.net.hosts.file=" + folder.resolve("hosts"));
+    words.addAll(List.of("--config", config.toString()));
+    beacon =
+        new ProcessBuilder(words)
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("beacon.log").toFile())
+            .start();
+  }
+
+  /** Returns how many beats the store has accepted. */
+  public long beats() {
+    return stores.beats();
+  }
+
+  /** Returns the beacon's log so far. */
+  public String log() throws IOException {
+    return Files.readString(folder.resolve("beacon.log"));
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (beacon != null) {
+      var _ = beacon.destroyForcibly().onExit().join();
+    }
+    for (FaultyFront front : fronts) {
+      front.close();
+    }
+    storeService.stop(0);
+    metadataService.stop(0);
+  }
+}
