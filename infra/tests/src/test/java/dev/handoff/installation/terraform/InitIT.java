@@ -31,11 +31,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 import software.amazon.awssdk.regions.Region;
 
 /** Applies the output of {@code handoff init} with the real Terraform to instances on moto. */
 @Requires({Tool.TERRAFORM, Tool.MOTO})
+@Execution(ExecutionMode.CONCURRENT)
 class InitIT {
 
   @TempDir Path folder;

@@ -44,6 +44,8 @@ final class Provider implements AutoCloseable {
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(program(source).toString());
     builder.environment().putAll(environment);
+    // With this variable, the AWS provider fails when a second command configures it.
+    builder.environment().remove("AWS_CA_BUNDLE");
     builder.environment().put("TF_PLUGIN_MAGIC_COOKIE", HANDSHAKE);
     Process process =
         builder.directory(module.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
