@@ -1,5 +1,6 @@
 package dev.handoff.installation;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.groupingBy;
@@ -61,6 +62,15 @@ final class LayoutTest {
   }
 
   @Test
+  void theNamesOfExceptionsEndInException() {
+    classes()
+        .that(DescribedPredicate.describe("extend an exception", LayoutTest::extendsAnException))
+        .should()
+        .haveSimpleNameEndingWith("Exception")
+        .check(product);
+  }
+
+  @Test
   void onlyTheEntryPointsOfTheCloudsShareAPublicName() {
     Map<String, List<JavaClass>> shared =
         product.stream()
@@ -70,6 +80,12 @@ final class LayoutTest {
     shared.values().removeIf(types -> types.size() == 1);
 
     assertEquals(List.of("HandoffFunction"), List.copyOf(shared.keySet()), shared::toString);
+  }
+
+  /** Goes by the name, because archunit.properties saves the time to import the libraries. */
+  private static boolean extendsAnException(JavaClass type) {
+    return type.getAllRawSuperclasses().stream()
+        .anyMatch(parent -> parent.getSimpleName().endsWith("Exception"));
   }
 
   private static DescribedPredicate<JavaClass> areIn(String folder) {
