@@ -23,6 +23,81 @@
       <artifactId>console</artifactId>
     </dependency>
     <dependency>
+      <!-- An acceptance run starts commands on its instances. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>ssm</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- It receives the alerts from a queue. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sqs</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- It reads when EC2 accepted each move. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>cloudtrail</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- It reads the function's log. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>cloudwatchlogs</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- It checks that nothing of the run is left. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>resourcegroupstaggingapi</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- Without it, the SDKs' logger prints three extra lines for each command. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
@@ -123,12 +198,6 @@
           <!-- AWS's own runtime interface client starts the built function as Lambda would. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>aws-lambda-java-runtime-interface-client</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- Reads the queue that is subscribed to the topic. -->
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>sqs</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

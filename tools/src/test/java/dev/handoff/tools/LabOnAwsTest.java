@@ -1,14 +1,9 @@
 package dev.handoff.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.ec2.Ec2Fixture;
-import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Reply;
-import dev.handoff.aws.ec2.Xml;
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.MotoServer;
 import dev.handoff.aws.sns.SubscribedQueue;
 import dev.handoff.cli.ExitCode;
@@ -20,10 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.localstack.LocalStackContainer;
 import org.testcontainers.utility.DockerImageName;
+import software.amazon.awssdk.services.ec2.model.Route;
 
 /**
  * Runs the AWS example scenario on LocalStack if Docker is available, otherwise on moto. Then
@@ -76,11 +69,7 @@ final class LabOnAwsTest {
     try (Ec2Fixture world = new Ec2Fixture(server)) {
       advance(world, "{type: elastic-ip, allocation: %s}".formatted(world.allocation));
 
-      assertEquals(
-          second(world).networkInterface(),
-          items("DescribeAddresses", "AllocationId.1", world.allocation, "addressesSet")
-              .getFirst()
-              .text("networkInterfaceId"));
+      assertEquals(second(world).networkInterface(), world.interfaceOfElasticIp());
     }
   }
 
@@ -91,15 +80,18 @@ final class LabOnAwsTest {
           world, "{type: route, destination: 192.168.1.1/32, tables: %s}".formatted(world.tables));
 
       for (String table : world.tables) {
-        Xml route =
-            items("DescribeRouteTables", "RouteTableId.1", table, "routeTableSet")
+        Route route =
+            world
+                .ec2
+                .describeRouteTables(r -> r.routeTableIds(table))
+                .routeTables()
                 .getFirst()
-                .items("routeSet")
+                .routes()
                 .stream()
-                .filter(each -> each.text("destinationCidrBlock").equals("192.168.1.1/32"))
+                .filter(each -> "192.168.1.1/32".equals(each.destinationCidrBlock()))
                 .findFirst()
                 .orElseThrow();
-        assertEquals(second(world).networkInterface(), route.text("networkInterfaceId"));
+        assertEquals(second(world).networkInterface(), route.networkInterfaceId());
       }
     }
   }
@@ -110,16 +102,16 @@ final class LabOnAwsTest {
       String address = world.privateIp().address();
       advance(world, "{type: private-ip, address: %s}".formatted(address));
 
-      List<Xml> addresses =
-          items(
-                  "DescribeNetworkInterfaces",
-                  "NetworkInterfaceId.1",
-                  Objects.requireNonNull(second(world).networkInterface()),
-                  "networkInterfaceSet")
+      var addresses =
+          world
+              .ec2
+              .describeNetworkInterfaces(
+                  r -> r.networkInterfaceIds(second(world).networkInterface()))
+              .networkInterfaces()
               .getFirst()
-              .items("privateIpAddressesSet");
+              .privateIpAddresses();
       assertTrue(
-          addresses.stream().anyMatch(each -> each.text("privateIpAddress").equals(address)),
+          addresses.stream().anyMatch(each -> each.privateIpAddress().equals(address)),
           addresses::toString);
     }
   }
@@ -181,14 +173,5 @@ final class LabOnAwsTest {
 
   private static NodeSpec second(Ec2Fixture world) {
     return world.spec.nodes().getLast();
-  }
-
-  private List<Xml> items(String action, String parameter, String id, String set) {
-    try (Ec2Query client =
-        new Ec2Query(
-            Ec2Fixture.settings(server), DynamoDbLocalServer.TEST, Duration.ofMinutes(1))) {
-      Reply reply = client.call(action, Map.of(parameter, id));
-      return assertInstanceOf(Reply.Success.class, reply, reply::toString).body().items(set);
-    }
   }
 }

@@ -41,12 +41,12 @@ final class InitOnAwsTest {
   @BeforeAll
   static void createAccount() {
     try (ExistingInstances account = new ExistingInstances(Region.EU_NORTH_1)) {
-      nodes = List.of(account.launch("lb1", Map.of()), account.launch("lb2", Map.of()));
-      String replaced = String.valueOf(account.launch("lb1", Map.of()).instance());
-      account.call("TerminateInstances", Map.of("InstanceId.1", replaced));
-      account.launch("twin", Map.of());
-      foreignIp = account.elasticIp(account.launch("twin", Map.of())).text("publicIp");
-      allocation = account.elasticIp(nodes.getLast()).text("allocationId");
+      nodes = List.of(account.launch("lb1"), account.launch("lb2"));
+      String replaced = String.valueOf(account.launch("lb1").instance());
+      account.ec2.terminateInstances(r -> r.instanceIds(replaced));
+      account.launch("twin");
+      foreignIp = account.elasticIp(account.launch("twin")).publicIp();
+      allocation = account.elasticIp(nodes.getLast()).allocationId();
       table = account.routeTable("private");
       environment =
           Map.of("AWS_ENDPOINT_URL", account.endpoint.toString(), "AWS_REGION", "eu-north-1");

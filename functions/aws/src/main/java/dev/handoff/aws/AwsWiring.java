@@ -9,8 +9,8 @@ import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.ec2.DryRuns;
 import dev.handoff.aws.ec2.Ec2Addresses;
+import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Fence;
-import dev.handoff.aws.ec2.Ec2Query;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.sns.SnsNotifier;
 import dev.handoff.controller.Ports;
@@ -29,11 +29,12 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * Builds the function from its environment. Beans are created lazily: an evaluation that moves
- * nothing needs neither EC2 nor SNS.
+ * Builds the function from its environment. The EC2 client is built at the start, so that no
+ * failover waits for it.
  */
 @Factory
 final class AwsWiring {
@@ -76,27 +77,33 @@ final class AwsWiring {
 
   @Singleton
   @Bean(preDestroy = "close")
-  Ec2Query ec2(AwsSettings settings, AwsCredentialsProvider credentials) {
-    return new Ec2Query(settings, credentials, Ec2Timeouts.DEFAULT.attempt());
+  Ec2Client ec2(AwsClients clients) {
+    return clients.ec2(Ec2Timeouts.DEFAULT.attempt());
+  }
+
+  @Singleton
+  Ec2Calls ec2Calls(Ec2Client ec2, Time time) {
+    return new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time);
   }
 
   @Singleton
   Ports ports(
       AwsSettings settings,
       DynamoDbClient db,
-      Ec2Query ec2,
+      Ec2Calls ec2,
       BeanProvider<SnsClient> sns,
       Time time) {
     Tables tables = new Tables(settings.tables());
     ClusterStore store = new DynamoDbClusterStore(db, tables);
+    DynamoDbNodeChannel channel = new DynamoDbNodeChannel(db, settings, time);
     return new Ports(
         store,
-        new DynamoDbNodeChannel(db, settings, time),
-        new Ec2Addresses(ec2, Ec2Timeouts.DEFAULT, time),
+        channel,
+        Ec2Addresses.of(ec2, settings.tables()),
         new DynamoDbJournal(db, tables),
-        // The first alert creates the SNS client, because it is the slowest bean.
+        // The first alert creates the SNS client: most evaluations send none.
         (topic, alert) -> new SnsNotifier(sns.get()).send(topic, alert),
-        new Ec2Fence(ec2, Ec2Timeouts.DEFAULT, time),
+        new Ec2Fence(ec2, channel::beatAge),
         new DynamoDbFleet(db, tables, store),
         time);
   }
@@ -116,7 +123,7 @@ final class AwsWiring {
   }
 
   @Singleton
-  LambdaResponder responder(Ports ports, Ec2Query ec2, Metrics metrics) {
+  LambdaResponder responder(Ports ports, Ec2Calls ec2, Metrics metrics) {
     return new LambdaResponder(new Dispatcher(ports, new DryRuns(ec2)::of, metrics));
   }
 }

@@ -1,5 +1,6 @@
 package dev.handoff.aws;
 
+import dev.handoff.aws.ec2.Ec2WarmUp;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.decision.Controller;
 import dev.handoff.controller.decision.Decision;
@@ -29,8 +30,8 @@ import org.crac.Resource;
 
 /**
  * Runs a simulated failover before the SnapStart snapshot, so that all classes are loaded. It only
- * reads from the ports, for a cluster that does not exist. An unreachable service only makes the
- * snapshot less warm.
+ * reads from the ports, for a cluster that does not exist. The mutating calls are never sent, see
+ * {@link Ec2WarmUp}. An unreachable service only makes the snapshot less warm.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/lambda/latest/dg/snapstart-runtime-hooks-java.html">runtime
@@ -60,6 +61,7 @@ final class SnapStartWarmUp implements Resource {
     warmUp("beats", () -> ports.channel().read(record.spec()));
     warmUp("journal", () -> ports.journal().newest(record.spec().cluster(), 1));
     warmUp("addresses", () -> locate(record.spec()));
+    Ec2WarmUp.rehearse(ports.time());
     log.info("rehearsed", Map.of("moves", decision.moves()));
   }
 

@@ -1,7 +1,5 @@
 package dev.handoff.dispatch;
 
-import dev.handoff.controller.port.Addresses.Moved;
-import dev.handoff.events.spec.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -59,18 +57,5 @@ public final class Parallel {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while waiting for several calls", e);
     }
-  }
-
-  /** Returns one result per address. An exception, as from the current check, affects only one. */
-  public static List<Moved> changeEach(List<Address> addresses, Function<Address, Moved> work) {
-    return map(
-        addresses,
-        address -> {
-          try {
-            return work.apply(address);
-          } catch (RuntimeException e) {
-            return new Moved.Unknown(address, address.displayName() + ": " + e);
-          }
-        });
   }
 }

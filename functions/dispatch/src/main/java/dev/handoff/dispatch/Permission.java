@@ -7,7 +7,7 @@ package dev.handoff.dispatch;
  * @param on the display name of what it would change
  * @param detail empty if it is permitted; else the cloud's answer, or why it was not asked
  */
-public record Permission(String call, String on, Decision ruling, String detail) {
+public record Permission(String call, String on, Decision decision, String detail) {
 
   /** Whether the call would be permitted. */
   public enum Decision {

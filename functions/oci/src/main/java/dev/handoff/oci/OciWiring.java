@@ -66,7 +66,7 @@ final class OciWiring {
     return new Ports(
         store,
         new StreamingNodeChannel(clients, calls, new NodeObjects(bucket), time),
-        new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, time),
+        OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, time),
         new ObjectStorageJournal(bucket),
         (topic, alert) -> new OciNotifier(clients.notifications()).send(topic, alert),
         node -> new OciFence(clients.compute(), OciTimeouts.DEFAULT, time).powerOff(node),

@@ -2,14 +2,15 @@ package dev.handoff.tools.lab;
 
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.DynamoDbFleet;
 import dev.handoff.aws.dynamodb.DynamoDbJournal;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.ec2.Ec2Addresses;
+import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Fence;
-import dev.handoff.aws.ec2.Ec2Query;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.sns.SnsNotifier;
 import dev.handoff.controller.Ports;
@@ -42,6 +43,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
@@ -77,7 +79,7 @@ public final class AwsCloud implements LabCloud {
   private final AwsSettings settings;
   private final DynamoDbClient dynamoDb;
   private final SnsClient sns;
-  private final Ec2Query ec2;
+  private final Ec2Client ec2;
   private final UrgentStream stream;
   private final Listeners listeners;
   private final Time time = new SystemTime();
@@ -104,15 +106,13 @@ public final class AwsCloud implements LabCloud {
     AwsClients clients = new AwsClients(settings, CREDENTIALS);
     dynamoDb = clients.dynamoDb();
     sns = clients.sns();
-    ec2 = new Ec2Query(settings, CREDENTIALS, LIMITS.attempt());
+    ec2 = clients.ec2(LIMITS.attempt());
     Tables tables = new Tables(TABLES);
     create(tables);
     DynamoDbStreamsClient streams =
-        DynamoDbStreamsClient.builder()
-            .endpointOverride(local.endpoint())
-            .region(settings.region())
-            .credentialsProvider(CREDENTIALS)
-            .httpClient(AwsClients.http(LIMITS.attempt()))
+        CallLimits.retrying(ATTEMPTS, LIMITS.attempt(), LIMITS.change())
+            .configure(
+                DynamoDbStreamsClient.builder(), settings.region(), local.endpoint(), CREDENTIALS)
             .build();
     String arn = dynamoDb.describeTable(d -> d.tableName(tables.nodes())).table().latestStreamArn();
     stream = new UrgentStream(streams, arn, listeners.urgent(), listeners.trouble());
@@ -139,7 +139,8 @@ public final class AwsCloud implements LabCloud {
   @Override
   public ClusterSpec prepare(ClusterSpec spec) {
     ClusterSpec provided;
-    try (Ec2Query provisioningClient = new Ec2Query(settings, CREDENTIALS, PROVISION_TIMEOUT)) {
+    try (Ec2Client provisioningClient =
+        new AwsClients(settings, CREDENTIALS).ec2(PROVISION_TIMEOUT)) {
       Ec2Provision provision = new Ec2Provision(provisioningClient);
       provided = provision.provide(spec);
       notes.addAll(provision.notes());
@@ -153,13 +154,15 @@ public final class AwsCloud implements LabCloud {
   public Ports ports() {
     Tables tables = new Tables(TABLES);
     ClusterStore store = new DynamoDbClusterStore(dynamoDb, tables);
+    DynamoDbNodeChannel channel = new DynamoDbNodeChannel(dynamoDb, settings, time);
+    Ec2Calls calls = new Ec2Calls(ec2, LIMITS, time);
     return new Ports(
         store,
-        new DynamoDbNodeChannel(dynamoDb, settings, time),
-        new Ec2Addresses(ec2, LIMITS, time),
+        channel,
+        Ec2Addresses.of(calls, TABLES),
         new DynamoDbJournal(dynamoDb, tables),
         notifier(),
-        fence(),
+        killing(new Ec2Fence(calls, channel::beatAge)),
         new DynamoDbFleet(dynamoDb, tables, store),
         time);
   }
@@ -176,8 +179,7 @@ public final class AwsCloud implements LabCloud {
   }
 
   /** Returns a fence that kills a node's processes once EC2 reports it off. */
-  private Fence fence() {
-    Ec2Fence fence = new Ec2Fence(ec2, LIMITS, time);
+  private Fence killing(Fence fence) {
     return node -> {
       Fence.Fenced fenced = fence.powerOff(node);
       if (fenced instanceof Fence.Fenced.Off) {

@@ -1,8 +1,5 @@
 package dev.handoff.tools.lab;
 
-import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Reply;
-import dev.handoff.aws.ec2.Xml;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -12,9 +9,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.AllocateAddressResponse;
+import software.amazon.awssdk.services.ec2.model.DomainType;
+import software.amazon.awssdk.services.ec2.model.Ec2Exception;
 
 /**
  * Creates a spec's network on an AWS API server. Known ids are kept. An unknown id is a
@@ -24,13 +25,13 @@ final class Ec2Provision {
 
   private static final String DEFAULT_BLOCK = "10.0.0.0";
 
-  private final Ec2Query ec2;
+  private final Ec2Client ec2;
   private final List<String> notes = new ArrayList<>();
   private @Nullable String vpc;
   private @Nullable String subnet;
   private String block = DEFAULT_BLOCK;
 
-  Ec2Provision(Ec2Query ec2) {
+  Ec2Provision(Ec2Client ec2) {
     this.ec2 = ec2;
   }
 
@@ -50,8 +51,12 @@ final class Ec2Provision {
         block = ip.address();
       }
     }
-    List<NodeSpec> nodes = spec.nodes().stream().map(node -> node(spec, node)).toList();
-    return spec.with(nodes, spec.groups().stream().map(this::group).toList());
+    try {
+      List<NodeSpec> nodes = spec.nodes().stream().map(node -> node(spec, node)).toList();
+      return spec.with(nodes, spec.groups().stream().map(this::group).toList());
+    } catch (SdkException e) {
+      throw refused("cannot create the spec's resources on EC2: " + e.getMessage());
+    }
   }
 
   private GroupSpec group(GroupSpec group) {
@@ -77,81 +82,67 @@ final class Ec2Provision {
   }
 
   private Address elasticIp(Address.ElasticIp eip) {
-    if (exists("DescribeAddresses", "AllocationId.1", eip.allocation(), "addressesSet")) {
+    if (exists(() -> ec2.describeAddresses(r -> r.allocationIds(eip.allocation())).addresses())) {
       return eip;
     }
-    Xml created = call("AllocateAddress", Map.of("Domain", "vpc"));
-    String allocation = created.text("allocationId");
-    notes.add("%s: %s (%s)".formatted(eip.name(), allocation, created.text("publicIp")));
+    AllocateAddressResponse created = ec2.allocateAddress(r -> r.domain(DomainType.VPC));
+    String allocation = created.allocationId();
+    notes.add("%s: %s (%s)".formatted(eip.name(), allocation, created.publicIp()));
     return new Address.ElasticIp(eip.name(), allocation, eip.privateIp());
   }
 
   private String table(String route, String table) {
-    if (exists("DescribeRouteTables", "RouteTableId.1", table, "routeTableSet")) {
+    if (exists(() -> ec2.describeRouteTables(r -> r.routeTableIds(table)).routeTables())) {
       return table;
     }
-    String created =
-        call("CreateRouteTable", Map.of("VpcId", vpc())).text("routeTable", "routeTableId");
+    String created = ec2.createRouteTable(r -> r.vpcId(vpc())).routeTable().routeTableId();
     notes.add(route + ": " + created + " for " + table);
     return created;
   }
 
   private NodeSpec node(ClusterSpec spec, NodeSpec node) {
-    String instance = node.instance();
-    if (instance == null
-        || !exists("DescribeInstances", "InstanceId.1", instance, "reservationSet")) {
-      instance = newInstance();
-    }
-    String networkInterface = node.networkInterface();
-    if (networkInterface == null
-        || !exists(
-            "DescribeNetworkInterfaces",
-            "NetworkInterfaceId.1",
-            networkInterface,
-            "networkInterfaceSet")) {
-      networkInterface = primaryInterface(instance);
-    }
+    String instance =
+        node.instance() != null
+                && exists(
+                    () -> ec2.describeInstances(r -> r.instanceIds(node.instance())).reservations())
+            ? node.instance()
+            : newInstance();
+    String networkInterface =
+        node.networkInterface() != null
+                && exists(() ->
+                    ec2.describeNetworkInterfaces(
+                            r -> r.networkInterfaceIds(node.networkInterface()))
+                        .networkInterfaces())
+            ? node.networkInterface()
+            : primaryInterface(instance);
     if (!instance.equals(node.instance()) || !networkInterface.equals(node.networkInterface())) {
       notes.add("%s: %s with %s".formatted(node.name(), instance, networkInterface));
     }
     if (spec.addresses().anyMatch(Address.Route.class::isInstance)) {
-      call(
-          "ModifyNetworkInterfaceAttribute",
-          Map.of("NetworkInterfaceId", networkInterface, "SourceDestCheck.Value", "false"));
+      ec2.modifyNetworkInterfaceAttribute(
+          r -> r.networkInterfaceId(networkInterface).sourceDestCheck(check -> check.value(false)));
     }
     return new NodeSpec(node.name(), instance, networkInterface, node.attributes());
   }
 
   private String newInstance() {
-    String image =
-        call("DescribeImages", Map.of("Owner.1", "amazon"))
-            .items("imagesSet")
-            .getFirst()
-            .text("imageId");
-    return call(
-            "RunInstances",
-            Map.of("ImageId", image, "MinCount", "1", "MaxCount", "1", "SubnetId", subnet()))
-        .items("instancesSet")
+    String image = ec2.describeImages(r -> r.owners("amazon")).images().getFirst().imageId();
+    return ec2.runInstances(r -> r.imageId(image).minCount(1).maxCount(1).subnetId(subnet()))
+        .instances()
         .getFirst()
-        .text("instanceId");
+        .instanceId();
   }
 
   private String primaryInterface(String instance) {
-    return call("DescribeInstances", Map.of("InstanceId.1", instance))
-        .items("reservationSet")
-        .getFirst()
-        .items("instancesSet")
-        .getFirst()
-        .items("networkInterfaceSet")
-        .getFirst()
-        .text("networkInterfaceId");
+    var reservation = ec2.describeInstances(r -> r.instanceIds(instance)).reservations().getFirst();
+    return reservation.instances().getFirst().networkInterfaces().getFirst().networkInterfaceId();
   }
 
   private String vpc() {
     if (vpc == null) {
       String[] bytes = block.split("\\.", -1);
       String cidr = bytes[0] + "." + bytes[1] + ".0.0/16";
-      vpc = call("CreateVpc", Map.of("CidrBlock", cidr)).text("vpc", "vpcId");
+      vpc = ec2.createVpc(r -> r.cidrBlock(cidr)).vpc().vpcId();
       notes.add("network: " + vpc + " (" + cidr + ")");
     }
     return vpc;
@@ -160,25 +151,18 @@ final class Ec2Provision {
   private String subnet() {
     if (subnet == null) {
       String cidr = block.substring(0, block.lastIndexOf('.')) + ".0/24";
-      subnet =
-          call("CreateSubnet", Map.of("VpcId", vpc(), "CidrBlock", cidr))
-              .text("subnet", "subnetId");
+      subnet = ec2.createSubnet(r -> r.vpcId(vpc()).cidrBlock(cidr)).subnet().subnetId();
     }
     return subnet;
   }
 
-  /** Returns whether the resource exists. */
-  private boolean exists(String describe, String parameter, String id, String set) {
-    return ec2.call(describe, new TreeMap<>(Map.of(parameter, id))) instanceof Reply.Success success
-        && !success.body().items(set).isEmpty();
-  }
-
-  private Xml call(String action, Map<String, String> parameters) {
-    return switch (ec2.call(action, parameters)) {
-      case Reply.Success success -> success.body();
-      case Reply.Failure failure -> throw refused(failure.describe(action));
-      case Reply.Silence silence -> throw refused(silence.detail());
-    };
+  /** Returns whether a call for one id finds it. The server refuses an id that it does not know. */
+  private static boolean exists(Supplier<List<?>> describe) {
+    try {
+      return !describe.get().isEmpty();
+    } catch (Ec2Exception e) {
+      return false;
+    }
   }
 
   private static UncheckedIOException refused(String why) {

@@ -7,9 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.AwsSettings.Endpoints;
-import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Reply;
-import dev.handoff.aws.ec2.Xml;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.LocalFunction;
 import dev.handoff.aws.local.MotoServer;
@@ -32,7 +29,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -40,6 +36,10 @@ import org.awaitility.core.TerminalFailureException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /**
  * Runs the command on a local AWS API server with real Terraform and beacons. Kills it three times
@@ -162,34 +162,27 @@ final class AcceptanceIT {
             DynamoDbLocalServer.ACCOUNT,
             run,
             new Endpoints(server, server, server));
-    try (Ec2Query ec2 =
-            new Ec2Query(settings, DynamoDbLocalServer.CREDENTIALS, Duration.ofSeconds(30));
+    try (Ec2Client ec2 =
+            new AwsClients(settings, DynamoDbLocalServer.CREDENTIALS).ec2(Duration.ofSeconds(30));
         DynamoDbClient tables =
             new AwsClients(settings, DynamoDbLocalServer.CREDENTIALS).dynamoDb()) {
       tables.listTables().tableNames().stream()
           .filter(name -> name.contains(run))
           .forEach(left::add);
-      left.addAll(ids(ec2, "DescribeAddresses", "addressesSet", "allocationId"));
-      left.addAll(ids(ec2, "DescribeSubnets", "subnetSet", "subnetId"));
-      for (Xml reservation : items(ec2, "DescribeInstances", "reservationSet")) {
-        reservation.items("instancesSet").stream()
-            .filter(instance -> !instance.text("instanceState", "name").equals("terminated"))
-            .map(instance -> instance.text("instanceId"))
-            .forEach(left::add);
-      }
+      // Nothing else runs on that server which could have such a tag.
+      Filter tagged = Filter.builder().name("tag-key").values(Run.TAG).build();
+      ec2.describeAddresses(r -> r.filters(tagged))
+          .addresses()
+          .forEach(address -> left.add(address.allocationId()));
+      ec2.describeSubnets(r -> r.filters(tagged))
+          .subnets()
+          .forEach(subnet -> left.add(subnet.subnetId()));
+      ec2.describeInstances(r -> r.filters(tagged)).reservations().stream()
+          .flatMap(reservation -> reservation.instances().stream())
+          .filter(instance -> instance.state().name() != InstanceStateName.TERMINATED)
+          .map(Instance::instanceId)
+          .forEach(left::add);
     }
     return left;
-  }
-
-  private static List<String> ids(Ec2Query ec2, String action, String set, String id) {
-    return items(ec2, action, set).stream().map(item -> item.text(id)).collect(Collectors.toList());
-  }
-
-  /** Nothing else runs on that server which could have such a tag. */
-  private static List<Xml> items(Ec2Query ec2, String action, String set) {
-    return ec2.call(action, Map.of("Filter.1.Name", "tag-key", "Filter.1.Value.1", Run.TAG))
-            instanceof Reply.Success success
-        ? success.body().items(set)
-        : List.of(new Xml("unreadable", "", List.of()));
   }
 }

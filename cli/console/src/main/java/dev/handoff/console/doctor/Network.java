@@ -1,147 +1,61 @@
 package dev.handoff.console.doctor;
 
-import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Reply;
-import dev.handoff.aws.ec2.Xml;
-import dev.handoff.events.spec.Address;
+import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.aws.ec2.Listing;
+import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.events.spec.Address.ElasticIp;
+import dev.handoff.events.spec.Address.Route;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.SortedCopy;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.model.Address;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
 
-/**
- * The EC2 resources that a spec refers to.
- *
- * @param items the resources that EC2 returned, by id
- * @param unread one error for each kind that could not be read
- */
-record Network(Map<String, Item> items, Map<String, String> unread) {
+/** The EC2 resources that a spec refers to. */
+record Network(
+    Listing<NetworkInterface> interfaces,
+    Listing<Address> elasticIps,
+    Listing<RouteTable> routeTables,
+    Listing<Instance> instances) {
 
-  /** The maximum number of values per filter. */
-  private static final int VALUES_PER_FILTER = 200;
-
-  Network {
-    items = Map.copyOf(items);
-    unread = SortedCopy.of(unread);
+  /** Queries EC2, with one call for each kind of resource that the function may change. */
+  static Network read(Ec2Calls ec2, ClusterSpec spec) {
+    List<String> interfaces =
+        spec.addresses().findAny().isPresent() ? ids(spec, NodeSpec::networkInterface) : List.of();
+    List<String> allocations =
+        spec.addresses()
+            .flatMap(a -> a instanceof ElasticIp eip ? Stream.of(eip.allocation()) : Stream.empty())
+            .toList();
+    List<String> tables =
+        spec.addresses()
+            .flatMap(a -> a instanceof Route route ? route.tables().stream() : Stream.empty())
+            .toList();
+    List<String> instances =
+        spec.fence() == Fencing.STOP ? ids(spec, NodeSpec::instance) : List.of();
+    return new Network(
+        ec2.interfaces(interfaces, Attempts.ONE),
+        ec2.elasticIps(allocations, Attempts.ONE),
+        ec2.routeTables(tables, Attempts.ONE),
+        ec2.instances(instances, Attempts.ONE));
   }
 
-  /**
-   * One resource.
-   *
-   * @param kind as EC2's calls name it, for example {@code NetworkInterfaces}
-   * @param tags by key
-   */
-  record Item(String kind, Xml shown, Map<String, String> tags) {
-    Item {
-      tags = Map.copyOf(tags);
-    }
+  private static List<String> ids(ClusterSpec spec, Function<NodeSpec, @Nullable String> id) {
+    return spec.nodes().stream().flatMap(node -> Stream.ofNullable(id.apply(node))).toList();
   }
 
-  @Nullable Item item(@Nullable String id) {
-    return id == null ? null : items.get(id);
-  }
-
-  /** Returns whether a kind could be read. */
-  boolean wasRead(String kind) {
-    return !unread.containsKey(kind);
-  }
-
-  /** Queries EC2, with one call per resource kind in the spec. */
-  static Network read(Ec2Query ec2, ClusterSpec spec) {
-    Map<String, Item> items = new HashMap<>();
-    Map<String, String> unread = new HashMap<>();
-    List<Address> addresses = spec.addresses().toList();
-    if (!addresses.isEmpty()) {
-      Stream<@Nullable String> interfaces = spec.nodes().stream().map(NodeSpec::networkInterface);
-      list(
-          ec2,
-          new Kind("NetworkInterfaces", "networkInterfaceSet", "networkInterfaceId"),
-          "network-interface-id",
-          interfaces,
-          items,
-          unread);
-      list(
-          ec2,
-          new Kind("Addresses", "addressesSet", "allocationId"),
-          "allocation-id",
-          addresses.stream().map(a -> a instanceof Address.ElasticIp eip ? eip.allocation() : null),
-          items,
-          unread);
-      list(
-          ec2,
-          new Kind("RouteTables", "routeTableSet", "routeTableId"),
-          "route-table-id",
-          addresses.stream()
-              .flatMap(a -> a instanceof Address.Route r ? r.tables().stream() : Stream.empty()),
-          items,
-          unread);
-    }
-    if (spec.fence() == Fencing.STOP) {
-      list(
-          ec2,
-          new Kind("Instances", "reservationSet", "instanceId"),
-          "instance-id",
-          spec.nodes().stream().map(NodeSpec::instance),
-          items,
-          unread);
-    }
-    return new Network(items, unread);
-  }
-
-  /** EC2's names for a resource kind. */
-  private record Kind(String name, String set, String id) {}
-
-  private static void list(
-      Ec2Query ec2,
-      Kind kind,
-      String filter,
-      Stream<@Nullable String> wanted,
-      Map<String, Item> items,
-      Map<String, String> unread) {
-    List<String> ids = wanted.flatMap(Stream::ofNullable).distinct().toList();
-    for (int from = 0; from < ids.size(); from += VALUES_PER_FILTER) {
-      int to = Math.min(from + VALUES_PER_FILTER, ids.size());
-      query(ec2, kind, parameters(filter, ids.subList(from, to)), items, unread);
-    }
-  }
-
-  private static Map<String, String> parameters(String filter, List<String> ids) {
-    Map<String, String> parameters = new HashMap<>();
-    parameters.put("Filter.1.Name", filter);
-    for (int i = 0; i < ids.size(); i++) {
-      parameters.put("Filter.1.Value." + (i + 1), ids.get(i));
-    }
-    return parameters;
-  }
-
-  private static void query(
-      Ec2Query ec2,
-      Kind kind,
-      Map<String, String> parameters,
-      Map<String, Item> items,
-      Map<String, String> unread) {
-    String action = "Describe" + kind.name;
-    switch (ec2.call(action, parameters)) {
-      case Reply.Success success ->
-          success.body().items(kind.set).stream()
-              .flatMap(item ->
-                  kind.name.equals("Instances")
-                      ? item.items("instancesSet").stream()
-                      : Stream.of(item))
-              .forEach(item -> items.put(item.text(kind.id), item(kind.name, item)));
-      case Reply.Failure failure -> unread.put(kind.name, failure.describe(action));
-      case Reply.Silence silence -> unread.put(kind.name, silence.detail());
-    }
-  }
-
-  private static Item item(String kind, Xml shown) {
-    Map<String, String> tags = new HashMap<>();
-    shown.items("tagSet").forEach(tag -> tags.put(tag.text("key"), tag.text("value")));
-    return new Item(kind, shown, tags);
+  /** Returns one error for each kind that could not be read. */
+  List<String> errors() {
+    return Stream.<Listing<?>>of(elasticIps, instances, interfaces, routeTables)
+        .flatMap(listing ->
+            listing instanceof Listing.Unreadable<?> failed
+                ? Stream.of(failed.detail())
+                : Stream.empty())
+        .toList();
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.console.doctor;
 
-import dev.handoff.console.doctor.Network.Item;
+import dev.handoff.aws.ec2.Listing;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -10,8 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.Tag;
 
 /** Checks that a spec's addresses can move to every node. Pure: uses data already read from EC2. */
 final class NetworkChecks {
@@ -43,8 +48,7 @@ final class NetworkChecks {
 
   private void check() {
     network
-        .unread()
-        .values()
+        .errors()
         .forEach(why ->
             checks.add(
                 Check.warn(
@@ -57,7 +61,9 @@ final class NetworkChecks {
     }
     addresses.forEach(this::address);
     if (spec.fence() == Fencing.STOP) {
-      spec.nodes().forEach(node -> tagged("Instances", node.instance(), "node " + node.name()));
+      spec.nodes()
+          .forEach(node ->
+              tagged(network.instances(), Instance::tags, node.instance(), "node " + node.name()));
     }
     if (checks.isEmpty()) {
       checks.add(
@@ -76,22 +82,24 @@ final class NetworkChecks {
 
   private void networkInterface(NodeSpec node) {
     String id = node.networkInterface();
-    Item item = tagged("NetworkInterfaces", id, "the interface of " + node.name());
-    if (item == null || id == null) {
+    NetworkInterface eni =
+        tagged(
+            network.interfaces(), NetworkInterface::tagSet, id, "the interface of " + node.name());
+    if (eni == null) {
       return;
     }
-    String at = item.shown().text("attachment", "instanceId");
-    if (node.instance() != null && !at.equals(node.instance())) {
+    String at = eni.attachment() == null ? null : eni.attachment().instanceId();
+    if (node.instance() != null && !node.instance().equals(at)) {
       checks.add(
           Check.fail(
               AREA,
               name(
                   "%s of %s is attached to %s, not to %s"
-                      .formatted(id, node.name(), at.isEmpty() ? "nothing" : at, node.instance())),
+                      .formatted(id, node.name(), at == null ? "nothing" : at, node.instance())),
               "correct 'interface' or 'instance' of " + node.name() + " in the spec"));
     }
     boolean routed = spec.addresses().anyMatch(Address.Route.class::isInstance);
-    if (routed && !item.shown().text("sourceDestCheck").equals("false")) {
+    if (routed && !Boolean.FALSE.equals(eni.sourceDestCheck())) {
       checks.add(
           Check.fail(
               AREA,
@@ -106,9 +114,13 @@ final class NetworkChecks {
 
   private void address(Address address) {
     switch (address) {
-      case Address.ElasticIp eip -> tagged("Addresses", eip.allocation(), eip.name());
+      case Address.ElasticIp eip ->
+          tagged(network.elasticIps(), shown -> shown.tags(), eip.allocation(), eip.name());
       case Address.Route route ->
-          route.tables().forEach(table -> tagged("RouteTables", table, route.name()));
+          route
+              .tables()
+              .forEach(
+                  table -> tagged(network.routeTables(), RouteTable::tags, table, route.name()));
       case Address.PrivateIp ip -> oneSubnet(ip);
       case Address.PublicIp other ->
           checks.add(
@@ -124,12 +136,10 @@ final class NetworkChecks {
     Map<String, List<String>> nodes = new TreeMap<>();
     TreeSet<String> zones = new TreeSet<>();
     for (NodeSpec node : spec.nodes()) {
-      Item item = network.item(node.networkInterface());
-      if (item != null) {
-        nodes
-            .computeIfAbsent(item.shown().text("subnetId"), subnet -> new ArrayList<>())
-            .add(node.name());
-        zones.add(item.shown().text("availabilityZone"));
+      NetworkInterface eni = network.interfaces().get(node.networkInterface());
+      if (eni != null) {
+        nodes.computeIfAbsent(eni.subnetId(), subnet -> new ArrayList<>()).add(node.name());
+        zones.add(String.valueOf(eni.availabilityZone()));
       }
     }
     if (nodes.size() > 1) {
@@ -152,9 +162,10 @@ final class NetworkChecks {
   }
 
   /** Checks for the installation's tag, which the function needs to move a resource. */
-  private @Nullable Item tagged(String kind, @Nullable String id, String label) {
-    Item item = network.item(id);
-    if (id == null || !network.wasRead(kind)) {
+  private <T> @Nullable T tagged(
+      Listing<T> listing, Function<T, List<Tag>> tags, @Nullable String id, String label) {
+    T item = listing.get(id);
+    if (id == null || listing instanceof Listing.Unreadable) {
       return null;
     }
     if (item == null) {
@@ -165,7 +176,12 @@ final class NetworkChecks {
               "check the account, the region and the id in the spec"));
       return null;
     }
-    String tag = item.tags().get(TAG);
+    String tag =
+        tags.apply(item).stream()
+            .filter(each -> each.key().equals(TAG))
+            .findFirst()
+            .map(Tag::value)
+            .orElse(null);
     if (!installation.equals(tag)) {
       checks.add(
           Check.fail(

@@ -100,7 +100,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
     List<Check> checks = new ArrayList<>();
     for (Permission permission : permissions) {
       String what = "%s: %s on %s".formatted(cluster, permission.call(), permission.on());
-      switch (permission.ruling()) {
+      switch (permission.decision()) {
         case REFUSED ->
             checks.add(
                 Check.fail(
@@ -141,7 +141,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
   }
 
   private static List<Permission> with(Decision result, List<Permission> permissions) {
-    return permissions.stream().filter(permission -> permission.ruling() == result).toList();
+    return permissions.stream().filter(permission -> permission.decision() == result).toList();
   }
 
   /** Returns one line for all calls that only a real move can test. */

@@ -1,22 +1,21 @@
 package dev.handoff.console.installation;
 
 import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.CallLimits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.regions.ServiceMetadata;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
 import software.amazon.awssdk.services.sts.StsClient;
@@ -31,10 +30,11 @@ import software.amazon.awssdk.services.sts.StsClient;
 public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider credentials) {
 
   /** The timeout is short, because commands work without the caller's identity. */
-  private static final Duration STS_TIMEOUT = Duration.ofSeconds(6);
+  private static final CallLimits STS_LIMITS =
+      CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration STACK_TIMEOUT = Duration.ofSeconds(30);
+  private static final CallLimits STACK_LIMITS =
+      CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
 
   public AwsAccess {
     environment = Map.copyOf(environment);
@@ -95,18 +95,16 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     return AwsSettings.of(variables);
   }
 
-  /** Returns the endpoint for a signing name such as {@code lambda}. */
-  public URI endpoint(String service, Region region) {
-    return custom(service)
-        .orElseGet(() -> URI.create("https://" + ServiceMetadata.of(service).endpointFor(region)));
-  }
-
-  private Optional<URI> custom(String service) {
+  /**
+   * Returns the endpoint that the environment sets for a service; null if it sets none.
+   *
+   * @param service as the SDK's variables name it, such as {@code LAMBDA}
+   */
+  public @Nullable URI endpoint(String service) {
     String url =
         environment.getOrDefault(
-            "AWS_ENDPOINT_URL_" + service.toUpperCase(Locale.ROOT),
-            environment.getOrDefault("AWS_ENDPOINT_URL", ""));
-    return url.isEmpty() ? Optional.empty() : Optional.of(URI.create(url));
+            "AWS_ENDPOINT_URL_" + service, environment.getOrDefault("AWS_ENDPOINT_URL", ""));
+    return url.isEmpty() ? null : URI.create(url);
   }
 
   /**
@@ -116,9 +114,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws SdkException if the call fails
    */
   public String caller(Region region) {
-    var builder = configure(StsClient.builder(), "sts", region, STS_TIMEOUT);
-    try (StsClient sts =
-        builder.overrideConfiguration(o -> o.apiCallTimeout(STS_TIMEOUT)).build()) {
+    try (StsClient sts = configure(StsClient.builder(), "STS", region, STS_LIMITS).build()) {
       return sts.getCallerIdentity().arn();
     }
   }
@@ -131,8 +127,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   public Deployment deployment(String stack, Region region) throws NoDeploymentException {
     Map<String, String> outputs = new TreeMap<>();
     try (CloudFormationClient client =
-        configure(CloudFormationClient.builder(), "cloudformation", region, STACK_TIMEOUT)
-            .build()) {
+        configure(CloudFormationClient.builder(), "CLOUDFORMATION", region, STACK_LIMITS).build()) {
       client.describeStacks(request -> request.stackName(stack)).stacks().stream()
           .flatMap(found -> found.outputs().stream())
           .forEach(output -> outputs.put(output.outputKey(), output.outputValue()));
@@ -154,15 +149,13 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     }
   }
 
-  /** Sets the region, credentials, endpoint and read timeout of an SDK client. */
-  <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
-      B builder, String service, Region region, Duration timeout) {
-    custom(service).ifPresent(builder::endpointOverride);
-    var http = UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT);
-    builder.httpClientBuilder(http.socketTimeout(timeout));
-    // A client closes its provider, so it gets a wrapper of the shared one.
-    @SuppressWarnings("UnnecessaryMethodReference")
-    AwsCredentialsProvider shared = credentials::resolveCredentials;
-    return builder.region(region).credentialsProvider(shared);
+  /**
+   * Sets the region, credentials, endpoint, timeouts and retries of an SDK client.
+   *
+   * @param service see {@link #endpoint}
+   */
+  public <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
+      B builder, String service, Region region, CallLimits limits) {
+    return limits.configure(builder, region, endpoint(service), credentials);
   }
 }

@@ -1,13 +1,12 @@
 package dev.handoff.console.installation;
 
 import dev.handoff.aws.client.AwsClients;
-import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.DynamoDbJournal;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.ec2.Ec2Addresses;
-import dev.handoff.aws.ec2.Ec2Query;
+import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore;
@@ -15,31 +14,31 @@ import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
-import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /** An installation on AWS. */
 public final class AwsInstallation implements Installation {
 
-  /** Must exceed the function's timeout of 150 s. */
-  private static final Duration INVOKE_TIMEOUT = Duration.ofSeconds(170);
-
   private final Deployment deployment;
   private final AwsAccess access;
   private final Time time = new SystemTime();
   private final DynamoDbClient dynamoDb;
-  private final Ec2Query ec2;
+  private final AwsClients clients;
+
+  /** Built at its first use: that takes most of a second, and few commands need it. */
+  private @Nullable Ec2Client ec2;
 
   public AwsInstallation(Deployment deployment, AwsAccess access) {
     this.deployment = deployment;
     this.access = access;
-    AwsSettings settings = access.settings(deployment);
-    dynamoDb = new AwsClients(settings, access.credentials()).dynamoDb();
-    ec2 = new Ec2Query(settings, access.credentials(), Ec2Timeouts.DEFAULT.attempt());
+    clients = new AwsClients(access.settings(deployment), access.credentials());
+    dynamoDb = clients.dynamoDb();
   }
 
   public Deployment deployment() {
@@ -76,7 +75,7 @@ public final class AwsInstallation implements Installation {
 
   @Override
   public Addresses addresses() {
-    return new Ec2Addresses(ec2, Ec2Timeouts.DEFAULT, time);
+    return Ec2Addresses.of(ec2(), deployment.tables());
   }
 
   @Override
@@ -105,8 +104,7 @@ public final class AwsInstallation implements Installation {
   /** Creates a Lambda client that retries only throttled calls. The caller must close it. */
   public LambdaClient lambda() {
     return access
-        .configure(LambdaClient.builder(), "lambda", region(), INVOKE_TIMEOUT)
-        .overrideConfiguration(o -> o.retryStrategy(ControllerFunctionClient.retries()))
+        .configure(LambdaClient.builder(), "LAMBDA", region(), ControllerFunctionClient.LIMITS)
         .build();
   }
 
@@ -115,13 +113,16 @@ public final class AwsInstallation implements Installation {
     return dynamoDb;
   }
 
-  public Ec2Query ec2() {
-    return ec2;
+  public synchronized Ec2Calls ec2() {
+    if (ec2 == null) {
+      ec2 = clients.ec2(Ec2Timeouts.DEFAULT.attempt());
+    }
+    return new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time);
   }
 
   /** Creates an SNS client. The caller must close it. */
   public SnsClient sns() {
-    return new AwsClients(access.settings(deployment), access.credentials()).sns();
+    return clients.sns();
   }
 
   public AwsAccess access() {
@@ -129,9 +130,10 @@ public final class AwsInstallation implements Installation {
   }
 
   @Override
-  public void close() {
-
-    ec2.close();
+  public synchronized void close() {
+    if (ec2 != null) {
+      ec2.close();
+    }
     dynamoDb.close();
   }
 }

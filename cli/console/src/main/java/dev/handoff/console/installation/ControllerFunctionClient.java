@@ -1,5 +1,6 @@
 package dev.handoff.console.installation;
 
+import dev.handoff.aws.client.CallLimits;
 import dev.handoff.dispatch.EventJson;
 import dev.handoff.events.json.MalformedMessageException;
 import java.net.ConnectException;
@@ -13,17 +14,23 @@ import javax.net.ssl.SSLHandshakeException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.retries.StandardRetryStrategy;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
-import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.model.InvokeResponse;
 
 /** Sends operator commands to the function with a synchronous Lambda Invoke. */
 record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
 
-  private static final BackoffStrategy BACKOFF =
-      BackoffStrategy.exponentialDelay(Duration.ofMillis(200), Duration.ofSeconds(2));
+  /**
+   * Retries only throttled calls, which never ran. Any other call may have taken effect. An attempt
+   * must outlast the function's timeout of 150 s.
+   */
+  static final CallLimits LIMITS =
+      CallLimits.retryingThrottled(
+          4,
+          BackoffStrategy.exponentialDelay(Duration.ofMillis(200), Duration.ofSeconds(2)),
+          Duration.ofSeconds(170),
+          Duration.ofSeconds(180));
 
   /** Errors that occur before a request is sent. */
   private static final List<Class<?>> UNSENT =
@@ -32,17 +39,6 @@ record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
           UnknownHostException.class,
           NoRouteToHostException.class,
           SSLHandshakeException.class);
-
-  /** Retries only throttled calls, which never ran. Any other call may have taken effect. */
-  static RetryStrategy retries() {
-    return StandardRetryStrategy.builder()
-        .maxAttempts(4)
-        .backoffStrategy(BACKOFF)
-        .throttlingBackoffStrategy(BACKOFF)
-        .retryOnException(e -> e instanceof AwsServiceException aws && aws.statusCode() == 429)
-        .useClientDefaults(false)
-        .build();
-  }
 
   InvocationResult invoke(String event) {
     try {

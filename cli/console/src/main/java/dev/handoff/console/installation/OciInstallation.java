@@ -70,7 +70,7 @@ public final class OciInstallation implements Installation {
 
   @Override
   public Addresses addresses() {
-    return new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
+    return OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
   }
 
   /** Returns the read-only network checks. */

@@ -3,20 +3,19 @@ package dev.handoff.console.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.aws.ec2.Xml;
+import dev.handoff.aws.ec2.Listing;
 import dev.handoff.console.doctor.Check.Outcome;
-import dev.handoff.console.doctor.Network.Item;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import javax.xml.stream.XMLStreamException;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.Tag;
 
 final class NetworkChecksTest {
 
@@ -25,40 +24,39 @@ final class NetworkChecksTest {
           new NodeSpec("n1", "i-1", "eni-1", Map.of()),
           new NodeSpec("n2", "i-2", "eni-2", Map.of()));
 
-  private final Map<String, Item> items = new HashMap<>();
+  private static final Tag OURS = Tag.builder().key("handoff").value("prod").build();
+
+  private final Map<String, NetworkInterface> interfaces = new HashMap<>();
+  private List<Tag> tagsOfElasticIp = List.of(OURS);
+  private List<Tag> tagsOfTable = List.of(OURS);
 
   NetworkChecksTest() {
-    show("eni-1", networkInterface("i-1", "subnet-a", "eu-central-1a", false));
-    show("eni-2", networkInterface("i-2", "subnet-a", "eu-central-1a", false));
-    show("eipalloc-1", item("Addresses", ""));
-    show("rtb-1", item("RouteTables", ""));
+    interfaces.put("eni-1", networkInterface("i-1", "subnet-a", "eu-central-1a", false));
+    interfaces.put("eni-2", networkInterface("i-2", "subnet-a", "eu-central-1a", false));
   }
 
-  private void show(String id, Item item) {
-    items.put(id, item);
-  }
-
-  private static Item networkInterface(
+  private static NetworkInterface networkInterface(
       String instance, String subnet, String zone, boolean checked) {
-    return item(
-        "NetworkInterfaces",
-        "<subnetId>%s</subnetId><availabilityZone>%s</availabilityZone>".formatted(subnet, zone)
-            + "<sourceDestCheck>%s</sourceDestCheck>".formatted(checked)
-            + "<attachment><instanceId>%s</instanceId></attachment>".formatted(instance));
-  }
-
-  private static Item item(String kind, String xml) {
-    try {
-      byte[] document = ("<item>" + xml + "</item>").getBytes(StandardCharsets.UTF_8);
-      return new Item(kind, Xml.parse(document), Map.of("handoff", "prod"));
-    } catch (XMLStreamException e) {
-      throw new IllegalArgumentException(xml, e);
-    }
+    return NetworkInterface.builder()
+        .subnetId(subnet)
+        .availabilityZone(zone)
+        .sourceDestCheck(checked)
+        .attachment(attachment -> attachment.instanceId(instance))
+        .tagSet(OURS)
+        .build();
   }
 
   private List<Check> checks(Address... addresses) {
     ClusterSpec spec = Samples.spec("web", NODES, List.of(addresses));
-    return NetworkChecks.of(spec, new Network(items, Map.of()), "prod");
+    var elasticIp =
+        software.amazon.awssdk.services.ec2.model.Address.builder().tags(tagsOfElasticIp).build();
+    Network network =
+        new Network(
+            new Listing.Complete<>(interfaces),
+            new Listing.Complete<>(Map.of("eipalloc-1", elasticIp)),
+            new Listing.Complete<>(Map.of("rtb-1", RouteTable.builder().tags(tagsOfTable).build())),
+            new Listing.Complete<>(Map.of()));
+    return NetworkChecks.of(spec, network, "prod");
   }
 
   private static Address eip() {
@@ -88,7 +86,7 @@ final class NetworkChecksTest {
 
   @Test
   void aPrivateIpCannotCrossAZone() {
-    show("eni-2", networkInterface("i-2", "subnet-b", "eu-central-1b", false));
+    interfaces.put("eni-2", networkInterface("i-2", "subnet-b", "eu-central-1b", false));
 
     only(
         Outcome.FAIL,
@@ -100,7 +98,7 @@ final class NetworkChecksTest {
 
   @Test
   void aPrivateIpCannotCrossASubnetOfTheSameZoneEither() {
-    show("eni-2", networkInterface("i-2", "subnet-b", "eu-central-1a", false));
+    interfaces.put("eni-2", networkInterface("i-2", "subnet-b", "eu-central-1a", false));
 
     List<Check> checks = checks(privateIp());
 
@@ -110,14 +108,14 @@ final class NetworkChecksTest {
 
   @Test
   void anElasticIpCrossesZones() {
-    show("eni-2", networkInterface("i-2", "subnet-b", "eu-central-1b", false));
+    interfaces.put("eni-2", networkInterface("i-2", "subnet-b", "eu-central-1b", false));
 
     assertEquals(Outcome.OK, checks(eip()).getFirst().outcome());
   }
 
   @Test
   void aRoutesTargetMustNotCheckSourceAndDestination() {
-    show("eni-2", networkInterface("i-2", "subnet-a", "eu-central-1a", true));
+    interfaces.put("eni-2", networkInterface("i-2", "subnet-a", "eu-central-1a", true));
 
     only(Outcome.FAIL, "eni-2 of n2 drops", "--no-source-dest-check", checks(route()));
     assertEquals(Outcome.OK, checks(eip()).getFirst().outcome(), "it matters to routes only");
@@ -125,15 +123,14 @@ final class NetworkChecksTest {
 
   @Test
   void wrongAttachmentReportsBothInstances() {
-    show("eni-2", networkInterface("i-9", "subnet-a", "eu-central-1a", false));
+    interfaces.put("eni-2", networkInterface("i-9", "subnet-a", "eu-central-1a", false));
 
     only(Outcome.FAIL, "attached to i-9, not to i-2", "'interface' or 'instance'", checks(eip()));
   }
 
   @Test
   void untaggedResourceFails() {
-    Item untagged = Objects.requireNonNull(items.get("eipalloc-1"));
-    show("eipalloc-1", new Item(untagged.kind(), untagged.shown(), Map.of()));
+    tagsOfElasticIp = List.of();
 
     only(
         Outcome.FAIL,
@@ -144,15 +141,14 @@ final class NetworkChecksTest {
 
   @Test
   void resourceOfAnotherInstallationFails() {
-    Item table = Objects.requireNonNull(items.get("rtb-1"));
-    show("rtb-1", new Item(table.kind(), table.shown(), Map.of("handoff", "test")));
+    tagsOfTable = List.of(OURS.toBuilder().value("test").build());
 
     only(Outcome.FAIL, "has the tag handoff = test, not prod", "create-tags", checks(route()));
   }
 
   @Test
   void reportsMissingResource() {
-    items.remove("eni-1");
+    interfaces.remove("eni-1");
 
     only(
         Outcome.FAIL,
@@ -166,12 +162,10 @@ final class NetworkChecksTest {
     ClusterSpec spec = Samples.spec("web", NODES, List.of(eip()));
     Network hidden =
         new Network(
-            Map.of(),
-            Map.of(
-                "NetworkInterfaces",
-                "DescribeNetworkInterfaces: forbidden",
-                "Addresses",
-                "DescribeAddresses: forbidden"));
+            new Listing.Unreadable<>("", "DescribeNetworkInterfaces: forbidden"),
+            new Listing.Unreadable<>("", "DescribeAddresses: forbidden"),
+            new Listing.Complete<>(Map.of()),
+            new Listing.Complete<>(Map.of()));
 
     List<Check> checks = NetworkChecks.of(spec, hidden, "prod");
 

@@ -1,16 +1,17 @@
 package dev.handoff.console.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Fixture;
-import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Reply;
+import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.console.doctor.Check.Outcome;
 import dev.handoff.controller.port.Samples;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
@@ -18,13 +19,14 @@ import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Tag;
 
 /** Runs the network checks against an AWS API server. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
@@ -32,16 +34,16 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 final class NetworkTest {
 
   private Ec2Fixture world;
-  private Ec2Query ec2;
-  private Ec2Query test;
+  private Ec2Client ec2;
   private ClusterSpec spec;
 
   @BeforeEach
   void start() {
     URI aws = AwsServer.require();
     world = new Ec2Fixture(aws);
-    ec2 = query(aws, DynamoDbLocalServer.credentials("operator"));
-    test = query(aws, DynamoDbLocalServer.TEST);
+    ec2 =
+        new AwsClients(Ec2Fixture.settings(aws), DynamoDbLocalServer.credentials("operator"))
+            .ec2(Duration.ofMinutes(1));
     List<NodeSpec> nodes =
         world.spec.nodes().stream()
             .map(node -> new NodeSpec(node.name(), null, node.networkInterface(), Map.of()))
@@ -49,47 +51,31 @@ final class NetworkTest {
     spec = Samples.spec("web", nodes, List.of(world.eip(), world.route(), world.privateIp()));
   }
 
-  private static Ec2Query query(URI aws, AwsCredentialsProvider credentials) {
-    return new Ec2Query(Ec2Fixture.settings(aws), credentials, Duration.ofMinutes(1));
-  }
-
   @AfterEach
   void stop() {
     if (world != null) {
       ec2.close();
-      test.close();
       world.close();
     }
   }
 
   private List<Check> checks() {
-    return NetworkChecks.of(spec, Network.read(ec2, spec), "prod");
-  }
-
-  private void call(String action, Map<String, String> parameters) {
-    assertInstanceOf(Reply.Success.class, test.call(action, parameters));
+    return NetworkChecks.of(
+        spec, Network.read(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), spec), "prod");
   }
 
   private void tagAll() {
-    Map<String, String> parameters = new HashMap<>();
-    parameters.put("Tag.1.Key", "handoff");
-    parameters.put("Tag.1.Value", "prod");
-    parameters.put("ResourceId.1", world.allocation);
-    parameters.put("ResourceId.2", world.tables.get(0));
-    parameters.put("ResourceId.3", world.tables.get(1));
-    parameters.put("ResourceId.4", String.valueOf(spec.nodes().get(0).networkInterface()));
-    parameters.put("ResourceId.5", String.valueOf(spec.nodes().get(1).networkInterface()));
-    call("CreateTags", parameters);
+    List<String> ids = new ArrayList<>(world.tables);
+    ids.add(world.allocation);
+    spec.nodes().forEach(node -> ids.add(String.valueOf(node.networkInterface())));
+    world.ec2.createTags(
+        r -> r.resources(ids).tags(Tag.builder().key("handoff").value("prod").build()));
   }
 
   private void check(NodeSpec node, boolean sourceAndDestination) {
-    call(
-        "ModifyNetworkInterfaceAttribute",
-        Map.of(
-            "NetworkInterfaceId",
-            String.valueOf(node.networkInterface()),
-            "SourceDestCheck.Value",
-            Boolean.toString(sourceAndDestination)));
+    world.ec2.modifyNetworkInterfaceAttribute(r ->
+        r.networkInterfaceId(node.networkInterface())
+            .sourceDestCheck(check -> check.value(sourceAndDestination)));
   }
 
   @Test

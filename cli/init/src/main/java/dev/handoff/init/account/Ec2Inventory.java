@@ -1,89 +1,120 @@
 package dev.handoff.init.account;
 
-import dev.handoff.aws.client.AwsSettings;
-import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Reply;
-import dev.handoff.aws.ec2.Xml;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.handoff.aws.client.CallLimits;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.DescribeInstancesRequest;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceNetworkInterface;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+import software.amazon.awssdk.services.ec2.model.Subnet;
+import software.amazon.awssdk.services.ec2.model.Tag;
 
 /** Reads an AWS account with EC2's {@code Describe} calls. */
 public final class Ec2Inventory implements CloudAccount {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final CallLimits LIMITS =
+      CallLimits.retrying(3, Duration.ofSeconds(60), Duration.ofSeconds(90));
 
-  private final Ec2Query ec2;
+  private static final Set<InstanceStateName> GONE =
+      Set.of(InstanceStateName.SHUTTING_DOWN, InstanceStateName.TERMINATED);
+
+  private final Ec2Client ec2;
   private final Region region;
 
-  /** Prepares the calls to the EC2 endpoint of a region. */
-  public Ec2Inventory(Region region, URI endpoint, AwsCredentialsProvider credentials) {
-    // No installation exists yet, so there are no account number and table names.
-    AwsSettings settings =
-        new AwsSettings(region, "", "", new AwsSettings.Endpoints(null, endpoint, null));
-    this.ec2 = new Ec2Query(settings, credentials, TIMEOUT);
+  /**
+   * Prepares the calls to EC2.
+   *
+   * @param endpoint null for the region's own
+   */
+  public Ec2Inventory(Region region, @Nullable URI endpoint, AwsCredentialsProvider credentials) {
+    this.ec2 = LIMITS.configure(Ec2Client.builder(), region, endpoint, credentials).build();
     this.region = region;
   }
 
   @Override
   public List<CloudResource> instances() throws IOException {
-    return describeInstances(Map.of("MaxResults", "500"))
-        .filter(item -> !item.text("instanceState", "name").matches("terminated|shutting-down"))
-        .map(item ->
+    return instances(DescribeInstancesRequest.builder().maxResults(500).build()).stream()
+        .filter(instance -> !GONE.contains(instance.state().name()))
+        .map(instance ->
             CloudResource.of(
-                item.text("instanceId"),
+                instance.instanceId(),
                 "",
-                name(item),
-                item.text("privateIpAddress"),
-                item.text("privateDnsName").replaceFirst("\\..*", "")))
+                name(instance.tags()),
+                instance.privateIpAddress(),
+                requireNonNullElse(instance.privateDnsName(), "").replaceFirst("\\..*", "")))
         .toList();
+  }
+
+  private List<Instance> instances(DescribeInstancesRequest request) throws IOException {
+    return read(
+        "DescribeInstances",
+        () ->
+            ec2.describeInstancesPaginator(request).reservations().stream()
+                .flatMap(reservation -> reservation.instances().stream()));
   }
 
   @Override
   public PrimaryInterface primaryInterface(String instance) throws IOException {
-    Xml primary =
-        describeInstances(Map.of("InstanceId.1", instance))
-            .flatMap(item -> item.items("networkInterfaceSet").stream())
-            .filter(item -> item.text("attachment", "deviceIndex").equals("0"))
+    InstanceNetworkInterface primary =
+        instances(DescribeInstancesRequest.builder().instanceIds(instance).build()).stream()
+            .flatMap(found -> found.networkInterfaces().stream())
+            .filter(eni ->
+                eni.attachment() != null
+                    && Integer.valueOf(0).equals(eni.attachment().deviceIndex()))
             .findFirst()
             .orElseThrow(() -> new IOException(instance + " has no primary network interface"));
-    String subnet = primary.text("subnetId");
+    List<String> blocks =
+        read(
+            "DescribeSubnets",
+            () ->
+                ec2.describeSubnets(r -> r.subnetIds(primary.subnetId())).subnets().stream()
+                    .map(Subnet::cidrBlock)
+                    .flatMap(Stream::ofNullable));
     return new PrimaryInterface(
-        primary.text("networkInterfaceId"),
-        primary.text("privateIpAddress"),
-        subnet,
-        describe("Subnets", "subnetSet", Map.of("SubnetId.1", subnet))
-            .map(item -> item.text("cidrBlock"))
-            .toList(),
-        primary.text("vpcId"),
-        !primary.text("sourceDestCheck").equals("false"));
+        primary.networkInterfaceId(),
+        requireNonNullElse(primary.privateIpAddress(), ""),
+        primary.subnetId(),
+        blocks,
+        primary.vpcId(),
+        !Boolean.FALSE.equals(primary.sourceDestCheck()));
   }
 
   @Override
   public List<CloudResource> publicIps() throws IOException {
-    return describe("Addresses", "addressesSet", Map.of())
-        .map(item ->
+    return read("DescribeAddresses", () -> ec2.describeAddresses().addresses().stream()).stream()
+        .map(address ->
             CloudResource.of(
-                item.text("allocationId"),
-                item.text("networkInterfaceId"),
-                item.text("publicIp"),
-                name(item)))
+                address.allocationId(),
+                requireNonNullElse(address.networkInterfaceId(), ""),
+                address.publicIp(),
+                name(address.tags())))
         .toList();
   }
 
   @Override
   public List<CloudResource> routeTables(String network) throws IOException {
-    Map<String, String> filter = Map.of("Filter.1.Name", "vpc-id", "Filter.1.Value.1", network);
-    return describe("RouteTables", "routeTableSet", filter)
-        .map(item -> CloudResource.of(item.text("routeTableId"), "", name(item)))
-        .toList();
+    Filter inVpc = Filter.builder().name("vpc-id").values(network).build();
+    return read(
+        "DescribeRouteTables",
+        () ->
+            ec2.describeRouteTablesPaginator(r -> r.filters(inVpc)).routeTables().stream()
+                .map(table -> CloudResource.of(table.routeTableId(), "", name(table.tags()))));
   }
 
   @Override
@@ -91,35 +122,19 @@ public final class Ec2Inventory implements CloudAccount {
     return Map.of("region", region.id());
   }
 
-  private Stream<Xml> describeInstances(Map<String, String> parameters) throws IOException {
-    return describe("Instances", "reservationSet", parameters)
-        .flatMap(reservation -> reservation.items("instancesSet").stream());
-  }
-
-  private Stream<Xml> describe(String kind, String set, Map<String, String> parameters)
-      throws IOException {
-    String action = "Describe" + kind;
-    Map<String, String> request = new HashMap<>(parameters);
-    List<Xml> items = new ArrayList<>();
-    while (true) {
-      Xml page =
-          switch (ec2.call(action, request)) {
-            case Reply.Success success -> success.body();
-            case Reply.Failure failure -> throw new IOException(failure.describe(action));
-            case Reply.Silence silence -> throw new IOException(silence.detail());
-          };
-      items.addAll(page.items(set));
-      if (page.text("nextToken").isEmpty()) {
-        return items.stream();
-      }
-      request.put("NextToken", page.text("nextToken"));
+  private static <T> List<T> read(String action, Supplier<Stream<T>> pages) throws IOException {
+    try {
+      return pages.get().toList();
+    } catch (SdkException | UncheckedIOException e) {
+      throw new IOException(action + ": " + e.getMessage(), e);
     }
   }
 
-  private static String name(Xml item) {
-    return item.items("tagSet").stream()
-        .filter(tag -> tag.text("key").equals("Name"))
-        .map(tag -> tag.text("value"))
+  private static String name(List<Tag> tags) {
+    return tags.stream()
+        .filter(tag -> tag.key().equals("Name"))
+        .map(Tag::value)
+        .flatMap(Stream::ofNullable)
         .findFirst()
         .orElse("");
   }

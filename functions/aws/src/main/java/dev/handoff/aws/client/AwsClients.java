@@ -1,25 +1,25 @@
 package dev.handoff.aws.client;
 
-import java.net.URI;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
-import software.amazon.awssdk.awscore.client.builder.AwsSyncClientBuilder;
-import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * Builds SDK clients with the JDK's HTTP client and a timeout on every attempt and call. A hung
- * evaluation cannot fail over.
+ * Builds the controller's SDK clients. Their limits are short, because a hung evaluation cannot
+ * fail over. The caller closes each client.
  */
 public final class AwsClients {
 
-  private static final Duration CONNECT = Duration.ofSeconds(1);
   private static final Duration ATTEMPT = Duration.ofSeconds(2);
   private static final Duration CALL = Duration.ofSeconds(6);
+
+  /** Every write is conditional or idempotent, so it is safe to repeat. */
+  private static final int DYNAMODB_ATTEMPTS = 6;
+
+  /** An alert that still fails stays in the outbox for the next evaluation. */
+  private static final int SNS_ATTEMPTS = 3;
 
   private final AwsSettings settings;
   private final AwsCredentialsProvider credentials;
@@ -29,29 +29,31 @@ public final class AwsClients {
     this.credentials = credentials;
   }
 
-  /** Returns an HTTP client with {@code attempt} as its socket timeout. */
-  public static SdkHttpClient http(Duration attempt) {
-    return UrlConnectionHttpClient.builder()
-        .connectionTimeout(CONNECT)
-        .socketTimeout(attempt)
+  public DynamoDbClient dynamoDb() {
+    return CallLimits.retrying(DYNAMODB_ATTEMPTS, ATTEMPT, CALL)
+        .configure(
+            DynamoDbClient.builder(),
+            settings.region(),
+            settings.endpoints().dynamoDb(),
+            credentials)
         .build();
   }
 
-  public DynamoDbClient dynamoDb() {
-    return configured(DynamoDbClient.builder(), settings.endpoints().dynamoDb()).build();
-  }
-
   public SnsClient sns() {
-    return configured(SnsClient.builder(), settings.endpoints().sns()).build();
+    return CallLimits.retrying(SNS_ATTEMPTS, ATTEMPT, CALL)
+        .configure(SnsClient.builder(), settings.region(), settings.endpoints().sns(), credentials)
+        .build();
   }
 
-  private <B extends AwsClientBuilder<B, ?> & AwsSyncClientBuilder<B, ?>> B configured(
-      B builder, @Nullable URI endpoint) {
-    builder
-        .region(settings.region())
-        .credentialsProvider(credentials)
-        .httpClient(http(ATTEMPT))
-        .overrideConfiguration(o -> o.apiCallAttemptTimeout(ATTEMPT).apiCallTimeout(CALL));
-    return endpoint == null ? builder : builder.endpointOverride(endpoint);
+  /**
+   * Returns a client that never retries. A retry inside the SDK could not check that its evaluation
+   * is still the newest, and might undo the move of a newer one.
+   *
+   * @param attempt limit for one call, including the connect
+   */
+  public Ec2Client ec2(Duration attempt) {
+    return CallLimits.once(attempt)
+        .configure(Ec2Client.builder(), settings.region(), settings.endpoints().ec2(), credentials)
+        .build();
   }
 }

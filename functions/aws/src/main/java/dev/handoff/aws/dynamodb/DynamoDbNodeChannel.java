@@ -7,14 +7,18 @@ import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.NodeItems.ItemKey;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -74,6 +78,25 @@ public final class DynamoDbNodeChannel implements NodeChannel {
     return beatJson == null
         ? new NodeReading.NotHeard()
         : NodeReading.of(spec, node, beatJson, items.attribute(orders, Tables.ORDERS));
+  }
+
+  /**
+   * Returns the age of the last beat under an instance's ARN, by the time that the node wrote into
+   * it.
+   *
+   * @param instance an instance id
+   * @return empty if there is no beat, or it cannot be read
+   */
+  public Optional<Duration> beatAge(String instance) {
+    ItemKey key = new ItemKey(settings.instanceArn(instance), Tables.BEAT);
+    String json = NodeItems.read(client, table, List.of(key), time).attribute(key, Tables.BEAT);
+    try {
+      return json == null
+          ? Optional.empty()
+          : Optional.of(Duration.between(Json.read(json, Beat.class).sent(), time.now()));
+    } catch (MalformedMessageException e) {
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -3,16 +3,25 @@ package dev.handoff.aws.ec2;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.dispatch.address.AddressKind;
+import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.DescribeAddressesRequest;
+import software.amazon.awssdk.services.ec2.model.DescribeNetworkInterfacesRequest;
+import software.amazon.awssdk.services.ec2.model.DescribeRouteTablesRequest;
+import software.amazon.awssdk.services.ec2.model.DisassociateAddressRequest;
+import software.amazon.awssdk.services.ec2.model.Ec2Request;
+import software.amazon.awssdk.services.ec2.model.StopInstancesRequest;
 
 /**
  * Uses {@code DryRun} to check permissions for the calls that a spec can need. Nothing changes: EC2
@@ -21,30 +30,41 @@ import java.util.stream.Stream;
  */
 public final class DryRuns {
 
-  private final Ec2Query query;
+  private final Ec2Calls calls;
 
-  public DryRuns(Ec2Query query) {
-    this.query = query;
+  public DryRuns(Ec2Calls calls) {
+    this.calls = calls;
   }
 
-  /** A call with its parameters, and what it would change. */
-  private record Trial(DryRunCall call, String on, Map<String, String> parameters) {}
+  /**
+   * A call, and the display name of what it would change.
+   *
+   * @param request must be a dry run
+   */
+  private record Trial<R extends Ec2Request>(String on, R request, BiConsumer<Ec2Client, R> call) {
+
+    Trial {
+      // Without this flag, a permission check would move the production address.
+      if (!request.getValueForField("DryRun", Boolean.class).orElse(false)) {
+        throw new IllegalArgumentException("not a dry run: " + request);
+      }
+    }
+  }
 
   /** Tries every call that a spec can need and that has a dry run, one attempt each. */
   public List<Permission> of(ClusterSpec spec) {
-    List<Trial> trials = new ArrayList<>();
-    spec.addresses().forEach(address -> add(trials, spec, address));
+    List<Trial<?>> trials = new ArrayList<>(reads(spec));
+    spec.addresses().forEach(address -> trials.addAll(moves(spec, address)));
     if (spec.fence() == Fencing.STOP) {
       for (NodeSpec node : spec.nodes()) {
-        String instance = node.instance();
-        if (instance != null) {
-          trials.add(
-              new Trial(DryRunCall.STOP_INSTANCES, node.name(), Map.of("InstanceId.1", instance)));
+        if (node.instance() != null) {
+          var stop = StopInstancesRequest.builder().instanceIds(node.instance()).dryRun(true);
+          trials.add(new Trial<>(node.name(), stop.build(), Ec2Client::stopInstances));
         }
       }
     }
     return Stream.concat(
-            Parallel.map(trials.stream().distinct().toList(), this::dryRun).stream(),
+            Parallel.map(trials, this::dryRun).stream(),
             spec.addresses().flatMap(address -> extra(spec, address)))
         .toList();
   }
@@ -62,19 +82,21 @@ public final class DryRuns {
    * current association, so it can be tried only while the address points to a node.
    */
   private Optional<Permission> release(ClusterSpec spec, Address.ElasticIp eip) {
-    Map<String, String> which =
-        Map.of("Filter.1.Name", "allocation-id", "Filter.1.Value.1", eip.allocation());
-    if (!(query.call(DryRunCall.DESCRIBE_ADDRESSES.action(), which)
-        instanceof Reply.Success(Xml body))) {
+    if (!(calls.elasticIps(List.of(eip.allocation()), Attempts.ONE)
+        instanceof Listing.Complete(var byId))) {
       return Optional.empty(); // the dry run of DescribeAddresses reports why
     }
-    return body.items("addressesSet").stream()
-        .filter(item -> !AddressKind.nodeAt(spec, item.text("networkInterfaceId")).isEmpty())
-        .map(item -> Map.of("AssociationId", item.text("associationId")))
-        .map(association ->
-            dryRun(new Trial(DryRunCall.DISASSOCIATE_ADDRESS, eip.displayName(), association)))
+    return byId.values().stream()
+        .filter(shown -> AddressKind.nodeAt(spec, shown.networkInterfaceId()).isPresent())
+        .map(shown ->
+            DisassociateAddressRequest.builder()
+                .associationId(shown.associationId())
+                .dryRun(true)
+                .build())
+        .map(request ->
+            dryRun(new Trial<>(eip.displayName(), request, Ec2Client::disassociateAddress)))
         .map(tried ->
-            tried.ruling() == Decision.REFUSED
+            tried.decision() == Decision.REFUSED
                 ? new Permission(tried.call(), tried.on(), Decision.RELEASE_REFUSED, tried.detail())
                 : tried)
         .findFirst();
@@ -82,102 +104,89 @@ public final class DryRuns {
 
   /** The calls that move a private IP: EC2 has no dry run for them. */
   private static Stream<Permission> notTried(Address.PrivateIp ip) {
-    String kind = PrivateIps.isV6(ip) ? "Ipv6Addresses" : "PrivateIpAddresses";
+    String kind = Ec2PrivateIps.isV6(ip) ? "Ipv6Addresses" : "PrivateIpAddresses";
     return Stream.of("Assign" + kind, "Unassign" + kind)
         .map(call ->
             new Permission(
                 call, ip.displayName(), Decision.NOT_TRIED, "EC2 has no dry run for this call"));
   }
 
-  private static void add(List<Trial> trials, ClusterSpec spec, Address address) {
-    trials.add(new Trial(DryRunCall.DESCRIBE_NETWORK_INTERFACES, "all", Map.of()));
-    switch (address) {
-      case Address.ElasticIp eip -> {
-        trials.add(new Trial(DryRunCall.DESCRIBE_ADDRESSES, "all", Map.of()));
-        each(
-            trials,
-            spec,
-            address,
-            DryRunCall.ASSOCIATE_ADDRESS,
-            Map.of("AllocationId", eip.allocation(), "AllowReassociation", "true"));
-      }
-      case Address.Route route -> {
-        trials.add(new Trial(DryRunCall.DESCRIBE_ROUTE_TABLES, "all", Map.of()));
-        route.tables().forEach(table -> addRoute(trials, spec, route, table));
-      }
-      case Address.PrivateIp _ -> {
-        // The calls that move it have no dry run: see notTried.
-      }
-      case Address.PublicIp _ -> {
-        // Exists on Oracle Cloud only; `doctor` reports it when it checks the network.
-      }
+  private static List<Trial<?>> reads(ClusterSpec spec) {
+    List<Trial<?>> trials = new ArrayList<>();
+    if (spec.addresses().findAny().isPresent()) {
+      var request = DescribeNetworkInterfacesRequest.builder().dryRun(true).build();
+      trials.add(new Trial<>("all", request, Ec2Client::describeNetworkInterfaces));
     }
+    if (spec.addresses().anyMatch(Address.ElasticIp.class::isInstance)) {
+      var request = DescribeAddressesRequest.builder().dryRun(true).build();
+      trials.add(new Trial<>("all", request, Ec2Client::describeAddresses));
+    }
+    if (spec.addresses().anyMatch(Address.Route.class::isInstance)) {
+      var request = DescribeRouteTablesRequest.builder().dryRun(true).build();
+      trials.add(new Trial<>("all", request, Ec2Client::describeRouteTables));
+    }
+    return trials;
   }
 
-  /** The permission depends only on the table, so any interface works. */
-  private static void addRoute(
-      List<Trial> trials, ClusterSpec spec, Address.Route route, String table) {
-    String on = route.displayName() + " in " + table;
-    Map<String, String> destination =
-        Map.of("RouteTableId", table, Routes.destinationParameter(route), route.destination());
-    trials.add(new Trial(DryRunCall.DELETE_ROUTE, on, destination));
-    spec.nodes().stream()
-        .map(NodeSpec::networkInterface)
-        .flatMap(Stream::ofNullable)
-        .limit(1)
-        .forEach(eni -> {
-          Map<String, String> target = with(destination, "NetworkInterfaceId", eni);
-          trials.add(new Trial(DryRunCall.CREATE_ROUTE, on, target));
-          trials.add(new Trial(DryRunCall.REPLACE_ROUTE, on, target));
-        });
+  private static List<Trial<?>> moves(ClusterSpec spec, Address address) {
+    return switch (address) {
+      case Address.ElasticIp eip -> associations(spec, eip);
+      case Address.Route route -> routeChanges(spec, route);
+      // A private IP has no dry run, see notTried. A public IP exists only on Oracle Cloud, which
+      // `doctor` reports when it checks the network.
+      case Address.PrivateIp _, Address.PublicIp _ -> List.of();
+    };
   }
 
-  /** Adds the call for every node's interface, because each has its own tags. */
-  private static void each(
-      List<Trial> trials,
-      ClusterSpec spec,
-      Address address,
-      DryRunCall call,
-      Map<String, String> parameters) {
+  /** Tries every node's interface, because each has its own tags. */
+  private static List<Trial<?>> associations(ClusterSpec spec, Address.ElasticIp eip) {
+    List<Trial<?>> trials = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
       String eni = node.networkInterface();
       if (eni != null) {
         trials.add(
-            new Trial(
-                call,
-                address.displayName() + " and " + eni + " of " + node.name(),
-                with(parameters, "NetworkInterfaceId", eni)));
+            new Trial<>(
+                eip.displayName() + " and " + eni + " of " + node.name(),
+                ElasticIps.association(eip, eni).dryRun(true).build(),
+                Ec2Client::associateAddress));
       }
     }
+    return trials;
   }
 
-  private static Map<String, String> with(
-      Map<String, String> parameters, String name, String value) {
-    Map<String, String> more = new HashMap<>(parameters);
-    more.put(name, value);
-    return more;
+  /** The permission depends only on the table, so any interface works. */
+  private static List<Trial<?>> routeChanges(ClusterSpec spec, Address.Route route) {
+    Optional<String> anyInterface =
+        spec.nodes().stream()
+            .map(NodeSpec::networkInterface)
+            .flatMap(Stream::ofNullable)
+            .findFirst();
+    List<Trial<?>> trials = new ArrayList<>();
+    for (String table : route.tables()) {
+      String on = route.displayName() + " in " + table;
+      RouteEntry entry = new RouteEntry(table, route.destination());
+      trials.add(new Trial<>(on, entry.delete().dryRun(true).build(), Ec2Client::deleteRoute));
+      anyInterface.ifPresent(eni -> {
+        trials.add(new Trial<>(on, entry.create(eni).dryRun(true).build(), Ec2Client::createRoute));
+        trials.add(
+            new Trial<>(on, entry.replace(eni).dryRun(true).build(), Ec2Client::replaceRoute));
+      });
+    }
+    return trials;
   }
 
-  private Permission dryRun(Trial trial) {
-    String action = trial.call.action();
-    Reply reply = query.call(action, with(trial.parameters, "DryRun", "true"));
-    return switch (reply) {
-      case Reply.Failure failure when failure.code().equals("DryRunOperation") ->
-          new Permission(action, trial.on, Decision.PERMITTED, "");
-      case Reply.Failure failure ->
-          new Permission(
-              action,
-              trial.on,
-              failure.code().equals("UnauthorizedOperation") ? Decision.REFUSED : Decision.UNCLEAR,
-              failure.describe(action));
-      case Reply.Silence silence ->
-          new Permission(action, trial.on, Decision.UNCLEAR, silence.detail());
-      case Reply.Success _ ->
-          new Permission(
-              action,
-              trial.on,
-              Decision.UNCLEAR,
-              action + ": this server ignores DryRun, and may have carried out the call");
-    };
+  private <R extends Ec2Request> Permission dryRun(Trial<R> trial) {
+    String action = Ec2Calls.action(trial.request);
+    ChangeResult result = calls.once(trial.request, trial.call);
+    if (result.isRefusedWith("DryRunOperation")) {
+      return new Permission(action, trial.on, Decision.PERMITTED, "");
+    }
+    String detail =
+        result instanceof ChangeResult.Done
+            ? action + ": this server ignores DryRun, and may have carried out the call"
+            : result.detail();
+    Decision decision =
+        result.isRefusedWith("UnauthorizedOperation") ? Decision.REFUSED : Decision.UNCLEAR;
+    return new Permission(action, trial.on, decision, detail);
   }
 }

@@ -1,158 +1,224 @@
 package dev.handoff.aws.ec2;
 
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.ChangeResult;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Address;
+import software.amazon.awssdk.services.ec2.model.DescribeInstancesRequest;
+import software.amazon.awssdk.services.ec2.model.Ec2Request;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
 
-/** Retries temporary errors with the SDK's backoff and jitter, up to a time limit. */
-final class Ec2Calls {
+/**
+ * Calls EC2, and retries temporary errors with backoff and jitter up to a time limit. Resources are
+ * listed by filter, because one unknown id in a list of ids fails the whole call.
+ */
+public final class Ec2Calls {
+
+  /** Follows the id of a resource that a listing lacks. */
+  static final String HIDDEN = " not found or not permitted";
 
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelay(Duration.ofMillis(100), Duration.ofSeconds(2));
 
-  /** Maximum number of values in one filter. */
+  /** EC2's limit for the values of one filter. */
   private static final int VALUES_PER_FILTER = 200;
 
-  private static final int MAX_PAGES = 100;
-
-  private final Ec2Query query;
+  private final Ec2Client ec2;
   private final Ec2Timeouts limits;
   private final Time time;
 
-  Ec2Calls(Ec2Query query, Ec2Timeouts limits, Time time) {
-    this.query = query;
+  /**
+   * Wraps a client.
+   *
+   * @param ec2 must not retry by itself, see {@link dev.handoff.aws.client.AwsClients#ec2}
+   */
+  public Ec2Calls(Ec2Client ec2, Ec2Timeouts limits, Time time) {
+    this.ec2 = ec2;
     this.limits = limits;
     this.time = time;
   }
 
-  /** Makes a mutating call. Checks {@code current} before each attempt. */
-  Ec2Result change(String action, Map<String, String> parameters, BooleanSupplier current) {
-    return retry(action, parameters, limits.change(), current);
+  Ec2Timeouts limits() {
+    return limits;
   }
 
-  private Ec2Result retry(
-      String action, Map<String, String> parameters, Duration limit, BooleanSupplier current) {
-    long start = time.nanos();
-    boolean doubtful = false;
-    for (int attempt = 1; ; attempt++) {
-      if (!current.getAsBoolean()) {
-        return new Ec2Result.NotCurrent(doubtful);
-      }
-      String detail;
-      switch (query.call(action, parameters)) {
-        case Reply.Success success -> {
-          return new Ec2Result.Done(success.body());
-        }
-        case Reply.Failure failure when !failure.isTemporary() -> {
-          return new Ec2Result.Refused(failure.code(), failure.describe(action), doubtful);
-        }
-        case Reply.Failure failure -> {
-          doubtful |= !failure.isDefinite();
-          detail = failure.describe(action);
-        }
-        case Reply.Silence silence -> {
-          doubtful = true;
-          detail = silence.detail();
-        }
-      }
-      Duration delay = BACKOFF.computeDelay(attempt);
-      if (time.nanos() - start + delay.toNanos() >= limit.toNanos()) {
-        return new Ec2Result.GivenUp(detail + ", after " + attempt + " attempts", doubtful);
-      }
-      time.pause(delay);
-    }
+  /** Lists Elastic IPs by their allocation ids. */
+  public Listing<Address> elasticIps(List<String> ids, Attempts attempts) {
+    return list(
+        "DescribeAddresses",
+        ids,
+        some ->
+            ec2
+                .describeAddresses(r -> r.filters(filter("allocation-id", some)))
+                .addresses()
+                .stream(),
+        Address::allocationId,
+        attempts);
+  }
+
+  /** Lists route tables by their ids. */
+  public Listing<RouteTable> routeTables(List<String> ids, Attempts attempts) {
+    return list(
+        "DescribeRouteTables",
+        ids,
+        some ->
+            ec2
+                .describeRouteTablesPaginator(r -> r.filters(filter("route-table-id", some)))
+                .routeTables()
+                .stream(),
+        RouteTable::routeTableId,
+        attempts);
+  }
+
+  /** Lists network interfaces by their ids. */
+  public Listing<NetworkInterface> interfaces(List<String> ids, Attempts attempts) {
+    return interfacesWhere("network-interface-id", ids, attempts);
+  }
+
+  /** Lists the network interfaces that have one of the values, and match all further filters. */
+  Listing<NetworkInterface> interfacesWhere(
+      String name, List<String> values, Attempts attempts, Filter... further) {
+    return list(
+        "DescribeNetworkInterfaces",
+        values,
+        some -> {
+          List<Filter> filters =
+              Stream.concat(Stream.of(filter(name, some)), Stream.of(further)).toList();
+          return ec2
+              .describeNetworkInterfacesPaginator(r -> r.filters(filters))
+              .networkInterfaces()
+              .stream();
+        },
+        NetworkInterface::networkInterfaceId,
+        attempts);
+  }
+
+  /** Lists instances by their ids. It fails while any zone of the region is disrupted. */
+  public Listing<Instance> instances(List<String> ids, Attempts attempts) {
+    return instances(
+        ids,
+        some -> DescribeInstancesRequest.builder().filters(filter("instance-id", some)).build(),
+        attempts);
   }
 
   /**
-   * Lists matching items from all pages.
-   *
-   * @param set name of the element that holds the items
-   * @param filters the first may have many values and is then split into several calls
+   * Reads one instance without a filter. According to EC2's reference of DescribeInstances, only
+   * such a call works while another zone is disrupted. It is refused if the id is unknown.
    */
-  Listing list(String action, String set, List<Filter> filters, RetryPolicy retryPolicy) {
-    Duration limit = retryPolicy == RetryPolicy.ONE_TRY ? Duration.ZERO : limits.read();
-    List<Xml> found = new ArrayList<>();
-    for (List<Filter> chunk : chunks(filters)) {
-      Map<String, String> parameters = new HashMap<>(Filter.parameters(chunk));
-      for (int page = 0; ; page++) {
-        Ec2Result outcome = retry(action, parameters, limit, () -> true);
-        switch (outcome) {
-          case Ec2Result.Done done -> {
-            found.addAll(done.body().items(set));
-            parameters.put("NextToken", done.body().text("nextToken"));
-          }
-          case Ec2Result.Refused refused -> {
-            return new Listing.Unreadable(refused.detail());
-          }
-          case Ec2Result.GivenUp givenUp -> {
-            return new Listing.Unreadable(givenUp.detail());
-          }
-          case Ec2Result.NotCurrent notCurrent ->
-              throw new IllegalStateException("a read cannot be superseded");
-        }
-        if (parameters.get("NextToken").isEmpty()) {
-          break;
-        }
-        if (page == MAX_PAGES) {
-          return new Listing.Unreadable(action + ": more than " + MAX_PAGES + " pages");
-        }
+  Listing<Instance> instance(String id) {
+    return instances(
+        List.of(id),
+        one -> DescribeInstancesRequest.builder().instanceIds(one).build(),
+        Attempts.UNTIL_TIMEOUT);
+  }
+
+  private Listing<Instance> instances(
+      List<String> ids,
+      Function<List<String>, DescribeInstancesRequest> request,
+      Attempts attempts) {
+    return list(
+        "DescribeInstances",
+        ids,
+        some ->
+            ec2.describeInstancesPaginator(request.apply(some)).reservations().stream()
+                .flatMap(reservation -> reservation.instances().stream()),
+        Instance::instanceId,
+        attempts);
+  }
+
+  static Filter filter(String name, List<String> values) {
+    return Filter.builder().name(name).values(values).build();
+  }
+
+  /** Reads all pages. Many values take several calls, and no values take none. */
+  private <T> Listing<T> list(
+      String action,
+      List<String> values,
+      Function<List<String>, Stream<T>> describe,
+      Function<T, String> id,
+      Attempts attempts) {
+    Duration limit = attempts == Attempts.ONE ? Duration.ZERO : limits.read();
+    List<T> found = new ArrayList<>();
+    for (List<String> some :
+        values.stream().distinct().gather(Gatherers.windowFixed(VALUES_PER_FILTER)).toList()) {
+      ChangeResult result =
+          retry(action, () -> found.addAll(describe.apply(some).toList()), limit, () -> true);
+      if (!(result instanceof ChangeResult.Done)) {
+        String code = result instanceof ChangeResult.Refused refused ? refused.code() : "";
+        return new Listing.Unreadable<>(code, result.detail());
       }
     }
-    return new Listing.Complete(found);
+    Map<String, T> byId = new LinkedHashMap<>();
+    found.forEach(item -> byId.put(id.apply(item), item));
+    return new Listing.Complete<>(byId);
   }
 
-  /** Splits the values of the first filter, which is the long one. */
-  private static List<List<Filter>> chunks(List<Filter> filters) {
-    List<List<Filter>> chunks = new ArrayList<>();
-    Filter first = filters.getFirst();
-    for (int from = 0; from < first.values().size(); from += VALUES_PER_FILTER) {
-      int to = Math.min(from + VALUES_PER_FILTER, first.values().size());
-      List<Filter> chunk = new ArrayList<>(filters);
-      chunk.set(0, new Filter(first.name(), first.values().subList(from, to)));
-      chunks.add(chunk);
-    }
-    return chunks;
+  /**
+   * Makes a mutating call.
+   *
+   * @param current checked before each attempt
+   */
+  <R extends Ec2Request> ChangeResult change(
+      R request, BiConsumer<Ec2Client, R> call, BooleanSupplier current) {
+    return retry(action(request), () -> call.accept(ec2, request), limits.change(), current);
   }
 
-  /** Whether a read is retried. */
-  enum RetryPolicy {
-    /** The read only saves a call or explains a result. */
-    ONE_TRY,
-    /** The caller needs the result. */
-    REPEATED
+  /** Makes one attempt of a call. */
+  <R extends Ec2Request> ChangeResult once(R request, BiConsumer<Ec2Client, R> call) {
+    return retry(action(request), () -> call.accept(ec2, request), Duration.ZERO, () -> true);
   }
 
-  /** Matches items that have one of the values. */
-  record Filter(String name, List<String> values) {
+  /** Returns EC2's name of a call, such as {@code ReplaceRoute}. */
+  static String action(Ec2Request request) {
+    return request.getClass().getSimpleName().replaceFirst("Request$", "");
+  }
 
-    Filter {
-      values = List.copyOf(values);
-    }
-
-    static Map<String, String> parameters(List<Filter> filters) {
-      Map<String, String> parameters = new HashMap<>();
-      for (int i = 0; i < filters.size(); i++) {
-        String prefix = "Filter." + (i + 1);
-        parameters.put(prefix + ".Name", filters.get(i).name());
-        List<String> values = filters.get(i).values();
-        for (int j = 0; j < values.size(); j++) {
-          parameters.put(prefix + ".Value." + (j + 1), values.get(j));
-        }
+  private ChangeResult retry(
+      String action, Runnable call, Duration limit, BooleanSupplier current) {
+    long startNanos = time.nanos();
+    boolean outcomeUnknown = false;
+    for (int attempt = 1; ; attempt++) {
+      if (!current.getAsBoolean()) {
+        return new ChangeResult.NotCurrent(outcomeUnknown);
       }
-      return parameters;
+      Ec2Failure failure;
+      try {
+        call.run();
+        return new ChangeResult.Done();
+      } catch (SdkException | UncheckedIOException e) {
+        failure = Ec2Failure.of(e);
+      }
+      String detail = failure.describe(action);
+      if (!failure.isTemporary()) {
+        return new ChangeResult.Refused(failure.code(), detail, outcomeUnknown);
+      }
+      outcomeUnknown |= failure.isOutcomeUnknown();
+      Duration delay = BACKOFF.computeDelay(attempt);
+      if (time.nanos() - startNanos + delay.toNanos() >= limit.toNanos()) {
+        String last = attempt == 1 ? detail : detail + ", after " + attempt + " attempts";
+        // Credentials that stay invalid need an operator, and only a refusal alerts one at once.
+        return failure.isUnauthenticated()
+            ? new ChangeResult.Refused(failure.code(), last, outcomeUnknown)
+            : new ChangeResult.GivenUp(last, outcomeUnknown);
+      }
+      time.pause(delay);
     }
-  }
-
-  /** Result of a list call. */
-  sealed interface Listing {
-
-    record Complete(List<Xml> items) implements Listing {}
-
-    record Unreadable(String detail) implements Listing {}
   }
 }

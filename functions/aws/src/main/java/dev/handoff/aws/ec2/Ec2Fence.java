@@ -1,13 +1,16 @@
 package dev.handoff.aws.ec2;
 
-import dev.handoff.aws.ec2.Ec2Calls.Filter;
-import dev.handoff.aws.ec2.Ec2Calls.Listing;
-import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
 import dev.handoff.controller.port.Fence;
-import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.NodeSpec;
-import java.util.List;
-import java.util.Map;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+import software.amazon.awssdk.services.ec2.model.StopInstancesRequest;
 
 /**
  * Powers instances off. The operating system is not asked to shut down first, because an
@@ -16,72 +19,101 @@ import java.util.Map;
  */
 public final class Ec2Fence implements Fence {
 
-  private static final String SKIP_SHUTDOWN = "SkipOsShutdown";
-  private static final String FORCE = "Force";
+  /**
+   * EC2 lists a terminated instance for about an hour, and may not list a new one for some minutes.
+   * This lies between the two, with room for a node whose clock is wrong.
+   */
+  static final Duration VANISHED_AFTER = Duration.ofMinutes(30);
+
+  private static final String UNKNOWN_INSTANCE = "InvalidInstanceID.NotFound";
 
   private final Ec2Calls calls;
+  private final Function<String, Optional<Duration>> beatAge;
 
-  public Ec2Fence(Ec2Query query, Ec2Timeouts limits, Time time) {
-    calls = new Ec2Calls(query, limits, time);
+  /**
+   * Creates the fence.
+   *
+   * @param beatAge takes an instance id, and returns the age of the last beat that this instance
+   *     wrote; empty if there is none, or it cannot be read
+   */
+  public Ec2Fence(Ec2Calls calls, Function<String, Optional<Duration>> beatAge) {
+    this.calls = calls;
+    this.beatAge = beatAge;
   }
 
   @Override
   public Fenced powerOff(NodeSpec node) {
-    String instance = node.instance();
-    if (instance == null) {
+    String id = node.instance();
+    if (id == null) {
       return new Fenced.Refused("node " + node.name() + " has no 'instance' (i-…) in the spec");
     }
-    return stop(instance, SKIP_SHUTDOWN);
-  }
-
-  /** Stops an instance in one of the two ways; EC2 does not document both in one call. */
-  private Fenced stop(String instance, String way) {
-    Map<String, String> parameters = Map.of("InstanceId.1", instance, way, "true");
-    return switch (calls.change("StopInstances", parameters, () -> true)) {
-      case Ec2Result.Done(Xml body) when way.equals(SKIP_SHUTDOWN) && wasStopping(body) ->
-          stop(instance, FORCE);
-      // The reply shows the state at the moment of the call, which is stopping at best.
-      case Ec2Result.Done done -> stateOf(instance);
-      case Ec2Result.Refused refused when refused.code().equals("IncorrectInstanceState") ->
-          stateOf(instance);
-      case Ec2Result.Refused refused -> new Fenced.Refused(refused.detail());
-      case Ec2Result.GivenUp givenUp -> new Fenced.NotYet(givenUp.detail());
-      case Ec2Result.NotCurrent stopped ->
-          throw new IllegalStateException("fencing cannot be superseded");
+    StopInstancesRequest request = StopInstancesRequest.builder().instanceIds(id).build();
+    ChangeResult stop = calls.change(request, Ec2Fence::stop, () -> true);
+    if (stop instanceof ChangeResult.GivenUp) {
+      return new Fenced.NotYet(stop.detail());
+    }
+    // The state decides, even after a refusal. EC2 refuses to stop a one-time spot instance also
+    // when it has just reclaimed it, and a role without the permission may find the machine off.
+    return switch (calls.instance(id)) {
+      case Listing.Complete<Instance>(var byId) -> fenced(id, byId.get(id), stop);
+      case Listing.Unreadable<Instance>(String code, _) when code.equals(UNKNOWN_INSTANCE) ->
+          unlisted(id);
+      case Listing.Unreadable<Instance>(_, String detail) -> stillOn(stop, detail);
     };
   }
 
-  /** Returns whether the instance was already stopping. */
-  private static boolean wasStopping(Xml reply) {
-    return reply.items("instancesSet").stream()
-        .anyMatch(item -> item.text("previousState", "name").equals("stopping"));
+  /** EC2 does not document both ways to stop in one call. */
+  private static void stop(Ec2Client ec2, StopInstancesRequest request) {
+    boolean wasStopping =
+        ec2
+            .stopInstances(request.toBuilder().skipOsShutdown(true).build())
+            .stoppingInstances()
+            .stream()
+            .anyMatch(change ->
+                change.previousState() != null
+                    && change.previousState().name() == InstanceStateName.STOPPING);
+    if (wasStopping) {
+      ec2.stopInstances(request.toBuilder().force(true).build());
+    }
   }
 
-  /** Reads the instance state. Only stopped and terminated count as off. */
-  private Fenced stateOf(String instance) {
-    Listing listing =
-        calls.list(
-            "DescribeInstances",
-            "reservationSet",
-            List.of(new Filter("instance-id", List.of(instance))),
-            RetryPolicy.REPEATED);
-    return switch (listing) {
-      case Listing.Unreadable(String detail) -> new Fenced.NotYet(detail);
-      case Listing.Complete(List<Xml> reservations) ->
-          fenced(
-              reservations.stream()
-                  .flatMap(reservation -> reservation.items("instancesSet").stream())
-                  .map(item -> item.text("instanceState", "name"))
-                  .findFirst()
-                  .orElse(""));
+  private Fenced fenced(String id, @Nullable Instance instance, ChangeResult stop) {
+    if (instance == null) {
+      return unlisted(id);
+    }
+    String state = "it is " + instance.state().nameAsString();
+    return switch (instance.state().name()) {
+      case STOPPED, TERMINATED -> new Fenced.Off();
+      // It will be off soon, whoever asked for that.
+      case STOPPING, SHUTTING_DOWN -> new Fenced.NotYet(state);
+      case PENDING, RUNNING, UNKNOWN_TO_SDK_VERSION -> stillOn(stop, state);
     };
   }
 
-  private static Fenced fenced(String state) {
-    return switch (state) {
-      case "stopped", "terminated" -> new Fenced.Off();
-      case "" -> new Fenced.NotYet("EC2 did not report its state");
-      default -> new Fenced.NotYet("it is " + state);
-    };
+  /**
+   * The machine is not known to be off. Asking again helps unless the stop was refused for good.
+   */
+  private static Fenced stillOn(ChangeResult stop, String state) {
+    if (stop.isRefusedWith("UnsupportedOperation")) {
+      return new Fenced.Refused(
+          stop.detail()
+              + "; EC2 cannot stop such an instance, for example a one-time spot instance: terminate it");
+    }
+    return stop instanceof ChangeResult.Refused && !stop.isRefusedWith("IncorrectInstanceState")
+        ? new Fenced.Refused(stop.detail())
+        : new Fenced.NotYet(state);
+  }
+
+  /**
+   * EC2 answers alike for an instance that was terminated long ago, and for a mistyped id, behind
+   * which the real machine may still serve. Only the instance's own credentials can write its beat,
+   * so an old beat proves that the id is right.
+   */
+  private Fenced unlisted(String id) {
+    return beatAge.apply(id).filter(age -> age.compareTo(VANISHED_AFTER) >= 0).isPresent()
+        ? new Fenced.Off()
+        : new Fenced.Refused(
+            "EC2 does not list %s; correct 'instance' in the spec, or remove the node if its machine is gone"
+                .formatted(id));
   }
 }

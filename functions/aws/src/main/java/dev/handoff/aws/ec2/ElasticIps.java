@@ -1,16 +1,19 @@
 package dev.handoff.aws.ec2;
 
-import dev.handoff.aws.ec2.Ec2Calls.Filter;
-import dev.handoff.aws.ec2.Ec2Calls.Listing;
-import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
-import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.dispatch.address.AddressKind;
+import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.Address.ElasticIp;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Address;
+import software.amazon.awssdk.services.ec2.model.AssociateAddressRequest;
+import software.amazon.awssdk.services.ec2.model.DisassociateAddressRequest;
 
 /**
  * Associates Elastic IPs with interfaces, because an instance id works only for an instance with
@@ -27,99 +30,93 @@ final class ElasticIps implements AddressKind<ElasticIp> {
 
   @Override
   public Map<ElasticIp, Place> locate(
-      ClusterSpec spec, List<ElasticIp> addresses, RetryPolicy retryPolicy) {
-    List<String> ids = addresses.stream().map(ElasticIp::allocation).distinct().toList();
-    Listing listing =
-        calls.list(
-            "DescribeAddresses",
-            "addressesSet",
-            List.of(new Filter("allocation-id", ids)),
-            retryPolicy);
+      ClusterSpec spec, List<ElasticIp> addresses, Attempts attempts) {
+    Listing<Address> listing =
+        calls.elasticIps(addresses.stream().map(ElasticIp::allocation).toList(), attempts);
     Map<ElasticIp, Place> places = new HashMap<>();
-    switch (listing) {
-      case Listing.Unreadable(String detail) ->
-          addresses.forEach(address -> places.put(address, new Place.Unreadable(detail)));
-      case Listing.Complete(List<Xml> items) -> {
-        Map<String, Xml> byId = new HashMap<>();
-        items.forEach(item -> byId.put(item.text("allocationId"), item));
-        for (ElasticIp address : addresses) {
-          Xml item = byId.get(address.allocation());
-          places.put(
-              address,
-              item == null
-                  ? new Place.Unreadable(address.allocation() + HIDDEN)
-                  : place(spec, address, item));
-        }
-      }
+    for (ElasticIp address : addresses) {
+      places.put(
+          address,
+          switch (listing) {
+            case Listing.Unreadable<Address>(_, String detail) -> new Place.Unreadable(detail);
+            case Listing.Complete<Address>(var byId) ->
+                place(spec, address, byId.get(address.allocation()));
+          });
     }
     return places;
   }
 
-  private static Place place(ClusterSpec spec, ElasticIp address, Xml item) {
-    String at = item.text("networkInterfaceId");
-    if (at.isEmpty()) {
-      String instance = item.text("instanceId");
-      return instance.isEmpty() ? new Place.Nowhere() : new Place.Elsewhere("at " + instance);
+  private static Place place(ClusterSpec spec, ElasticIp address, @Nullable Address shown) {
+    if (shown == null) {
+      return new Place.Unreadable(address.allocation() + Ec2Calls.HIDDEN);
     }
-    String node = AddressKind.nodeAt(spec, at);
-    if (node.isEmpty()) {
-      return new Place.Elsewhere("at " + at);
+    if (isUnset(shown.networkInterfaceId())) {
+      return isUnset(shown.instanceId())
+          ? new Place.Nowhere()
+          : new Place.Elsewhere("at " + shown.instanceId());
     }
-    String bound = item.text("privateIpAddress");
-    return address.privateIp() == null || address.privateIp().equals(bound)
-        ? new Place.AtNode(node)
-        : new Place.Elsewhere("at %s, but bound to %s".formatted(node, bound));
+    Place place = AddressKind.at(spec, shown.networkInterfaceId());
+    String bound = shown.privateIpAddress();
+    return place instanceof Place.AtNode(String node)
+            && address.privateIp() != null
+            && !address.privateIp().equals(bound)
+        ? new Place.Elsewhere("at %s, but bound to %s".formatted(node, bound))
+        : place;
+  }
+
+  /** An id that is not set may be absent or empty. */
+  private static boolean isUnset(@Nullable String id) {
+    return id == null || id.isEmpty();
   }
 
   @Override
-  public Moved move(ClusterSpec spec, ElasticIp address, Destination to, BooleanSupplier current) {
+  public ChangeResult move(
+      ClusterSpec spec, ElasticIp address, Destination to, BooleanSupplier current) {
     if (locateOnce(spec, address).equals(new Place.AtNode(to.node().name()))) {
-      return new Moved.Accepted(address);
+      return new ChangeResult.Done();
     }
-    Map<String, String> parameters = new HashMap<>();
-    parameters.put("AllocationId", address.allocation());
-    parameters.put("NetworkInterfaceId", to.networkInterface());
-    parameters.put("AllowReassociation", "true");
-    if (address.privateIp() != null) {
-      parameters.put("PrivateIpAddress", address.privateIp());
-    }
-    return toMoved(spec, address, to, calls.change("AssociateAddress", parameters, current));
+    AssociateAddressRequest request =
+        association(address, to.networkInterface()).privateIpAddress(address.privateIp()).build();
+    return calls.change(request, Ec2Client::associateAddress, current);
+  }
+
+  static AssociateAddressRequest.Builder association(ElasticIp address, String networkInterface) {
+    return AssociateAddressRequest.builder()
+        .allocationId(address.allocation())
+        .networkInterfaceId(networkInterface)
+        .allowReassociation(true);
   }
 
   @Override
-  public Moved release(ClusterSpec spec, ElasticIp address, BooleanSupplier current) {
-    Listing listing =
-        calls.list(
-            "DescribeAddresses",
-            "addressesSet",
-            List.of(new Filter("allocation-id", List.of(address.allocation()))),
-            RetryPolicy.REPEATED);
-    return switch (listing) {
-      case Listing.Unreadable(String detail) -> new Moved.Unknown(address, detail);
-      case Listing.Complete(List<Xml> items) when items.isEmpty() ->
-          new Moved.Refused(address, address.allocation() + HIDDEN);
-      case Listing.Complete(List<Xml> items) ->
-          AddressKind.nodeAt(spec, items.getFirst().text("networkInterfaceId")).isEmpty()
-              ? new Moved.Accepted(address)
-              : disassociate(spec, address, items.getFirst().text("associationId"), current);
+  public ChangeResult release(ClusterSpec spec, ElasticIp address, BooleanSupplier current) {
+    return switch (calls.elasticIps(List.of(address.allocation()), Attempts.UNTIL_TIMEOUT)) {
+      case Listing.Unreadable<Address>(_, String detail) -> new ChangeResult.GivenUp(detail, false);
+      case Listing.Complete<Address>(var byId) -> {
+        Address shown = byId.get(address.allocation());
+        if (shown == null) {
+          yield ChangeResult.refused(address.allocation() + Ec2Calls.HIDDEN);
+        }
+        yield AddressKind.nodeAt(spec, shown.networkInterfaceId()).isPresent()
+            ? disassociate(shown.associationId(), current)
+            : new ChangeResult.Done();
+      }
     };
   }
 
-  /** Treats a missing association as removed by another call for the same release. */
-  private Moved disassociate(
-      ClusterSpec spec, ElasticIp address, String association, BooleanSupplier current) {
-    Ec2Result outcome =
-        calls.change("DisassociateAddress", Map.of("AssociationId", association), current);
-    if (outcome instanceof Ec2Result.Refused(String code, String detail, _)) {
-      if (code.equals("InvalidAssociationID.NotFound")) {
-        return new Moved.Accepted(address);
-      }
-      if (code.equals("UnauthorizedOperation")) {
-        return new Moved.Refused(
-            address,
-            detail + "; the policy 'release' permits it, see docs/reference/permissions.md");
-      }
+  private ChangeResult disassociate(String association, BooleanSupplier current) {
+    ChangeResult result =
+        calls.change(
+            DisassociateAddressRequest.builder().associationId(association).build(),
+            Ec2Client::disassociateAddress,
+            current);
+    // Another call for the same release has removed it.
+    if (result.isRefusedWith("InvalidAssociationID.NotFound")) {
+      return new ChangeResult.Done();
     }
-    return toMoved(address, outcome, () -> isUnassigned(spec, address));
+    return result.isRefusedWith("UnauthorizedOperation")
+        ? ChangeResult.refused(
+            result.detail()
+                + "; the policy 'release' permits it, see docs/reference/permissions.md")
+        : result;
   }
 }

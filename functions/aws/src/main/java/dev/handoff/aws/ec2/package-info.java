@@ -1,7 +1,4 @@
-/**
- * Addresses and fencing on EC2. The SDK's EC2 client is 26 MB, so the dozen calls go through a
- * small query protocol client that uses the SDK's signer, credentials and transport.
- */
+/** Addresses and fencing on EC2, through the SDK's {@code Ec2Client}. */
 @NullMarked
 package dev.handoff.aws.ec2;
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
+import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.NodeChannel.Sent;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
@@ -114,6 +116,21 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
     } catch (MalformedMessageException e) {
       throw new AssertionError(e);
     }
+  }
+
+  @Test
+  void onlyAnInstanceThatHasWrittenABeatHasABeatAge() {
+    ClusterSpec spec = freshSpec(2);
+    NodeSpec heard = spec.nodes().getFirst();
+    beat(spec, heard, Samples.beat(spec.cluster(), heard.name(), 1));
+    Duration hour = Duration.ofHours(1);
+    var later =
+        new DynamoDbNodeChannel(
+            dynamoDb.client, dynamoDb.settings, new VirtualTime(Samples.NOON.plus(hour)));
+
+    assertEquals(Optional.of(hour), later.beatAge(String.valueOf(heard.instance())));
+    assertEquals(
+        Optional.empty(), later.beatAge(String.valueOf(spec.nodes().getLast().instance())));
   }
 
   @Test
@@ -273,7 +290,8 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
             .region(DynamoDbLocalServer.REGION)
             .credentialsProvider(DynamoDbLocalServer.CREDENTIALS)
             .endpointOverride(DynamoDbLocalServer.shared().endpoint())
-            .httpClient(AwsClients.http(Duration.ofMinutes(1)))
+            .httpClient(
+                UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(1)).build())
             .build()) {
       new DynamoDbNodeChannel(patient, dynamoDb.settings, new SystemTime())
           .read(spec)

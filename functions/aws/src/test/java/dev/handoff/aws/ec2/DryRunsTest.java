@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.aws.local.FaultyFront.Call;
 import dev.handoff.aws.local.FaultyFront.Fault;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 class DryRunsTest {
 
@@ -47,12 +48,9 @@ class DryRunsTest {
           "UnassignPrivateIpAddresses");
 
   private final FaultyFront front = FaultyFront.before(URI.create("http://127.0.0.1:1"));
-  private final Ec2Query query =
-      new Ec2Query(
-          Ec2Fixture.settings(front.endpoint()),
-          DynamoDbLocalServer.CREDENTIALS,
-          Ec2Timeouts.DEFAULT.attempt());
-  private final DryRuns dryRuns = new DryRuns(query);
+  private final Ec2Client ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
+  private final DryRuns dryRuns =
+      new DryRuns(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()));
 
   @BeforeEach
   void permitAll() {
@@ -61,7 +59,7 @@ class DryRunsTest {
 
   @AfterEach
   void stop() {
-    query.close();
+    ec2.close();
     front.close();
   }
 
@@ -103,7 +101,7 @@ class DryRunsTest {
     assertEquals(
         Set.copyOf(CALLS),
         permissions.stream()
-            .filter(p -> p.ruling() == Decision.PERMITTED)
+            .filter(p -> p.decision() == Decision.PERMITTED)
             .map(Permission::call)
             .collect(Collectors.toSet()));
     for (String call : CALLS) {
@@ -130,12 +128,9 @@ class DryRunsTest {
     assertEquals(
         Set.copyOf(WITHOUT_DRY_RUN),
         permissions.stream()
-            .filter(p -> p.ruling() == Decision.NOT_TRIED)
+            .filter(p -> p.decision() == Decision.NOT_TRIED)
             .map(Permission::call)
             .collect(Collectors.toSet()));
-    for (DryRunCall call : DryRunCall.values()) {
-      assertFalse(WITHOUT_DRY_RUN.contains(call.action()), call.action());
-    }
   }
 
   @Test
@@ -152,7 +147,7 @@ class DryRunsTest {
     front.always("ReplaceRoute", Fault.FORBID);
 
     List<Permission> refused =
-        dryRuns.of(everything()).stream().filter(p -> p.ruling() == Decision.REFUSED).toList();
+        dryRuns.of(everything()).stream().filter(p -> p.decision() == Decision.REFUSED).toList();
 
     assertEquals(
         List.of("192.168.1.1/32 in rtb-1", "192.168.1.1/32 in rtb-2"),
@@ -165,7 +160,7 @@ class DryRunsTest {
     front.always("AssociateAddress", Fault.THROTTLE);
 
     List<Permission> unclear =
-        dryRuns.of(everything()).stream().filter(p -> p.ruling() == Decision.UNCLEAR).toList();
+        dryRuns.of(everything()).stream().filter(p -> p.decision() == Decision.UNCLEAR).toList();
 
     assertEquals(2, unclear.size());
     assertTrue(unclear.getFirst().detail().contains("RequestLimitExceeded"));

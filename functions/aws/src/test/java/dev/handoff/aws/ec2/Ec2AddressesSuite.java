@@ -1,6 +1,5 @@
 package dev.handoff.aws.ec2;
 
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.AddressesContract;
 import dev.handoff.dispatch.SystemTime;
@@ -11,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /**
  * Runs the contract against an AWS API server.
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class Ec2AddressesSuite extends AddressesContract {
 
   private @Nullable Ec2Fixture world;
-  private @Nullable Ec2Query query;
+  private @Nullable Ec2Client ec2;
   private @Nullable Addresses addresses;
 
   /** The server under test; skips the test where there is none. */
@@ -32,19 +32,15 @@ abstract class Ec2AddressesSuite extends AddressesContract {
   void makeWorld() {
     URI server = server();
     world = new Ec2Fixture(server);
-    query =
-        new Ec2Query(
-            Ec2Fixture.settings(server),
-            DynamoDbLocalServer.CREDENTIALS,
-            Ec2Timeouts.DEFAULT.attempt());
-    addresses = new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime());
+    ec2 = Ec2Fixture.clientOfFunction(server, Ec2Timeouts.DEFAULT);
+    addresses = Ec2Addresses.of(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "none");
   }
 
   @AfterEach
   void close() {
-    if (world != null && query != null) {
+    if (world != null && ec2 != null) {
       world.close();
-      query.close();
+      ec2.close();
     }
   }
 

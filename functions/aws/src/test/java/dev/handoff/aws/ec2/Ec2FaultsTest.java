@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.aws.local.FaultyFront.Fault;
+import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.CloudUnavailableException;
@@ -30,6 +30,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** Injects faults that moto cannot produce, using a {@link FaultyFront}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -46,20 +49,16 @@ class Ec2FaultsTest {
 
   private FaultyFront front;
   private Ec2Fixture world;
-  private Ec2Query query;
-  private Ec2Addresses addresses;
+  private Ec2Client ec2;
+  private Addresses addresses;
 
   @BeforeAll
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
     world = new Ec2Fixture(behind);
-    query =
-        new Ec2Query(
-            Ec2Fixture.settings(front.endpoint()),
-            DynamoDbLocalServer.CREDENTIALS,
-            BRIEF.attempt());
-    addresses = new Ec2Addresses(query, BRIEF, new SystemTime());
+    ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), BRIEF);
+    addresses = Ec2Addresses.of(new Ec2Calls(ec2, BRIEF, new SystemTime()), "none");
   }
 
   @BeforeEach
@@ -70,7 +69,7 @@ class Ec2FaultsTest {
   @AfterAll
   void stop() {
     if (front != null) {
-      query.close();
+      ec2.close();
       world.close();
       front.close();
     }
@@ -112,7 +111,7 @@ class Ec2FaultsTest {
 
     Moved.Unknown unknown = assertInstanceOf(Moved.Unknown.class, move(world.eip()));
 
-    assertTrue(unknown.detail().contains("no answer within"), unknown.detail());
+    assertTrue(unknown.detail().contains("AssociateAddress: no answer"), unknown.detail());
     assertEquals(world.foreign, world.interfaceOfElasticIp());
   }
 
@@ -135,6 +134,58 @@ class Ec2FaultsTest {
     assertTrue(refused.detail().contains("UnauthorizedOperation"), refused.detail());
     assertTrue(refused.detail().contains("not permitted"), refused.detail());
     assertEquals(1, front.calls("AssociateAddress").size());
+  }
+
+  @Test
+  void rejectedCredentialsAreRetried() {
+    elsewhere();
+    front.next("AssociateAddress", Fault.AUTH_FAILURE);
+
+    assertEquals(new Moved.Accepted(world.eip()), move(world.eip()));
+    assertEquals(2, front.calls("AssociateAddress").size());
+  }
+
+  @Test
+  void credentialsThatStayRejectedAreRefusedAsAuthFailure() {
+    elsewhere();
+    front.always("AssociateAddress", Fault.AUTH_FAILURE);
+
+    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(world.eip()));
+
+    assertTrue(refused.detail().contains("AssociateAddress: AuthFailure"), refused.detail());
+  }
+
+  /** The SDK and the JDK's HTTP client can both repeat a call by themselves. */
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "THROTTLE",
+        "SERVER_ERROR",
+        "AUTH_FAILURE",
+        "LOSE_REPLY",
+        "HANG",
+        "STALL",
+        "GARBAGE"
+      })
+  void noAttemptFollowsOnceANewerEvaluationHasTakenOver(Fault fault) {
+    elsewhere();
+    front.always("AssociateAddress", fault);
+
+    addresses.move(
+        world.spec,
+        List.of(world.eip()),
+        node("n1"),
+        () -> front.calls("AssociateAddress").isEmpty());
+
+    assertEquals(1, front.calls("AssociateAddress").size());
+  }
+
+  @Test
+  void anAnswerThatStallsIsRetried() {
+    elsewhere();
+    front.next("AssociateAddress", Fault.STALL);
+
+    assertEquals(new Moved.Accepted(world.eip()), move(world.eip()));
   }
 
   @Test
@@ -283,9 +334,8 @@ class Ec2FaultsTest {
   @Test
   void anIpv6AddressIsTakenFromItsHolderFirst() {
     Address.PrivateIp v6 = new Address.PrivateIp("v6", "2001:db8::200", null);
-    world.call(
-        "AssignIpv6Addresses",
-        Map.of("NetworkInterfaceId", eniOf("n2"), "Ipv6Addresses.1", v6.address()));
+    world.ec2.assignIpv6Addresses(
+        r -> r.networkInterfaceId(eniOf("n2")).ipv6Addresses(v6.address()));
     assertEquals(
         new Place.AtNode("n2"), addresses.locate(world.spec, List.of(v6)).getFirst().place());
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.controller.port.Fence.Fenced;
@@ -16,19 +15,25 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
 @Requires(Tool.MOTO)
 class Ec2FenceTest extends FenceContract {
 
+  private final Map<String, Duration> beatAges = new HashMap<>();
   private FaultyFront front;
   private Ec2Fixture world;
-  private Ec2Query query;
+  private Ec2Client ec2;
   private Fence fence;
 
   @BeforeEach
@@ -36,18 +41,17 @@ class Ec2FenceTest extends FenceContract {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
     world = new Ec2Fixture(behind);
-    query =
-        new Ec2Query(
-            Ec2Fixture.settings(front.endpoint()),
-            DynamoDbLocalServer.CREDENTIALS,
-            Ec2Timeouts.DEFAULT.attempt());
-    fence = new Ec2Fence(query, Ec2Timeouts.DEFAULT, new SystemTime());
+    ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
+    fence =
+        new Ec2Fence(
+            new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()),
+            instance -> Optional.ofNullable(beatAges.get(instance)));
   }
 
   @AfterEach
   void stop() {
     if (front != null) {
-      query.close();
+      ec2.close();
       world.close();
       front.close();
     }
@@ -70,7 +74,7 @@ class Ec2FenceTest extends FenceContract {
 
   @Override
   protected boolean runs(NodeSpec node) {
-    return world.stateOf(String.valueOf(node.instance())).equals("running");
+    return world.stateOf(String.valueOf(node.instance())) == InstanceStateName.RUNNING;
   }
 
   @Test
@@ -105,10 +109,71 @@ class Ec2FenceTest extends FenceContract {
   @Test
   void aTerminatedMachineIsOff() {
     NodeSpec node = running();
-    world.call("TerminateInstances", Map.of("InstanceId.1", String.valueOf(node.instance())));
+    world.ec2.terminateInstances(r -> r.instanceIds(node.instance()));
     front.next("StopInstances", FaultyFront.Fault.WRONG_STATE);
 
     assertEquals(new Fenced.Off(), fence.powerOff(node));
+  }
+
+  @Test
+  void aSpotInstanceThatEc2HasReclaimedIsOff() {
+    NodeSpec node = running();
+    world.ec2.terminateInstances(r -> r.instanceIds(node.instance()));
+    front.always("StopInstances", FaultyFront.Fault.UNSUPPORTED);
+
+    assertEquals(new Fenced.Off(), fence.powerOff(node));
+  }
+
+  @Test
+  void aSpotInstanceThatRunsIsRefusedWithAdvice() {
+    front.always("StopInstances", FaultyFront.Fault.UNSUPPORTED);
+
+    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();
+    assertTrue(detail.endsWith("terminate it"), detail);
+  }
+
+  @Test
+  void aStoppedMachineIsOffEvenWithoutThePermission() {
+    NodeSpec node = running();
+    world.ec2.stopInstances(r -> r.instanceIds(node.instance()));
+    front.always("StopInstances", FaultyFront.Fault.FORBID);
+
+    assertEquals(new Fenced.Off(), fence.powerOff(node));
+  }
+
+  @Test
+  void aVanishedInstanceWhoseLastBeatIsOldIsOff() {
+    beatAges.put(String.valueOf(unknown().instance()), Ec2Fence.VANISHED_AFTER);
+
+    assertEquals(new Fenced.Off(), fence.powerOff(unknown()));
+  }
+
+  @Test
+  void anUnlistedInstanceThatBeatRecentlyIsNotOff() {
+    beatAges.put(String.valueOf(unknown().instance()), Ec2Fence.VANISHED_AFTER.minusSeconds(1));
+
+    assertInstanceOf(Fenced.Refused.class, fence.powerOff(unknown()));
+  }
+
+  @Test
+  void anUnreadableStateIsNotTakenForAVanishedInstance() {
+    NodeSpec node = running();
+    beatAges.put(String.valueOf(node.instance()), Duration.ofDays(1));
+    front.always("StopInstances", FaultyFront.Fault.WRONG_STATE);
+    front.always("DescribeInstances", FaultyFront.Fault.FORBID);
+
+    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node));
+  }
+
+  /** Only a call that names its instances works while another zone is disrupted. */
+  @Test
+  void readsTheStateByIdAndNotByFilter() {
+    NodeSpec node = running();
+
+    fence.powerOff(node);
+
+    String body = front.calls("DescribeInstances").getFirst().body();
+    assertTrue(body.contains("InstanceId.1=" + node.instance()), body);
   }
 
   @Test

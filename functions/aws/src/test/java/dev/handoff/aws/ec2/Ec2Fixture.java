@@ -1,5 +1,6 @@
 package dev.handoff.aws.ec2;
 
+import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.local.DynamoDbLocalServer;
@@ -11,13 +12,21 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.DomainType;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+import software.amazon.awssdk.services.ec2.model.Tag;
 
 /**
  * A test network on an AWS API server: two nodes with an interface each, a foreign interface, an
  * Elastic IP and two route tables.
  */
 public final class Ec2Fixture implements AutoCloseable {
+
+  /** One of the images that moto and LocalStack come with. Listing them takes seconds. */
+  static final String IMAGE = "ami-12c6146b";
 
   private static final AtomicInteger NETWORKS = new AtomicInteger();
 
@@ -26,20 +35,20 @@ public final class Ec2Fixture implements AutoCloseable {
   public final String foreign;
   public final ClusterSpec spec;
 
-  private final Ec2Query ec2;
+  /** The test's own client, which bypasses our adapters. */
+  public final Ec2Client ec2;
+
   private final String subnet;
   private final String network;
   private final AtomicInteger interfaces = new AtomicInteger(10);
 
   /** Makes the network. */
   public Ec2Fixture(URI endpoint) {
-    ec2 = new Ec2Query(settings(endpoint), DynamoDbLocalServer.TEST, Duration.ofMinutes(1));
+    ec2 = new AwsClients(settings(endpoint), DynamoDbLocalServer.TEST).ec2(Duration.ofMinutes(1));
     network = "10." + NETWORKS.incrementAndGet() + ".0.";
-    String vpc = call("CreateVpc", Map.of("CidrBlock", network + "0/24")).text("vpc", "vpcId");
-    subnet =
-        call("CreateSubnet", Map.of("VpcId", vpc, "CidrBlock", network + "0/24"))
-            .text("subnet", "subnetId");
-    allocation = call("AllocateAddress", Map.of("Domain", "vpc")).text("allocationId");
+    String vpc = ec2.createVpc(r -> r.cidrBlock(network + "0/24")).vpc().vpcId();
+    subnet = ec2.createSubnet(r -> r.vpcId(vpc).cidrBlock(network + "0/24")).subnet().subnetId();
+    allocation = ec2.allocateAddress(r -> r.domain(DomainType.VPC)).allocationId();
     tables = List.of(table(vpc), table(vpc));
     foreign = networkInterface();
     spec =
@@ -56,6 +65,12 @@ public final class Ec2Fixture implements AutoCloseable {
         new Endpoints(nowhere, endpoint, endpoint));
   }
 
+  /** Returns the client that the function would use for this server. */
+  public static Ec2Client clientOfFunction(URI endpoint, Ec2Timeouts limits) {
+    return new AwsClients(settings(endpoint), DynamoDbLocalServer.CREDENTIALS)
+        .ec2(limits.attempt());
+  }
+
   public Address.ElasticIp eip() {
     return new Address.ElasticIp("eip", allocation, null);
   }
@@ -69,14 +84,18 @@ public final class Ec2Fixture implements AutoCloseable {
   }
 
   private String table(String vpc) {
-    return call("CreateRouteTable", Map.of("VpcId", vpc)).text("routeTable", "routeTableId");
+    return ec2.createRouteTable(r -> r.vpcId(vpc)).routeTable().routeTableId();
   }
 
   /** Picks the address itself, because moto might pick the floating one. */
   String networkInterface() {
-    String address = network + interfaces.incrementAndGet();
-    return call("CreateNetworkInterface", Map.of("SubnetId", subnet, "PrivateIpAddress", address))
-        .text("networkInterface", "networkInterfaceId");
+    return interfaceWith(network + interfaces.incrementAndGet());
+  }
+
+  private String interfaceWith(String address) {
+    return ec2.createNetworkInterface(r -> r.subnetId(subnet).privateIpAddress(address))
+        .networkInterface()
+        .networkInterfaceId();
   }
 
   /** A node with an interface; its instance is a name only, because starting one takes long. */
@@ -87,53 +106,30 @@ public final class Ec2Fixture implements AutoCloseable {
 
   /** A node whose instance runs. */
   NodeSpec running() {
-    String image =
-        call("DescribeImages", Map.of("Owner.1", "amazon"))
-            .items("imagesSet")
-            .getFirst()
-            .text("imageId");
     String instance =
-        call(
-                "RunInstances",
-                Map.of("ImageId", image, "MinCount", "1", "MaxCount", "1", "SubnetId", subnet))
-            .items("instancesSet")
+        ec2.runInstances(r -> r.imageId(IMAGE).minCount(1).maxCount(1).subnetId(subnet))
+            .instances()
             .getFirst()
-            .text("instanceId");
+            .instanceId();
     return new NodeSpec("running", instance, null, Map.of());
-  }
-
-  /** A call that must succeed. */
-  Xml call(String action, Map<String, String> parameters) {
-    return switch (ec2.call(action, parameters)) {
-      case Reply.Success success -> success.body();
-      case Reply.Failure failure -> throw new IllegalStateException(failure.describe(action));
-      case Reply.Silence silence -> throw new IllegalStateException(silence.detail());
-    };
   }
 
   /** Points an address to the foreign interface, or to one created with it. */
   void pointElsewhere(Address address) {
     switch (address) {
       case Address.ElasticIp eip ->
-          call(
-              "AssociateAddress",
-              Map.of(
-                  "AllocationId",
-                  eip.allocation(),
-                  "NetworkInterfaceId",
-                  foreign,
-                  "AllowReassociation",
-                  "true"));
+          ec2.associateAddress(r ->
+              r.allocationId(eip.allocation())
+                  .networkInterfaceId(foreign)
+                  .allowReassociation(true));
       case Address.Route route ->
           route
               .tables()
               .forEach(table ->
-                  call(
-                      "CreateRoute",
-                      Map.of(
-                          "RouteTableId", table,
-                          "DestinationCidrBlock", route.destination(),
-                          "NetworkInterfaceId", foreign)));
+                  ec2.createRoute(r ->
+                      r.routeTableId(table)
+                          .destinationCidrBlock(route.destination())
+                          .networkInterfaceId(foreign)));
       case Address.PrivateIp ip -> tag(strangerWith(ip));
       case Address.PublicIp other -> throw new IllegalArgumentException("not on AWS: " + other);
     }
@@ -141,33 +137,33 @@ public final class Ec2Fixture implements AutoCloseable {
 
   /** Creates an untagged foreign interface with this address. */
   String strangerWith(Address.PrivateIp ip) {
-    return call(
-            "CreateNetworkInterface", Map.of("SubnetId", subnet, "PrivateIpAddress", ip.address()))
-        .text("networkInterface", "networkInterfaceId");
+    return interfaceWith(ip.address());
   }
 
   /** Permits this installation to take an address from there. */
   void tag(String networkInterface) {
-    call(
-        "CreateTags",
-        Map.of("ResourceId.1", networkInterface, "Tag.1.Key", "handoff", "Tag.1.Value", "none"));
+    ec2.createTags(r ->
+        r.resources(networkInterface).tags(Tag.builder().key("handoff").value("none").build()));
   }
 
   /** Returns the Elastic IP's interface, bypassing our adapters. */
   public String interfaceOfElasticIp() {
-    return call("DescribeAddresses", Map.of("AllocationId.1", allocation))
-        .items("addressesSet")
-        .getFirst()
-        .text("networkInterfaceId");
+    return Objects.requireNonNullElse(
+        ec2.describeAddresses(r -> r.allocationIds(allocation))
+            .addresses()
+            .getFirst()
+            .networkInterfaceId(),
+        "");
   }
 
-  String stateOf(String instance) {
-    return call("DescribeInstances", Map.of("InstanceId.1", instance))
-        .items("reservationSet")
+  InstanceStateName stateOf(String instance) {
+    return ec2.describeInstances(r -> r.instanceIds(instance))
+        .reservations()
         .getFirst()
-        .items("instancesSet")
+        .instances()
         .getFirst()
-        .text("instanceState", "name");
+        .state()
+        .name();
   }
 
   @Override

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.aws.local.FaultyFront.Fault;
+import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Samples;
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** Releases addresses while EC2 throttles, denies or does not answer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -39,20 +40,16 @@ class Ec2ReleaseFaultsTest {
 
   private FaultyFront front;
   private Ec2Fixture world;
-  private Ec2Query query;
-  private Ec2Addresses addresses;
+  private Ec2Client ec2;
+  private Addresses addresses;
 
   @BeforeAll
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
     world = new Ec2Fixture(behind);
-    query =
-        new Ec2Query(
-            Ec2Fixture.settings(front.endpoint()),
-            DynamoDbLocalServer.CREDENTIALS,
-            BRIEF.attempt());
-    addresses = new Ec2Addresses(query, BRIEF, new SystemTime());
+    ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), BRIEF);
+    addresses = Ec2Addresses.of(new Ec2Calls(ec2, BRIEF, new SystemTime()), "none");
   }
 
   @BeforeEach
@@ -65,7 +62,7 @@ class Ec2ReleaseFaultsTest {
   @AfterAll
   void stop() {
     if (front != null) {
-      query.close();
+      ec2.close();
       world.close();
       front.close();
     }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
+import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** From which interfaces a private IP may be taken: IAM checks the tag of the new one only. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
@@ -25,26 +26,22 @@ class PrivateIpHoldersTest {
 
   private FaultyFront front;
   private Ec2Fixture world;
-  private Ec2Query query;
-  private Ec2Addresses addresses;
+  private Ec2Client ec2;
+  private Addresses addresses;
 
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
     world = new Ec2Fixture(behind);
-    query =
-        new Ec2Query(
-            Ec2Fixture.settings(front.endpoint()),
-            DynamoDbLocalServer.CREDENTIALS,
-            Ec2Timeouts.DEFAULT.attempt());
-    addresses = new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime());
+    ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
+    addresses = Ec2Addresses.of(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "none");
   }
 
   @AfterEach
   void stop() {
     if (front != null) {
-      query.close();
+      ec2.close();
       world.close();
       front.close();
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Permission;
@@ -18,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /** The dry run of the call that only {@code destroy --addresses release} needs. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
@@ -26,24 +26,20 @@ class ReleaseDryRunTest {
 
   private FaultyFront front;
   private Ec2Fixture world;
-  private Ec2Query query;
+  private Ec2Client ec2;
 
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
     world = new Ec2Fixture(behind);
-    query =
-        new Ec2Query(
-            Ec2Fixture.settings(front.endpoint()),
-            DynamoDbLocalServer.CREDENTIALS,
-            Ec2Timeouts.DEFAULT.attempt());
+    ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
   }
 
   @AfterEach
   void stop() {
     if (front != null) {
-      query.close();
+      ec2.close();
       world.close();
       front.close();
     }
@@ -78,16 +74,16 @@ class ReleaseDryRunTest {
   }
 
   private void atNode() {
-    new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime())
+    Ec2Addresses.of(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "none")
         .move(world.spec, List.of(world.eip()), Samples.node(world.spec, "n1"), () -> true);
   }
 
   private List<Decision> results() {
     ClusterSpec spec = Samples.spec("web", world.spec.nodes(), List.of(world.eip()));
-    return new DryRuns(query)
+    return new DryRuns(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()))
         .of(spec).stream()
             .filter(permission -> permission.call().equals("DisassociateAddress"))
-            .map(Permission::ruling)
+            .map(Permission::decision)
             .toList();
   }
 }

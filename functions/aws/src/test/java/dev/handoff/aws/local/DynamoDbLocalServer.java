@@ -2,7 +2,6 @@ package dev.handoff.aws.local;
 
 import com.amazonaws.services.dynamodbv2.local.server.LocalDynamoDBRequestHandler;
 import com.amazonaws.services.dynamodbv2.local.server.LocalDynamoDBServerHandler;
-import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.Tables;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
@@ -112,7 +112,8 @@ public final class DynamoDbLocalServer implements AutoCloseable {
             .credentialsProvider(TEST)
             .endpointOverride(endpoint())
             // On a busy machine the first call takes longer than the controller would wait.
-            .httpClient(AwsClients.http(Duration.ofMinutes(1)))
+            .httpClient(
+                UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(1)).build())
             .build();
     new Tables(tables).create(client);
     return client;

@@ -49,6 +49,12 @@ public final class FaultyFront implements AutoCloseable {
     SERVER_ERROR,
     /** Answered with {@code UnauthorizedOperation} in EC2's XML; not passed on. */
     FORBID,
+    /** Answered with status 401 and {@code AuthFailure} in EC2's XML; not passed on. */
+    AUTH_FAILURE,
+    /** Answered with {@code UnsupportedOperation} in EC2's XML; not passed on. */
+    UNSUPPORTED,
+    /** Answered with 200 and the beginning of a body that never ends; not passed on. */
+    STALL,
     /** Answered with {@code DryRunOperation} in EC2's XML; not passed on. */
     DRY_RUN,
     /** Answered with {@code IncorrectInstanceState} in EC2's XML; not passed on. */
@@ -122,6 +128,16 @@ public final class FaultyFront implements AutoCloseable {
               exchange,
               403,
               ec2Error("UnauthorizedOperation", "You are not authorized to do this."));
+      case AUTH_FAILURE ->
+          answer(exchange, 401, ec2Error("AuthFailure", "Credentials not validated."));
+      case UNSUPPORTED ->
+          answer(exchange, 400, ec2Error("UnsupportedOperation", "A one-time spot instance."));
+      case STALL -> {
+        exchange.sendResponseHeaders(200, 0);
+        exchange.getResponseBody().write('<');
+        exchange.getResponseBody().flush();
+        awaitClose();
+      }
       case DRY_RUN ->
           answer(
               exchange,

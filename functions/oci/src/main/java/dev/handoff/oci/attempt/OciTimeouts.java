@@ -7,10 +7,10 @@ import java.time.Duration;
  *
  * @param change time from the start of a mutating operation to its last attempt
  * @param read the equivalent for a read-only operation
- * @param look poll interval for an asynchronous change
+ * @param poll time between two reads of an asynchronous change
  * @param late how long an abandoned call may still take effect
  */
-public record OciTimeouts(Duration change, Duration read, Duration look, Duration late) {
+public record OciTimeouts(Duration change, Duration read, Duration poll, Duration late) {
 
   /**
    * OCI usually responds in well under a second, but takes seconds to move a public IP. Each call

@@ -36,7 +36,7 @@ public final class RetryPolicy {
 
   /** Returns the poll interval for asynchronous changes. */
   public Duration pollInterval() {
-    return limits.look();
+    return limits.poll();
   }
 
   private static boolean mayNotChange() {

@@ -2,6 +2,7 @@ package dev.handoff.oci.attempt;
 
 import com.oracle.bmc.model.BmcException;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.address.ChangeResult;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,7 +23,7 @@ public final class RetryScope {
   private final Duration limit;
   private final BooleanSupplier current;
   private final int maxAttempts;
-  private boolean indeterminate;
+  private boolean outcomeUnknown;
   private boolean changed;
 
   RetryScope(Time time, Duration limit, int maxAttempts, BooleanSupplier current) {
@@ -101,9 +102,9 @@ public final class RetryScope {
       if (!failure.isTemporary()) {
         return new OciResult.Refused<>(failure.status(), failure.code(), detail);
       }
-      boolean open = changes && !failure.isDefinite();
-      indeterminate |= open;
-      if (open && kind == Kind.UPDATE) {
+      boolean unanswered = changes && !failure.isDefinite();
+      outcomeUnknown |= unanswered;
+      if (unanswered && kind == Kind.UPDATE) {
         return new OciResult.Stale<>(detail);
       }
       if (attempt == maxAttempts || !pause(backoff(attempt))) {
@@ -144,12 +145,23 @@ public final class RetryScope {
   }
 
   /** Whether a change got no response. It may have been applied, or may be applied later. */
-  public boolean isIndeterminate() {
-    return indeterminate;
+  public boolean isOutcomeUnknown() {
+    return outcomeUnknown;
   }
 
-  /** Whether it is certain that nothing changed. */
-  public boolean isUntouched() {
-    return !indeterminate && !changed;
+  /** Converts the last result of the calls in this scope to the result of the whole change. */
+  public ChangeResult conclude(OciResult<?> last) {
+    return switch (last) {
+      case OciResult.Done<?> _ -> new ChangeResult.Done();
+      case OciResult.Refused<?>(_, String code, String detail) ->
+          new ChangeResult.Refused(code, detail, outcomeUnknown);
+      case OciResult.Stale<?>(String detail) -> new ChangeResult.GivenUp(detail, outcomeUnknown);
+      case OciResult.GivenUp<?>(String detail) -> new ChangeResult.GivenUp(detail, outcomeUnknown);
+      // The first of two calls was made, so the caller must not believe that nothing changed.
+      case OciResult.NotCurrent<?> _ when changed ->
+          new ChangeResult.GivenUp(
+              "half-way through, a newer evaluation took over", outcomeUnknown);
+      case OciResult.NotCurrent<?> _ -> new ChangeResult.NotCurrent(outcomeUnknown);
+    };
   }
 }

@@ -1,8 +1,9 @@
 package dev.handoff.oci.network;
 
 import com.oracle.bmc.core.VirtualNetwork;
-import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.dispatch.address.AddressKind;
+import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.Address.PrivateIp;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -25,16 +26,15 @@ import java.util.stream.Stream;
  * subnet. Terminating an instance deletes its ephemeral IPs, so a missing IP is recreated as
  * reserved.
  */
-final class OciPrivateIps implements AddressKind<PrivateIp> {
+final class OciPrivateIps extends OciAddressKind<PrivateIp> {
 
   private final Vnics vnics;
-  private final RetryPolicy retries;
   private final Family v4;
   private final Family v6;
 
   OciPrivateIps(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
+    super(retries);
     this.vnics = vnics;
-    this.retries = retries;
     v4 = new Family(new Ipv4Objects(network));
     v6 = new Family(new Ipv6Objects(network));
   }
@@ -51,11 +51,11 @@ final class OciPrivateIps implements AddressKind<PrivateIp> {
   }
 
   @Override
-  public Place locate(ClusterSpec spec, PrivateIp address, RetryScope scope) {
+  Place place(ClusterSpec spec, PrivateIp address, RetryScope scope) {
     return switch (find(spec, address, scope)) {
       case OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
           AddressKind.at(spec, ip.map(IpObject::vnic).orElse(null));
-      case OciResult.Failed<Optional<IpObject>> failed -> AddressKind.unreadable(failed);
+      case OciResult.Failed<Optional<IpObject>> failed -> new Place.Unreadable(failed.detail());
     };
   }
 
@@ -130,19 +130,14 @@ final class OciPrivateIps implements AddressKind<PrivateIp> {
   }
 
   @Override
-  public Moved move(ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier current) {
+  public ChangeResult move(
+      ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier current) {
     RetryScope scope = retries.changing(current);
     OciResult<IpObject> moved =
         vnics
-            .subnet(to.vnic(), scope)
-            .then(subnet -> assignOrCreate(subnet, address, to.vnic(), scope));
-    return AddressKind.conclude(
-        address,
-        moved,
-        scope,
-        () ->
-            locate(spec, address, retries.readingOnce())
-                .equals(new Place.AtNode(to.node().name())));
+            .subnet(to.networkInterface(), scope)
+            .then(subnet -> assignOrCreate(subnet, address, to.networkInterface(), scope));
+    return scope.conclude(moved);
   }
 
   private OciResult<IpObject> assignOrCreate(
@@ -172,7 +167,7 @@ final class OciPrivateIps implements AddressKind<PrivateIp> {
   }
 
   @Override
-  public Moved release(ClusterSpec spec, PrivateIp address, BooleanSupplier current) {
+  public ChangeResult release(ClusterSpec spec, PrivateIp address, BooleanSupplier current) {
     RetryScope scope = retries.changing(current);
     Family family = family(address);
     OciResult<IpObject> off =
@@ -186,11 +181,7 @@ final class OciPrivateIps implements AddressKind<PrivateIp> {
                             ip.get().id(),
                             vnic -> AddressKind.nodeAt(spec, vnic).isPresent(),
                             scope));
-    return AddressKind.conclude(
-        address,
-        off,
-        scope,
-        () -> locate(spec, address, retries.readingOnce()) instanceof Place.Nowhere);
+    return scope.conclude(off);
   }
 
   /** Stands for a missing IP, which counts as released. */

@@ -3,124 +3,98 @@ package dev.handoff.oci.network;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.RouteRule;
 import com.oracle.bmc.core.model.Vnic;
-import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.dispatch.Parallel;
+import dev.handoff.dispatch.address.AddressKind;
+import dev.handoff.dispatch.address.ChangeResult;
+import dev.handoff.dispatch.address.NextHop;
 import dev.handoff.events.spec.Address.Route;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.RetryPolicy;
 import dev.handoff.oci.attempt.RetryScope;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
 
 /**
  * Points routes to the primary private IP of a VNIC. Updates all tables of a route in parallel,
  * with one result per table.
  */
-final class OciRoutes implements AddressKind<Route> {
+final class OciRoutes extends OciAddressKind<Route> {
 
   private static final String PRIVATE_IP = "ocid1.privateip.";
 
   private final RouteTables tables;
   private final Vnics vnics;
-  private final RetryPolicy retries;
   private final IpObjects privateIps;
 
   OciRoutes(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
+    super(retries);
     this.tables = new RouteTables(network);
     this.vnics = vnics;
-    this.retries = retries;
     privateIps = new Ipv4Objects(network);
   }
 
-  /**
-   * A route's target in one table.
-   *
-   * @param node empty if it is not a cluster node
-   * @param shown the display name
-   */
-  private record NextHop(String node, String shown) {
-
-    static final NextHop NOTHING = new NextHop("", "nothing");
-  }
-
   @Override
-  public Place locate(ClusterSpec spec, Route route, RetryScope scope) {
-    List<String> shown = new ArrayList<>();
-    TreeSet<String> nodes = new TreeSet<>();
-    int missing = 0;
+  Place place(ClusterSpec spec, Route route, RetryScope scope) {
+    SequencedMap<String, NextHop> hops = new LinkedHashMap<>();
     for (String table : route.tables()) {
       OciResult<NextHop> nextHop =
           tables
               .rules(table, scope)
               .then(rules -> nextHop(spec, RouteRules.rule(rules, route.destination()), scope));
-      if (!(nextHop instanceof OciResult.Done<NextHop>(NextHop at))) {
-        return AddressKind.unreadable((OciResult.Failed<NextHop>) nextHop);
+      switch (nextHop) {
+        case OciResult.Done<NextHop>(NextHop hop) -> hops.put(table, hop);
+        case OciResult.Failed<NextHop> failed -> {
+          return new Place.Unreadable(failed.detail());
+        }
       }
-      missing += at.equals(NextHop.NOTHING) ? 1 : 0;
-      nodes.add(at.node());
-      shown.add(table + " to " + at.shown());
     }
-    if (missing == route.tables().size()) {
-      return new Place.Nowhere();
-    }
-    return nodes.size() == 1 && !nodes.first().isEmpty()
-        ? new Place.AtNode(nodes.first())
-        : new Place.Elsewhere(String.join(", ", shown));
+    return NextHop.place(hops);
   }
 
   private OciResult<NextHop> nextHop(ClusterSpec spec, Optional<RouteRule> rule, RetryScope scope) {
     if (rule.isEmpty()) {
-      return new OciResult.Done<>(NextHop.NOTHING);
+      return new OciResult.Done<>(new NextHop.Missing());
     }
     String target = rule.get().getNetworkEntityId();
     if (!target.startsWith(PRIVATE_IP)) {
-      return new OciResult.Done<>(new NextHop("", target));
+      return new OciResult.Done<>(new NextHop.Other(target));
     }
     OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
     if (ip instanceof OciResult.Refused<IpObject> refused && refused.isHidden()) {
       // A rule outlives its target and becomes a blackhole route.
-      return new OciResult.Done<>(new NextHop("", target + NotFoundOrForbidden.HINT));
+      return new OciResult.Done<>(new NextHop.Other(target + NotFoundOrForbidden.HINT));
     }
-    return ip.then(at -> {
-      String vnic = at.vnic();
-      String node =
-          vnic == null ? "" : AddressKind.nodeAt(spec, vnic).map(NodeSpec::name).orElse("");
-      return new OciResult.Done<>(new NextHop(node, node.isEmpty() ? target : node));
-    });
+    return ip.then(at ->
+        new OciResult.Done<>(
+            AddressKind.nodeAt(spec, at.vnic())
+                .<NextHop>map(NextHop.ToNode::new)
+                .orElseGet(() -> new NextHop.Other(target))));
   }
 
   @Override
-  public Moved move(ClusterSpec spec, Route route, Destination to, BooleanSupplier current) {
+  public ChangeResult move(ClusterSpec spec, Route route, Destination to, BooleanSupplier current) {
     if (route.destination().contains(":") || route.destination().startsWith("pl-")) {
-      return new Moved.Refused(
-          route,
+      return ChangeResult.refused(
           route.displayName()
               + ": OCI routes only IPv4 blocks to a node; IPv6 routes must point to gateways,"
               + " and there are no prefix lists");
     }
     RetryScope scope = retries.changing(current);
-    OciResult<String> target = forwarding(to).then(_ -> vnics.primaryIp(to.vnic(), scope));
+    OciResult<String> target =
+        forwarding(to).then(_ -> vnics.primaryIp(to.networkInterface(), scope));
     if (!(target instanceof OciResult.Done<String>(String privateIp))) {
-      return AddressKind.conclude(route, target, scope, () -> false);
+      return scope.conclude(target);
     }
-    List<TableResult> results =
-        Parallel.map(
-            route.tables(),
-            table -> {
-              RetryScope own = scope.part();
-              return result(table, pointTo(table, route, privateIp, own), own);
-            });
-    return TableResult.combine(route, results)
-        .orElseGet(() ->
-            locate(spec, route, retries.readingOnce()).equals(new Place.AtNode(to.node().name()))
-                ? new Moved.Accepted(route)
-                : new Moved.Unknown(route, TableResult.describe(results)));
+    return ChangeResult.inEachTable(
+        route.tables(),
+        table -> {
+          RetryScope own = scope.part();
+          return own.conclude(pointTo(table, route, privateIp, own));
+        });
   }
 
   /**
@@ -128,7 +102,7 @@ final class OciRoutes implements AddressKind<Route> {
    * is on. An unreadable setting does not block the move.
    */
   private OciResult<String> forwarding(Destination to) {
-    OciResult<Vnic> vnic = vnics.get(to.vnic(), retries.readingOnce());
+    OciResult<Vnic> vnic = vnics.get(to.networkInterface(), retries.readingOnce());
     return vnic instanceof OciResult.Done<Vnic>(Vnic shown)
             && Boolean.FALSE.equals(shown.getSkipSourceDestCheck())
         ? new OciResult.Refused<>(
@@ -136,8 +110,8 @@ final class OciRoutes implements AddressKind<Route> {
             "SourceDestCheck",
             ("%s of %s drops routed traffic: its source/destination check is on; oci "
                     + "network vnic update --vnic-id %s --skip-source-dest-check true")
-                .formatted(to.vnic(), to.node().name(), to.vnic()))
-        : new OciResult.Done<>(to.vnic());
+                .formatted(to.networkInterface(), to.node().name(), to.networkInterface()))
+        : new OciResult.Done<>(to.networkInterface());
   }
 
   private OciResult<List<RouteRule>> pointTo(
@@ -153,24 +127,14 @@ final class OciRoutes implements AddressKind<Route> {
         scope);
   }
 
-  private static TableResult result(String table, OciResult<?> outcome, RetryScope scope) {
-    return new TableResult(table, outcome, scope.isIndeterminate());
-  }
-
   @Override
-  public Moved release(ClusterSpec spec, Route route, BooleanSupplier current) {
-    List<TableResult> results =
-        Parallel.map(
-            route.tables(),
-            table -> {
-              RetryScope scope = retries.changing(current);
-              return result(table, remove(spec, table, route, scope), scope);
-            });
-    return TableResult.combine(route, results)
-        .orElseGet(() ->
-            locate(spec, route, retries.readingOnce()) instanceof Place.Nowhere
-                ? new Moved.Accepted(route)
-                : new Moved.Unknown(route, TableResult.describe(results)));
+  public ChangeResult release(ClusterSpec spec, Route route, BooleanSupplier current) {
+    return ChangeResult.inEachTable(
+        route.tables(),
+        table -> {
+          RetryScope scope = retries.changing(current);
+          return scope.conclude(remove(spec, table, route, scope));
+        });
   }
 
   /** Removes the rule if it points to a cluster node and is unchanged since that check. */
@@ -182,7 +146,7 @@ final class OciRoutes implements AddressKind<Route> {
           Optional<RouteRule> rule = RouteRules.rule(rules, route.destination());
           return nextHop(spec, rule, scope)
               .then(nextHop -> {
-                if (nextHop.node().isEmpty()) {
+                if (!(nextHop instanceof NextHop.ToNode)) {
                   return new OciResult.Done<>(rules);
                 }
                 return tables.edit(

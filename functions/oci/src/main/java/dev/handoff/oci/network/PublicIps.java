@@ -9,8 +9,9 @@ import com.oracle.bmc.core.requests.GetPublicIpByPrivateIpIdRequest;
 import com.oracle.bmc.core.requests.GetPublicIpRequest;
 import com.oracle.bmc.core.requests.UpdatePublicIpRequest;
 import com.oracle.bmc.core.responses.GetPublicIpResponse;
-import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.dispatch.address.AddressKind;
+import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.attempt.OciResult;
@@ -25,21 +26,20 @@ import org.jspecify.annotations.Nullable;
  * and retries. A public IP that is bound to a secondary private IP moves with it. That is faster:
  * one call with immediate effect.
  */
-final class PublicIps implements AddressKind<Address.PublicIp> {
+final class PublicIps extends OciAddressKind<Address.PublicIp> {
 
   /** The UpdatePublicIp value for "no private IP". */
   private static final String NONE = "";
 
   private final VirtualNetwork network;
   private final Vnics vnics;
-  private final RetryPolicy retries;
   private final IpObjects privateIps;
   private final IpMoves moves;
 
   PublicIps(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
+    super(retries);
     this.network = network;
     this.vnics = vnics;
-    this.retries = retries;
     privateIps = new Ipv4Objects(network);
     moves = new IpMoves(privateIps);
   }
@@ -48,14 +48,15 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
   private record Read(PublicIp ip, String etag) {}
 
   @Override
-  public Place locate(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
+  Place place(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
     return switch (get(address.id(), scope)) {
-      case OciResult.Failed<Read> failed -> AddressKind.unreadable(failed);
-      case OciResult.Done<Read>(Read read) -> place(spec, address, read.ip(), scope);
+      case OciResult.Failed<Read> failed -> new Place.Unreadable(failed.detail());
+      case OciResult.Done<Read>(Read read) -> placeByState(spec, address, read.ip(), scope);
     };
   }
 
-  private Place place(ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
+  private Place placeByState(
+      ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
     return switch (ip.getLifecycleState()) {
       case Available, Unassigned -> new Place.Nowhere();
       case Assigned -> arrived(spec, address, ip, scope);
@@ -74,7 +75,7 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
       case OciResult.Done<IpObject>(IpObject holder) -> bound(spec, address, holder);
       case OciResult.Refused<IpObject> refused when refused.isHidden() ->
           new Place.Elsewhere("at " + at + NotFoundOrForbidden.HINT);
-      case OciResult.Failed<IpObject> failed -> AddressKind.unreadable(failed);
+      case OciResult.Failed<IpObject> failed -> new Place.Unreadable(failed.detail());
     };
   }
 
@@ -105,42 +106,34 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
   }
 
   @Override
-  public Moved move(
+  public ChangeResult move(
       ClusterSpec spec, Address.PublicIp address, Destination to, BooleanSupplier current) {
     RetryScope scope = retries.changing(current);
     OciResult<Read> moved =
         carrier(address, to, scope)
             .then(privateIp -> assignAndWait(address.id(), privateIp, scope));
-    return AddressKind.conclude(
-        address,
-        moved,
-        scope,
-        () ->
-            locate(spec, address, retries.readingOnce())
-                .equals(new Place.AtNode(to.node().name())));
+    return scope.conclude(moved);
   }
 
   /** Returns the OCID of the private IP on the target VNIC that gets the public IP. */
   private OciResult<String> carrier(Address.PublicIp address, Destination to, RetryScope scope) {
     String privateIp = address.privateIp();
     return privateIp == null
-        ? vnics.primaryIp(to.vnic(), scope)
-        : moves.moveTo(privateIp, to.vnic(), scope).then(ip -> new OciResult.Done<>(ip.id()));
+        ? vnics.primaryIp(to.networkInterface(), scope)
+        : moves
+            .moveTo(privateIp, to.networkInterface(), scope)
+            .then(ip -> new OciResult.Done<>(ip.id()));
   }
 
   @Override
-  public Moved release(ClusterSpec spec, Address.PublicIp address, BooleanSupplier current) {
+  public ChangeResult release(ClusterSpec spec, Address.PublicIp address, BooleanSupplier current) {
     RetryScope scope = retries.changing(current);
     OciResult<Read> released =
         get(address.id(), scope)
             .then(read -> pointsToCluster(spec, read.ip(), scope))
             .then(
                 ours -> ours ? assignAndWait(address.id(), null, scope) : get(address.id(), scope));
-    return AddressKind.conclude(
-        address,
-        released,
-        scope,
-        () -> locate(spec, address, retries.readingOnce()) instanceof Place.Nowhere);
+    return scope.conclude(released);
   }
 
   /** Whether the IP points to a cluster node, or is moving to one. */
@@ -150,8 +143,7 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
         ? new OciResult.Done<>(false)
         : holder(at, scope)
             .then(holder ->
-                new OciResult.Done<>(
-                    holder.vnic() != null && AddressKind.nodeAt(spec, holder.vnic()).isPresent()));
+                new OciResult.Done<>(AddressKind.nodeAt(spec, holder.vnic()).isPresent()));
   }
 
   /**

@@ -223,7 +223,7 @@ public final class TrialUpdates {
     return switch (outcome) {
       case OciResult.Done<?> _ -> new Permission(call, on, Decision.PERMITTED, "");
       case OciResult.Stale<?>(String detail) ->
-          scope.isIndeterminate()
+          scope.isOutcomeUnknown()
               ? new Permission(call, on, Decision.UNCLEAR, detail)
               : new Permission(call, on, Decision.PERMITTED, "");
       case OciResult.Refused<?> refused ->

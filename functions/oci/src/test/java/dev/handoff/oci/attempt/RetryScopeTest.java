@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.oracle.bmc.model.BmcException;
+import dev.handoff.dispatch.address.ChangeResult;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -99,7 +100,7 @@ class RetryScopeTest {
       RetryScope scope = retries.changing(() -> true);
 
       assertInstanceOf(OciResult.Stale.class, scope.update("Call", always(failure)));
-      assertTrue(scope.isIndeterminate());
+      assertTrue(scope.isOutcomeUnknown());
     }
     assertEquals(2, attempts.get());
   }
@@ -111,7 +112,7 @@ class RetryScopeTest {
     OciResult<String> outcome = scope.update("Call", () -> RetryingCaller.required(null, "ETag"));
 
     assertInstanceOf(OciResult.Stale.class, outcome);
-    assertTrue(scope.isIndeterminate());
+    assertTrue(scope.isOutcomeUnknown());
   }
 
   @Test
@@ -121,8 +122,8 @@ class RetryScopeTest {
     assertEquals(
         new OciResult.Done<>("answer"),
         scope.update("Call", after(answer(429, "TooManyRequests"))));
-    assertFalse(scope.isIndeterminate());
-    assertFalse(scope.isUntouched());
+    assertFalse(scope.isOutcomeUnknown());
+    assertInstanceOf(ChangeResult.GivenUp.class, scope.conclude(new OciResult.NotCurrent<>()));
   }
 
   @Test
@@ -130,8 +131,8 @@ class RetryScopeTest {
     RetryScope scope = retries.reading();
 
     assertEquals(new OciResult.Done<>("answer"), scope.read("Call", after(silence())));
-    assertFalse(scope.isIndeterminate());
-    assertTrue(scope.isUntouched());
+    assertFalse(scope.isOutcomeUnknown());
+    assertEquals(new ChangeResult.NotCurrent(false), scope.conclude(new OciResult.NotCurrent<>()));
   }
 
   @Test
@@ -154,8 +155,8 @@ class RetryScopeTest {
 
     RetryScope part = whole.part();
 
-    assertTrue(whole.isIndeterminate());
-    assertFalse(part.isIndeterminate());
+    assertTrue(whole.isOutcomeUnknown());
+    assertFalse(part.isOutcomeUnknown());
     assertFalse(part.pause(OciTimeouts.DEFAULT.change().minusSeconds(2)), "time is nearly over");
   }
 

@@ -77,7 +77,7 @@ class MovesOfEachKindTest {
       VirtualNetwork network = clients.virtualNetwork();
 
       List<Located> located =
-          new OciAddresses(network, OciTimeouts.DEFAULT, new PausesOnly()).locate(world.spec, all);
+          OciAddresses.of(network, OciTimeouts.DEFAULT, new PausesOnly()).locate(world.spec, all);
       List<NetworkFinding> findings =
           new Inspection(network, OciTimeouts.DEFAULT, new PausesOnly()).of(world.spec);
 
@@ -93,7 +93,7 @@ class MovesOfEachKindTest {
     world.server.record(controller, "controller moving " + kind, Map.of());
     try (OciClients clients = world.server.clients("handoff", controller)) {
       Addresses cloud =
-          new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, new PausesOnly());
+          OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, new PausesOnly());
       for (String node : List.of("n1", "n2")) {
         assertEquals(accepted(all), cloud.move(spec, all, Samples.node(spec, node), () -> true));
         assertEquals(located(all, new Place.AtNode(node)), cloud.locate(spec, all));

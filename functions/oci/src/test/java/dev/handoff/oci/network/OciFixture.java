@@ -93,7 +93,7 @@ final class OciFixture {
   }
 
   Addresses addresses(OciTimeouts limits) {
-    return new OciAddresses(site.clients.virtualNetwork(), limits, new PausesOnly());
+    return OciAddresses.of(site.clients.virtualNetwork(), limits, new PausesOnly());
   }
 
   static Address.PrivateIp privateIp() {

@@ -86,7 +86,7 @@ class TrialUpdatesTest {
 
   private static Set<String> calls(List<Permission> permissions, Decision result) {
     return permissions.stream()
-        .filter(permission -> permission.ruling() == result)
+        .filter(permission -> permission.decision() == result)
         .map(Permission::call)
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.TagDescription;
 
 /** Applies the output of {@code handoff init} with the real Terraform to instances on moto. */
 @Requires({Tool.TERRAFORM, Tool.MOTO})
@@ -50,9 +52,10 @@ class InitIT {
       iam(server, "CreateRole&RoleName=proxy-role&AssumeRolePolicyDocument=%7B%7D");
       iam(server, "CreateInstanceProfile&InstanceProfileName=proxy");
       iam(server, "AddRoleToInstanceProfile&InstanceProfileName=proxy&RoleName=proxy-role");
-      NodeSpec withRole = account.launch("old1", Map.of("IamInstanceProfile.Name", "proxy"));
-      NodeSpec without = account.launch("old2", Map.of());
-      String ip = account.elasticIp(withRole).text("allocationId");
+      NodeSpec withRole =
+          account.launch("old1", r -> r.iamInstanceProfile(profile -> profile.name("proxy")));
+      NodeSpec without = account.launch("old2");
+      String ip = account.elasticIp(withRole).allocationId();
       Path project = init(server);
       try (Terraform terraform = Terraform.onAws(server, project)) {
         terraform.apply();
@@ -122,10 +125,11 @@ class InitIT {
 
   private static Set<String> tagged(ExistingInstances account) {
     return account
-        .call("DescribeTags", Map.of("Filter.1.Name", "value", "Filter.1.Value.1", "handoff-shop"))
-        .items("tagSet")
+        .ec2
+        .describeTags(r -> r.filters(Filter.builder().name("value").values("handoff-shop").build()))
+        .tags()
         .stream()
-        .map(tag -> tag.text("resourceId"))
+        .map(TagDescription::resourceId)
         .filter(id -> id.matches("(i|eni|eipalloc)-.*"))
         .collect(Collectors.toSet());
   }

@@ -9,7 +9,7 @@ import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.ec2.Ec2Addresses;
-import dev.handoff.aws.ec2.Ec2Query;
+import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.LocalFunction;
@@ -39,6 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
 
 /**
  * Applies an example to a local AWS API server with the real Terraform, moves an address with the
@@ -149,9 +150,10 @@ class TerraformIT {
   /** Reads the address's location from the server. */
   private static Place place(URI server, String name, ClusterSpec spec, Address address)
       throws IOException {
-    try (Ec2Query ec2 =
-        new Ec2Query(settings(server, name), DynamoDbLocalServer.TEST, Duration.ofSeconds(30))) {
-      return new Ec2Addresses(ec2, Ec2Timeouts.DEFAULT, new SystemTime())
+    try (Ec2Client ec2 =
+        new AwsClients(settings(server, name), DynamoDbLocalServer.TEST)
+            .ec2(Duration.ofSeconds(30))) {
+      return Ec2Addresses.of(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), name)
           .locate(spec, List.of(address))
           .getFirst()
           .place();

@@ -5,11 +5,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.Testbed.ReceivedAlert;
-import dev.handoff.tools.acceptance.aws.AwsApi.Service;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import software.amazon.awssdk.services.sqs.model.ReceiveMessageRequest;
 
 /** A queue subscribed to the alert topic in place of an operator. */
 final class AlertQueue {
@@ -29,20 +28,18 @@ final class AlertQueue {
 
   /** Returns the alerts received since the last call. */
   List<ReceivedAlert> take() throws ClusterClientException {
-    Map<String, ?> parameters =
-        Map.of(
-            "QueueUrl", url,
-            "MaxNumberOfMessages", BATCH_SIZE,
-            "VisibilityTimeout", VISIBILITY_TIMEOUT_SECONDS,
-            "WaitTimeSeconds", 1);
-    List<ReceivedAlert> alerts = new ArrayList<>();
-    JsonObject answer = api.call(Service.SQS, "ReceiveMessage", parameters);
-    if (answer.has("Messages")) {
-      for (JsonElement each : answer.getAsJsonArray("Messages")) {
-        alerts.add(parse(each.getAsJsonObject().get("Body").getAsString()));
-      }
-    }
-    return alerts;
+    ReceiveMessageRequest request =
+        ReceiveMessageRequest.builder()
+            .queueUrl(url)
+            .maxNumberOfMessages(BATCH_SIZE)
+            .visibilityTimeout(VISIBILITY_TIMEOUT_SECONDS)
+            .waitTimeSeconds(1)
+            .build();
+    return AwsApi.call("ReceiveMessage", () -> api.sqs().receiveMessage(request))
+        .messages()
+        .stream()
+        .map(message -> parse(message.body()))
+        .toList();
   }
 
   /** Reads the SNS envelope. */

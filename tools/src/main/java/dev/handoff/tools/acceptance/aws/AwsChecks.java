@@ -1,6 +1,5 @@
 package dev.handoff.tools.acceptance.aws;
 
-import com.google.gson.JsonElement;
 import dev.handoff.console.doctor.Doctor;
 import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.events.ClusterEvent;
@@ -17,14 +16,13 @@ import dev.handoff.tools.acceptance.CheckResult.Outcome;
 import dev.handoff.tools.acceptance.Poller;
 import dev.handoff.tools.acceptance.Poller.PollResult;
 import dev.handoff.tools.acceptance.Testbed;
-import dev.handoff.tools.acceptance.aws.AwsApi.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 
 /** The checklist items of docs/guides/acceptance.md that need a real account. */
@@ -133,21 +131,20 @@ final class AwsChecks {
             .map(Address.ElasticIp.class::cast)
             .findFirst()
             .orElseThrow();
-    Map<String, String> tag =
-        Map.of(
-            "ResourceId.1", address.allocation(),
-            "Tag.1.Key", "handoff",
-            "Tag.1.Value", installation.deployment().tables());
+    Tag tag = Tag.builder().key("handoff").value(installation.deployment().tables()).build();
     GroupView group = testbed.controller().status().groups().getFirst();
     long last = testbed.controller().history(1).getLast().number();
     String target =
         group.standbyCandidates().isEmpty() ? null : group.standbyCandidates().getFirst();
-    api.ec2("DeleteTags", tag);
+    AwsApi.call(
+        "DeleteTags", () -> api.ec2().deleteTags(r -> r.resources(address.allocation()).tags(tag)));
     try {
       testbed.controller().operate(new OperatorCommand.Move(group.name(), target, MOVE));
       poller.until("the move is refused", MOVE_TIMEOUT, () -> refused(address.name(), last));
     } finally {
-      api.ec2("CreateTags", tag);
+      AwsApi.call(
+          "CreateTags",
+          () -> api.ec2().createTags(r -> r.resources(address.allocation()).tags(tag)));
     }
     poller.until("the move is completed with the tag", MOVE_TIMEOUT, () -> moved(last));
     testbed.controller().operate(new OperatorCommand.Clear(group.name(), null));
@@ -175,12 +172,17 @@ final class AwsChecks {
 
   private String snapshot() throws ClusterClientException {
     String log = "/aws/lambda/" + installation.deployment().functionName();
-    var parameters = Map.of("logGroupName", log, "filterPattern", "rehearsed");
-    List<String> lines = new ArrayList<>();
-    for (JsonElement event :
-        api.call(Service.LOGS, "FilterLogEvents", parameters).getAsJsonArray("events")) {
-      lines.add(event.getAsJsonObject().get("message").getAsString().strip());
-    }
+    List<String> lines =
+        AwsApi.call(
+            "FilterLogEvents",
+            () ->
+                api
+                    .logs()
+                    .filterLogEventsPaginator(r -> r.logGroupName(log).filterPattern("rehearsed"))
+                    .events()
+                    .stream()
+                    .map(event -> event.message().strip())
+                    .toList());
     List<String> bad = lines.stream().filter(line -> line.contains("not-rehearsed")).toList();
     if (!bad.isEmpty()) {
       throw failure(bad.getFirst());

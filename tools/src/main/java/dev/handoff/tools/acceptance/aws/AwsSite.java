@@ -189,7 +189,7 @@ public final class AwsSite implements Site {
   public Unrecorded.Ids ids(String run) {
     return (type, planned) -> {
       String account = account();
-      try (AwsApi api = new AwsApi(access, region, account, new SystemTime())) {
+      try (AwsApi api = AwsApi.open(access, region)) {
         return new RunResources(api, account, run).of(type, planned);
       }
     };
@@ -198,7 +198,7 @@ public final class AwsSite implements Site {
   @Override
   public Testbed open(JsonObject outputs, Consumer<String> progress) throws ClusterClientException {
     ClusterSpec spec = Outputs.spec(outputs);
-    AwsApi api = new AwsApi(access, region, account(), new SystemTime());
+    AwsApi api = AwsApi.open(access, region);
     if (endpoint != null) {
       return LocalTestbed.start(
           spec,
@@ -225,7 +225,7 @@ public final class AwsSite implements Site {
   public List<String> remainingResources(String run) throws ClusterClientException {
     List<String> left = new ArrayList<>();
     String account = account();
-    try (AwsApi api = new AwsApi(access, region, account, new SystemTime())) {
+    try (AwsApi api = AwsApi.open(access, region)) {
       RunResources resources = new RunResources(api, account, run);
       new Poller(new SystemTime())
           .until(

@@ -1,7 +1,6 @@
 package dev.handoff.tools.acceptance.aws;
 
 import com.google.gson.JsonObject;
-import dev.handoff.aws.ec2.Xml;
 import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.console.installation.InstallationClient;
 import dev.handoff.controller.port.Time;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** Instances of an account, and the function that AWS runs. */
 final class AwsTestbed implements Testbed {
@@ -123,7 +123,9 @@ final class AwsTestbed implements Testbed {
                       + " IPAddressDeny=any IPAddressAllow=localhost IPAddressAllow=link-local"));
       case NODE_STOPPED -> {
         Instant now = time.now();
-        api.ec2("StopInstances", Map.of("InstanceId.1", instance(node), "Force", "true"));
+        AwsApi.call(
+            "StopInstances",
+            () -> api.ec2().stopInstances(r -> r.instanceIds(instance(node)).force(true)));
         yield now;
       }
       default -> throw new IllegalArgumentException(failure + " is not a node failure");
@@ -146,23 +148,20 @@ final class AwsTestbed implements Testbed {
 
   /** Starts an instance once it has stopped. An earlier start would fail. */
   private void start(String instance) throws ClusterClientException {
-    for (int attempt = 1; !state(instance).equals("stopped"); attempt++) {
+    for (int attempt = 1; state(instance) != InstanceStateName.STOPPED; attempt++) {
       if (attempt == POWER_ATTEMPTS) {
         throw new ClusterClientException(instance + " does not stop", false);
       }
       time.pause(POWER_POLL_INTERVAL);
     }
-    api.ec2("StartInstances", Map.of("InstanceId.1", instance));
+    AwsApi.call("StartInstances", () -> api.ec2().startInstances(r -> r.instanceIds(instance)));
   }
 
-  private String state(String instance) throws ClusterClientException {
-    Xml found = api.ec2("DescribeInstances", Map.of("InstanceId.1", instance));
-    return found
-        .items("reservationSet")
-        .getFirst()
-        .items("instancesSet")
-        .getFirst()
-        .text("instanceState", "name");
+  private InstanceStateName state(String instance) throws ClusterClientException {
+    var found =
+        AwsApi.call(
+            "DescribeInstances", () -> api.ec2().describeInstances(r -> r.instanceIds(instance)));
+    return found.reservations().getFirst().instances().getFirst().state().name();
   }
 
   @Override

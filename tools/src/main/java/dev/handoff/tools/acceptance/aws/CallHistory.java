@@ -1,17 +1,19 @@
 package dev.handoff.tools.acceptance.aws;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import dev.handoff.events.spec.Address;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.Failover.AcceptedCalls;
-import dev.handoff.tools.acceptance.aws.AwsApi.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import software.amazon.awssdk.services.cloudtrail.model.Event;
+import software.amazon.awssdk.services.cloudtrail.model.LookupAttribute;
+import software.amazon.awssdk.services.cloudtrail.model.LookupAttributeKey;
+import software.amazon.awssdk.services.cloudtrail.model.LookupEventsRequest;
 
 /**
  * The times at which EC2 accepted address moves, from CloudTrail. It lags by minutes and records
@@ -41,21 +43,24 @@ final class CallHistory implements AcceptedCalls {
       throws ClusterClientException {
     List<Call> calls = new ArrayList<>();
     for (String move : MOVES) {
-      var attributes = List.of(Map.of("AttributeKey", "EventName", "AttributeValue", move));
-      var parameters = Map.of("LookupAttributes", attributes, "StartTime", from.getEpochSecond());
-      JsonObject found = api.call(Service.CLOUDTRAIL, "LookupEvents", parameters);
-      for (JsonElement each : found.getAsJsonArray("Events")) {
-        JsonObject event = each.getAsJsonObject();
-        String detail = event.get("CloudTrailEvent").getAsString();
-        if (!detail.contains("\"errorCode\"")) {
-          calls.add(
-              new Call(Instant.ofEpochSecond((long) event.get("EventTime").getAsDouble()), detail));
+      LookupEventsRequest request =
+          LookupEventsRequest.builder()
+              .lookupAttributes(
+                  LookupAttribute.builder()
+                      .attributeKey(LookupAttributeKey.EVENT_NAME)
+                      .attributeValue(move)
+                      .build())
+              .startTime(from)
+              .build();
+      for (Event event :
+          AwsApi.call("LookupEvents", () -> api.cloudTrail().lookupEvents(request)).events()) {
+        if (!event.cloudTrailEvent().contains("\"errorCode\"")) {
+          calls.add(new Call(event.eventTime(), event.cloudTrailEvent()));
         }
       }
     }
     Map<String, String> marks =
-        addresses.stream()
-            .collect(java.util.stream.Collectors.toMap(Address::name, CallHistory::mark));
+        addresses.stream().collect(Collectors.toMap(Address::name, CallHistory::mark));
     return new CallHistory(marks, calls);
   }
 

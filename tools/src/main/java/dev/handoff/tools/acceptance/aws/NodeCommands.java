@@ -1,16 +1,18 @@
 package dev.handoff.tools.acceptance.aws;
 
-import static dev.handoff.dispatch.EventJson.text;
+import static java.util.Objects.requireNonNullElse;
 
-import com.google.gson.JsonObject;
 import dev.handoff.controller.port.Time;
 import dev.handoff.status.client.ClusterClientException;
-import dev.handoff.tools.acceptance.aws.AwsApi.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import software.amazon.awssdk.services.ssm.model.CommandInvocationStatus;
+import software.amazon.awssdk.services.ssm.model.GetCommandInvocationResponse;
+import software.amazon.awssdk.services.ssm.model.InvalidInstanceIdException;
+import software.amazon.awssdk.services.ssm.model.InvocationDoesNotExistException;
+import software.amazon.awssdk.services.ssm.model.SendCommandRequest;
 
 /**
  * Runs shell commands as root on instances through Systems Manager's Run Command. It needs no key
@@ -29,7 +31,11 @@ final class NodeCommands {
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  private static final Set<String> IN_PROGRESS = Set.of("Pending", "InProgress", "Delayed", "");
+  private static final Set<CommandInvocationStatus> IN_PROGRESS =
+      Set.of(
+          CommandInvocationStatus.PENDING,
+          CommandInvocationStatus.IN_PROGRESS,
+          CommandInvocationStatus.DELAYED);
 
   private final AwsApi api;
   private final Time time;
@@ -46,22 +52,26 @@ final class NodeCommands {
    * @throws ClusterClientException if it cannot run or exits with a non-zero code
    */
   String run(String instance, String script) throws ClusterClientException {
-    long end = time.nanos() + TIMEOUT.toNanos();
-    String command = send(instance, script, end);
+    long endNanos = time.nanos() + TIMEOUT.toNanos();
+    String command = AwsApi.call("SendCommand", () -> send(instance, script, endNanos));
     while (true) {
       time.pause(INTERVAL);
-      JsonObject invocation = invocation(command, instance);
-      String status = text(invocation, "Status");
-      if (status.equals("Success")) {
-        return text(invocation, "StandardOutputContent");
+      GetCommandInvocationResponse invocation =
+          AwsApi.call("GetCommandInvocation", () -> invocation(command, instance));
+      CommandInvocationStatus status = invocation.status();
+      if (status == CommandInvocationStatus.SUCCESS) {
+        return requireNonNullElse(invocation.standardOutputContent(), "");
       }
       if (!IN_PROGRESS.contains(status)) {
         throw new ClusterClientException(
             "a command on %s ended with %s: %s"
-                .formatted(instance, status, text(invocation, "StandardErrorContent").strip()),
+                .formatted(
+                    instance,
+                    invocation.statusAsString(),
+                    requireNonNullElse(invocation.standardErrorContent(), "").strip()),
             false);
       }
-      if (time.nanos() > end) {
+      if (time.nanos() > endNanos) {
         throw new ClusterClientException(
             "a command on " + instance + " timed out after " + TIMEOUT, false);
       }
@@ -69,27 +79,32 @@ final class NodeCommands {
   }
 
   /** Sends the command. Retries until Systems Manager knows a newly booted instance. */
-  private String send(String instance, String script, long end) throws ClusterClientException {
-    Map<String, ?> parameters =
-        Map.of(
-            "DocumentName", "AWS-RunShellScript",
-            "InstanceIds", List.of(instance),
-            "Parameters", Map.of("commands", List.of(script)),
-            "TimeoutSeconds", TIMEOUT.toSeconds());
+  private String send(String instance, String script, long endNanos) {
+    SendCommandRequest request =
+        SendCommandRequest.builder()
+            .documentName("AWS-RunShellScript")
+            .instanceIds(instance)
+            .parameters(Map.of("commands", List.of(script)))
+            .timeoutSeconds((int) TIMEOUT.toSeconds())
+            .build();
     while (true) {
-      String retried = time.nanos() > end ? null : "InvalidInstanceId";
-      Optional<JsonObject> sent = api.callUnless(retried, Service.SSM, "SendCommand", parameters);
-      if (sent.isPresent()) {
-        return text(sent.get().getAsJsonObject("Command"), "CommandId");
+      try {
+        return api.ssm().sendCommand(request).command().commandId();
+      } catch (InvalidInstanceIdException e) {
+        if (time.nanos() > endNanos) {
+          throw e;
+        }
+        time.pause(Duration.ofSeconds(3));
       }
-      time.pause(Duration.ofSeconds(3));
     }
   }
 
-  /** Returns an empty object until the new command is visible. */
-  private JsonObject invocation(String command, String instance) throws ClusterClientException {
-    var parameters = Map.of("CommandId", command, "InstanceId", instance);
-    return api.callUnless("InvocationDoesNotExist", Service.SSM, "GetCommandInvocation", parameters)
-        .orElseGet(JsonObject::new);
+  /** A new command that is not visible yet counts as pending. */
+  private GetCommandInvocationResponse invocation(String command, String instance) {
+    try {
+      return api.ssm().getCommandInvocation(r -> r.commandId(command).instanceId(instance));
+    } catch (InvocationDoesNotExistException e) {
+      return GetCommandInvocationResponse.builder().status(CommandInvocationStatus.PENDING).build();
+    }
   }
 }

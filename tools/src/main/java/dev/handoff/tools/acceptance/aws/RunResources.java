@@ -2,39 +2,78 @@ package dev.handoff.tools.acceptance.aws;
 
 import static dev.handoff.dispatch.EventJson.text;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.handoff.aws.ec2.Xml;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.Run;
-import dev.handoff.tools.acceptance.aws.AwsApi.Service;
 import dev.handoff.tools.acceptance.terraform.Unrecorded;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.regions.PartitionMetadata;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Address;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+import software.amazon.awssdk.services.ec2.model.InternetGateway;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.SecurityGroup;
+import software.amazon.awssdk.services.ec2.model.Subnet;
+import software.amazon.awssdk.services.ec2.model.Vpc;
+import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
+import software.amazon.awssdk.services.resourcegroupstaggingapi.model.ResourceTagMapping;
+import software.amazon.awssdk.services.resourcegroupstaggingapi.model.TagFilter;
+import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 
 /** Finds a run's resources in an account, by tag or by derived name. */
 final class RunResources implements Unrecorded.Ids {
 
-  /** An EC2 list call, and its element names for the list, item id and item state. */
-  private record Listing(String action, String set, String id, String state) {}
-
-  private static final Map<String, Listing> EC2 =
+  /** For each of Terraform's EC2 types, the ids of the existing resources that match filters. */
+  private static final Map<String, BiFunction<Ec2Client, List<Filter>, Stream<String>>> EC2 =
       Map.of(
-          "aws_eip", new Listing("DescribeAddresses", "addressesSet", "allocationId", ""),
-          "aws_vpc", new Listing("DescribeVpcs", "vpcSet", "vpcId", "state"),
-          "aws_subnet", new Listing("DescribeSubnets", "subnetSet", "subnetId", "state"),
+          "aws_instance",
+              (ec2, filters) ->
+                  ec2.describeInstances(r -> r.filters(filters)).reservations().stream()
+                      .flatMap(reservation -> reservation.instances().stream())
+                      .filter(instance -> instance.state().name() != InstanceStateName.TERMINATED)
+                      .map(Instance::instanceId),
+          "aws_eip",
+              (ec2, filters) ->
+                  ec2.describeAddresses(r -> r.filters(filters)).addresses().stream()
+                      .map(Address::allocationId),
+          "aws_vpc",
+              (ec2, filters) ->
+                  ec2.describeVpcs(r -> r.filters(filters)).vpcs().stream()
+                      .filter(vpc -> exists(vpc.stateAsString()))
+                      .map(Vpc::vpcId),
+          "aws_subnet",
+              (ec2, filters) ->
+                  ec2.describeSubnets(r -> r.filters(filters)).subnets().stream()
+                      .filter(subnet -> exists(subnet.stateAsString()))
+                      .map(Subnet::subnetId),
           "aws_route_table",
-              new Listing("DescribeRouteTables", "routeTableSet", "routeTableId", ""),
+              (ec2, filters) ->
+                  ec2.describeRouteTables(r -> r.filters(filters)).routeTables().stream()
+                      .map(RouteTable::routeTableId),
           "aws_internet_gateway",
-              new Listing(
-                  "DescribeInternetGateways", "internetGatewaySet", "internetGatewayId", ""),
+              (ec2, filters) ->
+                  ec2.describeInternetGateways(r -> r.filters(filters)).internetGateways().stream()
+                      .map(InternetGateway::internetGatewayId),
           "aws_security_group",
-              new Listing("DescribeSecurityGroups", "securityGroupInfo", "groupId", ""),
+              (ec2, filters) ->
+                  ec2.describeSecurityGroups(r -> r.filters(filters)).securityGroups().stream()
+                      .map(SecurityGroup::groupId),
           "aws_vpc_endpoint",
-              new Listing("DescribeVpcEndpoints", "vpcEndpointSet", "vpcEndpointId", "state"));
+              (ec2, filters) ->
+                  ec2.describeVpcEndpoints(r -> r.filters(filters)).vpcEndpoints().stream()
+                      .filter(endpoint -> exists(endpoint.stateAsString()))
+                      .map(VpcEndpoint::vpcEndpointId));
 
   private final AwsApi api;
   private final String account;
@@ -48,12 +87,8 @@ final class RunResources implements Unrecorded.Ids {
 
   @Override
   public Optional<String> of(String type, JsonObject planned) throws ClusterClientException {
-    if (type.equals("aws_instance")) {
-      return instances(name(planned)).stream().findFirst();
-    }
-    Listing listing = EC2.get(type);
-    if (listing != null) {
-      return listed(listing, name(planned)).stream().findFirst();
+    if (EC2.containsKey(type)) {
+      return listed(type, name(planned)).stream().findFirst();
     }
     return Optional.ofNullable(
         switch (type) {
@@ -80,7 +115,8 @@ final class RunResources implements Unrecorded.Ids {
           case "aws_sns_topic" ->
               "arn:%s:sns:%s:%s:%s"
                   .formatted(partition(), api.region().id(), account, text(planned, "name"));
-          case "aws_sqs_queue" -> queue(text(planned, "name"));
+          case "aws_sqs_queue" ->
+              AwsApi.call("GetQueueUrl", () -> queue(text(planned, "name"))).orElse(null);
           // Other types belong to one of these and are removed with it.
           default -> null;
         });
@@ -90,13 +126,11 @@ final class RunResources implements Unrecorded.Ids {
     return PartitionMetadata.of(api.region()).id();
   }
 
-  private @org.jspecify.annotations.Nullable String queue(String name) {
-    var named = Map.of("QueueName", name);
+  private Optional<String> queue(String name) {
     try {
-      return api.call(Service.SQS, "GetQueueUrl", named).get("QueueUrl").getAsString();
-    } catch (ClusterClientException e) {
-      // There is no such queue.
-      return null;
+      return Optional.of(api.sqs().getQueueUrl(r -> r.queueName(name)).queueUrl());
+    } catch (QueueDoesNotExistException e) {
+      return Optional.empty();
     }
   }
 
@@ -104,55 +138,42 @@ final class RunResources implements Unrecorded.Ids {
     return planned.get("tags") instanceof JsonObject tags ? text(tags, "Name") : "";
   }
 
-  private List<String> listed(Listing listing, String name) throws ClusterClientException {
-    List<String> ids = new ArrayList<>();
-    for (Xml item : api.ec2(listing.action, filters(name)).items(listing.set)) {
-      if (!item.text(listing.state).startsWith("delet")) {
-        ids.add(item.text(listing.id));
-      }
-    }
-    return ids;
+  /** EC2 lists a deleted resource for a while, as {@code deleting} or {@code deleted}. */
+  private static boolean exists(@Nullable String state) {
+    return state == null || !state.toLowerCase(Locale.ROOT).startsWith("delet");
   }
 
-  /** Lists non-terminated instances. An empty name matches all. */
-  private List<String> instances(String name) throws ClusterClientException {
-    List<String> ids = new ArrayList<>();
-    for (Xml reservation : api.ec2("DescribeInstances", filters(name)).items("reservationSet")) {
-      for (Xml instance : reservation.items("instancesSet")) {
-        if (!instance.text("instanceState", "name").equals("terminated")) {
-          ids.add(instance.text("instanceId"));
-        }
-      }
-    }
-    return ids;
-  }
-
-  private Map<String, String> filters(String name) {
-    Map<String, String> filters = new java.util.HashMap<>();
-    filters.put("Filter.1.Name", "tag:" + Run.TAG);
-    filters.put("Filter.1.Value.1", run);
+  /** Lists the run's resources of one of the types in {@link #EC2}. An empty name matches all. */
+  private List<String> listed(String type, String name) throws ClusterClientException {
+    List<Filter> filters = new ArrayList<>();
+    filters.add(Filter.builder().name("tag:" + Run.TAG).values(run).build());
     if (!name.isEmpty()) {
-      filters.put("Filter.2.Name", "tag:Name");
-      filters.put("Filter.2.Value.1", name);
+      filters.add(Filter.builder().name("tag:Name").values(name).build());
     }
-    return filters;
+    var ids = Objects.requireNonNull(EC2.get(type));
+    return AwsApi.call("listing " + type, () -> ids.apply(api.ec2(), filters).toList());
   }
 
   /** Returns the id or ARN of every existing resource with the run's tag. */
   List<String> all() throws ClusterClientException {
-    List<String> all = new ArrayList<>(instances(""));
-    for (Listing listing : EC2.values()) {
-      all.addAll(listed(listing, ""));
+    List<String> all = new ArrayList<>();
+    for (String type : EC2.keySet()) {
+      all.addAll(listed(type, ""));
     }
-    var parameters = Map.of("TagFilters", List.of(Map.of("Key", Run.TAG, "Values", List.of(run))));
-    JsonObject found = api.call(Service.TAGGING, "GetResources", parameters);
-    for (JsonElement each : found.getAsJsonArray("ResourceTagMappingList")) {
-      String arn = each.getAsJsonObject().get("ResourceARN").getAsString();
-      // The calls above already cover EC2 and exclude deleted resources.
-      if (!arn.contains(":ec2:")) {
-        all.add(arn);
-      }
-    }
+    all.addAll(AwsApi.call("GetResources", this::taggedOutsideEc2));
     return all;
+  }
+
+  /** EC2's own calls are better for its resources, because they exclude deleted ones. */
+  private List<String> taggedOutsideEc2() {
+    return api
+        .tagging()
+        .getResourcesPaginator(
+            r -> r.tagFilters(TagFilter.builder().key(Run.TAG).values(run).build()))
+        .resourceTagMappingList()
+        .stream()
+        .map(ResourceTagMapping::resourceARN)
+        .filter(arn -> !arn.contains(":ec2:"))
+        .toList();
   }
 }

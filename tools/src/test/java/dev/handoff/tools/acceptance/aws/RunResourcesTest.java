@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonObject;
 import dev.handoff.console.installation.AwsAccess;
-import dev.handoff.dispatch.SystemTime;
 import dev.handoff.status.client.ClusterClientException;
 import java.util.Map;
 import java.util.Optional;
@@ -28,10 +27,11 @@ class RunResourcesTest {
       throws ClusterClientException {
     AwsAccess access =
         new AwsAccess(
-            Map.of(), StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")));
+            Map.of("AWS_ENDPOINT_URL", "http://127.0.0.1:1"),
+            StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")));
     JsonObject planned = new JsonObject();
     planned.addProperty("name", "node");
-    try (AwsApi api = new AwsApi(access, Region.of(region), "123456789012", new SystemTime())) {
+    try (AwsApi api = AwsApi.open(access, Region.of(region))) {
       RunResources resources = new RunResources(api, "123456789012", "acceptance-duty22");
 
       assertEquals(

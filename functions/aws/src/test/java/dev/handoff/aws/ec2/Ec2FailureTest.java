@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReplyTest {
+class Ec2FailureTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -19,6 +19,7 @@ class ReplyTest {
     "400, RequestTimeout",
     "400, PriorRequestNotComplete",
     "429, TooManyRequestsException",
+    "401, AuthFailure",
     "500, InternalError",
     "503, Unavailable",
     "502, ''"
@@ -33,7 +34,6 @@ class ReplyTest {
     "400, IncorrectInstanceState",
     "400, Resource.AlreadyAssociated",
     "403, UnauthorizedOperation",
-    "401, AuthFailure",
     "400, RequestExpired",
     "404, ''"
   })
@@ -43,8 +43,8 @@ class ReplyTest {
 
   @Test
   void aThrottledCallWasNotCarriedOutButAnInternalErrorMayHaveBeen() {
-    assertTrue(failure(503, "RequestLimitExceeded", "").isDefinite());
-    assertFalse(failure(500, "InternalError", "").isDefinite());
+    assertFalse(failure(503, "RequestLimitExceeded", "").isOutcomeUnknown());
+    assertTrue(failure(500, "InternalError", "").isOutcomeUnknown());
   }
 
   @Test
@@ -74,7 +74,7 @@ class ReplyTest {
     assertFalse(text.contains("xxx"), text);
   }
 
-  private static Reply.Failure failure(int status, String code, String message) {
-    return new Reply.Failure(status, code, message, "r-1");
+  private static Ec2Failure failure(int status, String code, String message) {
+    return new Ec2Failure(status, code, message, "r-1");
   }
 }

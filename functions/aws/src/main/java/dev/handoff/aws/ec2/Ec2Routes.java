@@ -1,0 +1,159 @@
+package dev.handoff.aws.ec2;
+
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.dispatch.address.AddressKind;
+import dev.handoff.dispatch.address.ChangeResult;
+import dev.handoff.dispatch.address.NextHop;
+import dev.handoff.events.spec.Address.Route;
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+
+/**
+ * Routes to an interface, each in one or several tables. A call changes one destination in one
+ * table, so all tables are attempted at the same time, each with its own result.
+ */
+final class Ec2Routes implements AddressKind<Route> {
+
+  private final Ec2Calls calls;
+
+  Ec2Routes(Ec2Calls calls) {
+    this.calls = calls;
+  }
+
+  @Override
+  public Map<Route, Place> locate(ClusterSpec spec, List<Route> routes, Attempts attempts) {
+    List<String> ids = routes.stream().flatMap(route -> route.tables().stream()).toList();
+    Listing<RouteTable> listing = calls.routeTables(ids, attempts);
+    Map<Route, Place> places = new HashMap<>();
+    for (Route route : routes) {
+      places.put(
+          route,
+          switch (listing) {
+            case Listing.Unreadable<RouteTable>(_, String detail) -> new Place.Unreadable(detail);
+            case Listing.Complete<RouteTable>(var tables) -> place(spec, route, tables);
+          });
+    }
+    return places;
+  }
+
+  private static Place place(ClusterSpec spec, Route route, Map<String, RouteTable> tables) {
+    SequencedMap<String, NextHop> hops = new LinkedHashMap<>();
+    for (String id : route.tables()) {
+      RouteTable table = tables.get(id);
+      if (table == null) {
+        return new Place.Unreadable(id + Ec2Calls.HIDDEN);
+      }
+      hops.put(id, nextHop(spec, route, table));
+    }
+    return NextHop.place(hops);
+  }
+
+  private static NextHop nextHop(ClusterSpec spec, Route route, RouteTable table) {
+    Optional<String> target = target(route, table);
+    return target.isEmpty()
+        ? new NextHop.Missing()
+        : AddressKind.nodeAt(spec, target.get())
+            .<NextHop>map(NextHop.ToNode::new)
+            .orElseGet(() -> new NextHop.Other(target.get()));
+  }
+
+  /** Returns the id of the interface or other target; empty if the table lacks this destination. */
+  private static Optional<String> target(Route route, RouteTable table) {
+    return table.routes().stream()
+        .filter(entry ->
+            route.destination().equalsIgnoreCase(entry.destinationCidrBlock())
+                || route.destination().equalsIgnoreCase(entry.destinationIpv6CidrBlock())
+                || route.destination().equals(entry.destinationPrefixListId()))
+        .findFirst()
+        .map(entry ->
+            Stream.of(
+                    entry.networkInterfaceId(),
+                    entry.instanceId(),
+                    entry.gatewayId(),
+                    entry.natGatewayId(),
+                    entry.transitGatewayId(),
+                    entry.vpcPeeringConnectionId(),
+                    entry.egressOnlyInternetGatewayId())
+                .filter(id -> id != null && !id.isEmpty())
+                .findFirst()
+                .orElse("an unknown target"));
+  }
+
+  @Override
+  public ChangeResult move(ClusterSpec spec, Route route, Destination to, BooleanSupplier current) {
+    Listing<RouteTable> tables = calls.routeTables(route.tables(), Attempts.ONE);
+    return ChangeResult.inEachTable(
+        route.tables(), id -> moveIn(id, tables.get(id), route, to.networkInterface(), current));
+  }
+
+  /**
+   * Points one table to an interface.
+   *
+   * @param table null if it could not be read
+   */
+  private ChangeResult moveIn(
+      String id, @Nullable RouteTable table, Route route, String to, BooleanSupplier current) {
+    RouteEntry entry = new RouteEntry(id, route.destination());
+    if (table == null) {
+      ChangeResult replaced = replace(entry, to, current);
+      // EC2 returns either code for a destination that is not in the table.
+      return replaced.isRefusedWith("InvalidRoute.NotFound")
+              || replaced.isRefusedWith("InvalidParameterValue")
+          ? create(entry, to, current)
+          : replaced;
+    }
+    Optional<String> target = target(route, table);
+    if (target.isPresent()) {
+      return target.get().equals(to) ? new ChangeResult.Done() : replace(entry, to, current);
+    }
+    // The read was stale, or an attempt whose answer was lost has created the entry.
+    ChangeResult created = create(entry, to, current);
+    return created.isRefusedWith("RouteAlreadyExists") ? replace(entry, to, current) : created;
+  }
+
+  private ChangeResult create(RouteEntry entry, String to, BooleanSupplier current) {
+    return calls.change(entry.create(to).build(), Ec2Client::createRoute, current);
+  }
+
+  private ChangeResult replace(RouteEntry entry, String to, BooleanSupplier current) {
+    return calls.change(entry.replace(to).build(), Ec2Client::replaceRoute, current);
+  }
+
+  @Override
+  public ChangeResult release(ClusterSpec spec, Route route, BooleanSupplier current) {
+    return switch (calls.routeTables(route.tables(), Attempts.UNTIL_TIMEOUT)) {
+      case Listing.Unreadable<RouteTable>(_, String detail) ->
+          new ChangeResult.GivenUp(detail, false);
+      case Listing.Complete<RouteTable>(var tables) ->
+          ChangeResult.inEachTable(
+              route.tables(), id -> deleteIn(spec, id, tables.get(id), route, current));
+    };
+  }
+
+  private ChangeResult deleteIn(
+      ClusterSpec spec,
+      String id,
+      @Nullable RouteTable table,
+      Route route,
+      BooleanSupplier current) {
+    if (table == null) {
+      return ChangeResult.refused(id + Ec2Calls.HIDDEN);
+    }
+    if (!(nextHop(spec, route, table) instanceof NextHop.ToNode)) {
+      return new ChangeResult.Done();
+    }
+    RouteEntry entry = new RouteEntry(id, route.destination());
+    ChangeResult deleted = calls.change(entry.delete().build(), Ec2Client::deleteRoute, current);
+    return deleted.isRefusedWith("InvalidRoute.NotFound") ? new ChangeResult.Done() : deleted;
+  }
+}

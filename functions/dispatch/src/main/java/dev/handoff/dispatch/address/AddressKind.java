@@ -1,0 +1,79 @@
+package dev.handoff.dispatch.address;
+
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Locates, moves and releases one type of address on one cloud.
+ *
+ * @param <A> the type of address
+ */
+public interface AddressKind<A extends Address> {
+
+  /** Whether a read that fails with a temporary error is retried. */
+  enum Attempts {
+    /** The read only saves a call or explains a result, so a failover must not wait for it. */
+    ONE,
+    /** The caller needs the result. */
+    UNTIL_TIMEOUT
+  }
+
+  /** The target of a move: a node and the id of its network interface. */
+  record Destination(NodeSpec node, String networkInterface) {}
+
+  /**
+   * Asks the cloud where addresses are.
+   *
+   * @return a place for each address
+   */
+  Map<A, Place> locate(ClusterSpec spec, List<A> addresses, Attempts attempts);
+
+  /**
+   * Moves an address to an interface.
+   *
+   * @param current checked before each mutating call
+   */
+  ChangeResult move(ClusterSpec spec, A address, Destination to, BooleanSupplier current);
+
+  /**
+   * Removes an address from the cluster's interfaces. Does nothing if it points elsewhere.
+   *
+   * @param current checked before each mutating call
+   */
+  ChangeResult release(ClusterSpec spec, A address, BooleanSupplier current);
+
+  /** Locates one address without retries. */
+  default Place locateOnce(ClusterSpec spec, A address) {
+    return locate(spec, List.of(address), Attempts.ONE)
+        .getOrDefault(address, new Place.Unreadable("no answer"));
+  }
+
+  /** Returns the name of the cluster's node that has this interface, if there is one. */
+  static Optional<String> nodeAt(ClusterSpec spec, @Nullable String networkInterface) {
+    return spec.nodes().stream()
+        .filter(
+            node -> networkInterface != null && networkInterface.equals(node.networkInterface()))
+        .map(NodeSpec::name)
+        .findFirst();
+  }
+
+  /**
+   * Returns the place of an address that is assigned to an interface.
+   *
+   * @param networkInterface null if it is assigned to none
+   */
+  static Place at(ClusterSpec spec, @Nullable String networkInterface) {
+    return networkInterface == null
+        ? new Place.Nowhere()
+        : nodeAt(spec, networkInterface)
+            .<Place>map(Place.AtNode::new)
+            .orElseGet(() -> new Place.Elsewhere("at " + networkInterface));
+  }
+}

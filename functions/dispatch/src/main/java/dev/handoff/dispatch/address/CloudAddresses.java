@@ -1,0 +1,149 @@
+package dev.handoff.dispatch.address;
+
+import dev.handoff.controller.port.Addresses;
+import dev.handoff.dispatch.Parallel;
+import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.address.AddressKind.Destination;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Passes each address to its kind, in parallel. If a call got no answer, it reads the address back
+ * to learn whether the call took effect.
+ */
+public final class CloudAddresses implements Addresses {
+
+  private final Kind<Address.ElasticIp> elasticIps;
+  private final Kind<Address.PublicIp> publicIps;
+  private final Kind<Address.PrivateIp> privateIps;
+  private final Kind<Address.Route> routes;
+  private final String interfacePrefix;
+  private final Duration lateBound;
+
+  /**
+   * Combines the kinds of one cloud. Use a {@link ForeignKind} for a type that the cloud lacks.
+   *
+   * @param interfacePrefix how the id of a network interface begins, for error messages
+   * @param lateBound see {@link Addresses#lateBound}
+   */
+  public CloudAddresses(
+      AddressKind<Address.ElasticIp> elasticIps,
+      AddressKind<Address.PublicIp> publicIps,
+      AddressKind<Address.PrivateIp> privateIps,
+      AddressKind<Address.Route> routes,
+      String interfacePrefix,
+      Duration lateBound) {
+    this.elasticIps = new Kind<>(Address.ElasticIp.class, elasticIps);
+    this.publicIps = new Kind<>(Address.PublicIp.class, publicIps);
+    this.privateIps = new Kind<>(Address.PrivateIp.class, privateIps);
+    this.routes = new Kind<>(Address.Route.class, routes);
+    this.interfacePrefix = interfacePrefix;
+    this.lateBound = lateBound;
+  }
+
+  private Kind<?> kindOf(Address address) {
+    return switch (address) {
+      case Address.ElasticIp _ -> elasticIps;
+      case Address.PublicIp _ -> publicIps;
+      case Address.PrivateIp _ -> privateIps;
+      case Address.Route _ -> routes;
+    };
+  }
+
+  @Override
+  public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
+    List<List<Address>> byKind =
+        List.copyOf(addresses.stream().collect(Collectors.groupingBy(Address::getClass)).values());
+    Map<Address, Place> places = new HashMap<>();
+    Parallel.map(byKind, same -> kindOf(same.getFirst()).locate(spec, same))
+        .forEach(places::putAll);
+    return addresses.stream()
+        .map(a -> new Located(a, places.getOrDefault(a, new Place.Unreadable("no answer"))))
+        .toList();
+  }
+
+  @Override
+  public List<Moved> move(
+      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
+    String networkInterface = target.networkInterface();
+    if (networkInterface == null) {
+      String why =
+          "node %s has no 'interface' (%s…) in the spec".formatted(target.name(), interfacePrefix);
+      return addresses.stream().<Moved>map(address -> new Moved.Refused(address, why)).toList();
+    }
+    Destination to = new Destination(target, networkInterface);
+    return changeEach(
+        addresses, current, address -> kindOf(address).move(spec, address, to, current));
+  }
+
+  @Override
+  public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
+    return changeEach(
+        addresses, current, address -> kindOf(address).release(spec, address, current));
+  }
+
+  @Override
+  public Duration lateBound() {
+    return lateBound;
+  }
+
+  /** An exception, as from a store that cannot answer {@code current}, affects only one address. */
+  private static List<Moved> changeEach(
+      List<Address> addresses, BooleanSupplier current, Function<Address, Moved> change) {
+    return Parallel.map(
+        addresses,
+        address -> {
+          try {
+            return current.getAsBoolean() ? change.apply(address) : new Moved.NotCurrent(address);
+          } catch (RuntimeException e) {
+            return new Moved.Unknown(address, address.displayName() + ": " + e);
+          }
+        });
+  }
+
+  /** An {@link AddressKind} with the type of its addresses. */
+  private record Kind<A extends Address>(Class<A> type, AddressKind<A> calls) {
+
+    Map<A, Place> locate(ClusterSpec spec, List<Address> addresses) {
+      List<A> typed = addresses.stream().map(type::cast).toList();
+      return calls.locate(spec, typed, Attempts.UNTIL_TIMEOUT);
+    }
+
+    Moved move(ClusterSpec spec, Address address, Destination to, BooleanSupplier current) {
+      A typed = type.cast(address);
+      Place wanted = new Place.AtNode(to.node().name());
+      return conclude(spec, typed, calls.move(spec, typed, to, current), wanted);
+    }
+
+    Moved release(ClusterSpec spec, Address address, BooleanSupplier current) {
+      A typed = type.cast(address);
+      return conclude(spec, typed, calls.release(spec, typed, current), new Place.Nowhere());
+    }
+
+    private Moved conclude(ClusterSpec spec, A address, ChangeResult result, Place wanted) {
+      return switch (result) {
+        // The first attempt takes effect, but its answer is lost. The retries then time out, or are
+        // refused because the work is done. Only a read can show that the change succeeded.
+        case ChangeResult.Refused _, ChangeResult.GivenUp _
+            when result.outcomeUnknown() && calls.locateOnce(spec, address).equals(wanted) ->
+            new Moved.Accepted(address);
+        case ChangeResult.Done _ -> new Moved.Accepted(address);
+        case ChangeResult.Refused _ -> new Moved.Refused(address, result.detail());
+        case ChangeResult.GivenUp _ -> new Moved.Unknown(address, result.detail());
+        case ChangeResult.NotCurrent(boolean outcomeUnknown) ->
+            outcomeUnknown
+                ? new Moved.Unknown(
+                    address, "a call got no answer; then a newer evaluation took over")
+                : new Moved.NotCurrent(address);
+      };
+    }
+  }
+}

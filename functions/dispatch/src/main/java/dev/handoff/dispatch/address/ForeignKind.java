@@ -1,0 +1,38 @@
+package dev.handoff.dispatch.address;
+
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A type of address that only another cloud has.
+ *
+ * @param explanation follows the address's name in each refusal
+ */
+public record ForeignKind<A extends Address>(String explanation) implements AddressKind<A> {
+
+  @Override
+  public Map<A, Place> locate(ClusterSpec spec, List<A> addresses, Attempts attempts) {
+    Map<A, Place> places = new HashMap<>();
+    addresses.forEach(address -> places.put(address, new Place.Unreadable(why(address))));
+    return places;
+  }
+
+  @Override
+  public ChangeResult move(ClusterSpec spec, A address, Destination to, BooleanSupplier current) {
+    return ChangeResult.refused(why(address));
+  }
+
+  @Override
+  public ChangeResult release(ClusterSpec spec, A address, BooleanSupplier current) {
+    return ChangeResult.refused(why(address));
+  }
+
+  private String why(A address) {
+    return "'" + address.name() + "' " + explanation;
+  }
+}

@@ -1,0 +1,46 @@
+package dev.handoff.dispatch.address;
+
+import dev.handoff.controller.port.Addresses.Place;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+
+/** The target of a route in one table. */
+public sealed interface NextHop {
+
+  /** A node of the cluster. */
+  record ToNode(String node) implements NextHop {}
+
+  /** Anything else, such as a gateway, by its id. */
+  record Other(String target) implements NextHop {}
+
+  /** The table has no entry for the route's destination. */
+  record Missing() implements NextHop {}
+
+  /**
+   * Returns the place of a route. It is at a node only if all of its tables point there.
+   *
+   * @param hops by table; not empty
+   */
+  static Place place(SequencedMap<String, NextHop> hops) {
+    List<NextHop> distinct = hops.values().stream().distinct().toList();
+    if (distinct.equals(List.of(new Missing()))) {
+      return new Place.Nowhere();
+    }
+    if (distinct.size() == 1 && distinct.getFirst() instanceof ToNode(String node)) {
+      return new Place.AtNode(node);
+    }
+    return new Place.Elsewhere(
+        hops.entrySet().stream()
+            .map(hop -> hop.getKey() + " to " + describe(hop.getValue()))
+            .collect(Collectors.joining(", ")));
+  }
+
+  private static String describe(NextHop hop) {
+    return switch (hop) {
+      case ToNode(String node) -> node;
+      case Other(String target) -> target;
+      case Missing() -> "nothing";
+    };
+  }
+}
