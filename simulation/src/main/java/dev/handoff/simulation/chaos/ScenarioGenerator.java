@@ -9,6 +9,7 @@ import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,6 +38,22 @@ public final class ScenarioGenerator {
   private static final double DENSE_LINKED = 0.35;
 
   private static final double CALM_LINKED = 0.1;
+
+  /**
+   * Faults that end a node's lease, and faults that may then delay its stop. By chance the two
+   * would rarely meet.
+   */
+  private static final Set<FaultKind> CUTTING_OFF =
+      EnumSet.of(FaultKind.CUT, FaultKind.PARTITION, FaultKind.REPLIES_LOST);
+
+  private static final Set<FaultKind> DELAYING_A_STOP =
+      EnumSet.of(
+          FaultKind.BEACON_CRASH,
+          FaultKind.BEACON_RESTARTS,
+          FaultKind.BEACON_STALLS,
+          FaultKind.NODE_STALLS,
+          FaultKind.STOP_HANGS,
+          FaultKind.DISK_FAILS);
 
   private final long seed;
   private final Provider provider;
@@ -177,13 +194,40 @@ public final class ScenarioGenerator {
     List<Fault> faults = new ArrayList<>();
     long atNanos = Duration.ofMinutes(2).toNanos();
     while (atNanos < safetyNanos) {
-      faults.add(fault(random.pick(kinds), atNanos, safetyNanos, specs));
+      Fault fault = fault(random.pick(kinds), atNanos, safetyNanos, specs);
+      faults.add(fault);
+      if (CUTTING_OFF.contains(fault.kind())) {
+        faults.addAll(duringLease(fault, kinds, safetyNanos, specs));
+      }
       atNanos +=
           random.chance(0.2)
               ? random.between(0, 3_000_000_000L)
               : random.between(0, 2 * meanGapNanos);
     }
     faults.sort(Comparator.comparingLong(Fault::atNanos));
+    return faults;
+  }
+
+  /** Returns further faults of a node that is cut off, while its lease runs out. */
+  private List<Fault> duringLease(
+      Fault cut, List<FaultKind> kinds, long safetyNanos, List<ClusterSpec> specs) {
+    long timeoutNanos = specs.get(cut.cluster()).beat().timeout().toNanos();
+    List<Fault> faults = new ArrayList<>();
+    for (FaultKind kind : kinds) {
+      long atNanos = cut.atNanos() + random.between(0, timeoutNanos);
+      if (DELAYING_A_STOP.contains(kind) && atNanos < safetyNanos && random.chance(0.25)) {
+        Fault drawn = fault(kind, atNanos, safetyNanos, specs);
+        faults.add(
+            new Fault(
+                kind,
+                atNanos,
+                drawn.lastingNanos(),
+                cut.cluster(),
+                cut.node(),
+                drawn.strength(),
+                drawn.choice()));
+      }
+    }
     return faults;
   }
 

@@ -215,12 +215,19 @@ final class Specs {
         name,
         supervised
             ? new Kind.Supervised(List.of("/usr/bin/" + name), Map.of(), null)
-            : new Kind.Systemd(name),
+            : unsupervised(name),
         supervised && random.chance(0.3) ? List.of() : List.of(monitor),
         Duration.ofSeconds(random.between(2, 30)),
         Duration.ofSeconds(random.between(1, 8)),
         runs,
         80);
+  }
+
+  private Kind unsupervised(String name) {
+    List<String> script = List.of("/usr/bin/" + name);
+    return random.fork(name + "-kind").chance(0.3)
+        ? new Kind.Command(script, script, script)
+        : new Kind.Systemd(name);
   }
 
   private Probe probe() {

@@ -10,6 +10,11 @@ import java.util.Locale;
 public enum Excuse {
   BLOCKED_GROUP("eligible-target-only"),
   WRONG_CLOCK("eligible-target-only"),
+  PAUSED_MACHINE("never-twice"),
+  UNKILLABLE("never-twice"),
+  STOP_SCRIPT("never-twice"),
+  LOST_TRACK("never-twice"),
+  UNMANAGED("never-twice"),
   TOPIC_REFUSES("no-alert-lost"),
   RESTORED_RECORD("no-alert-lost"),
   OVERTAKEN_BEAT("no-move-without-reason");

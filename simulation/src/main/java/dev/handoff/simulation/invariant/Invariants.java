@@ -26,7 +26,8 @@ public final class Invariants {
         new NoAlertLost(),
         new NoMoveWithoutReason(),
         new NoDecisionLoop(),
-        new ServedOrReported());
+        new ServedOrReported(),
+        new NoFalsePause());
   }
 
   /** The names of all checkers. */

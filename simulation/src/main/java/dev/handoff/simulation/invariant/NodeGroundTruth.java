@@ -33,9 +33,14 @@ public final class NodeGroundTruth {
   private long leftNanos = Long.MIN_VALUE;
   private boolean forgotten;
   private long impairedUntilNanos = Long.MAX_VALUE;
-  private int unresponsive;
-  private boolean planLost;
-  private long lastUnresponsiveNanos = Long.MIN_VALUE / 2;
+  private final Set<String> unmanaged = new HashSet<>();
+  private final Set<String> expiring = new HashSet<>();
+  private final Set<String> unkillable = new HashSet<>();
+  private final Condition anythingUnkillable = new Condition();
+  private final Condition machinePaused = new Condition();
+  private final Condition clockStopped = new Condition();
+  private final Condition beaconPaused = new Condition();
+  private final Condition beaconUnable = new Condition();
 
   /** Silences shorter than {@code worthNoting} are not remembered. */
   NodeGroundTruth(long minSilenceNanos) {
@@ -127,6 +132,7 @@ public final class NodeGroundTruth {
       disowned.remove(service);
       doubled.remove(service);
       foreign.remove(service);
+      expiring.remove(service);
     }
   }
 
@@ -143,7 +149,7 @@ public final class NodeGroundTruth {
     return foreign.contains(service);
   }
 
-  /** Notes that the service also started elsewhere while this machine was unresponsive. */
+  /** Notes that the service also started elsewhere under an exception to the guarantee. */
   void doubled(String service) {
     doubled.add(service);
   }
@@ -188,32 +194,65 @@ public final class NodeGroundTruth {
     return forgotten;
   }
 
-  /** From now on an external fault may keep the node from stopping its services in time. */
-  public void beginUnresponsive() {
-    unresponsive++;
+  /** Notes the services that the node's plan names, but does not manage. */
+  public void unmanaged(Set<String> services) {
+    unmanaged.clear();
+    unmanaged.addAll(services);
   }
 
-  public void endUnresponsive(long atNanos) {
-    unresponsive--;
-    lastUnresponsiveNanos = atNanos;
+  boolean isUnmanaged(String service) {
+    return unmanaged.contains(service);
   }
 
-  /** Notes that a fault has just kept the node from stopping a service in time. */
-  public void wasUnresponsive(long atNanos) {
-    lastUnresponsiveNanos = Math.max(lastUnresponsiveNanos, atNanos);
-  }
-
-  /** Notes whether the beacon lacks the plan of running services, and so cannot stop them. */
-  public void planLost(boolean lost, long atNanos) {
-    if (planLost) {
-      wasUnresponsive(atNanos);
+  /** Notes whether the kernel has a lifetime for this running address. */
+  public void expires(String address, boolean hasLifetime) {
+    if (hasLifetime) {
+      expiring.add(address);
+    } else {
+      expiring.remove(address);
     }
-    planLost = lost;
   }
 
-  /** Whether the node was unresponsive at any time since then. */
-  boolean wasUnresponsiveSince(long sinceNanos) {
-    return unresponsive > 0 || planLost || lastUnresponsiveNanos >= sinceNanos;
+  boolean isExpiring(String address) {
+    return expiring.contains(address);
+  }
+
+  /** Notes whether the service survives SIGKILL. */
+  public void unkillable(String service, boolean survives, long nowNanos) {
+    if (survives) {
+      unkillable.add(service);
+    } else {
+      unkillable.remove(service);
+    }
+    anythingUnkillable.set(!unkillable.isEmpty(), nowNanos);
+  }
+
+  boolean isUnkillable(String service) {
+    return unkillable.contains(service);
+  }
+
+  Condition anythingUnkillable() {
+    return anythingUnkillable;
+  }
+
+  /** Nothing on the machine runs. */
+  public Condition machinePaused() {
+    return machinePaused;
+  }
+
+  /** The machine is paused, and its clock will not show it. */
+  public Condition clockStopped() {
+    return clockStopped;
+  }
+
+  /** The beacon is paused, alone or with its machine. */
+  public Condition beaconPaused() {
+    return beaconPaused;
+  }
+
+  /** The beacon cannot stop a service: it is paused, has ended, or has no plan. */
+  public Condition beaconUnable() {
+    return beaconUnable;
   }
 
   /** Notes whether the node is down, or has a faulty connection to the store. */

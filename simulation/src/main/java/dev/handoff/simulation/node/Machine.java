@@ -53,9 +53,17 @@ public final class Machine {
   private final PeerNetwork network;
   private final List<Runnable> frozenWork = new ArrayList<>();
 
+  private final List<Event> unread = new ArrayList<>();
+
   private boolean lost;
   private boolean on;
   private boolean frozen;
+  private boolean clockStopped;
+
+  /** How many faults pause the beacon alone. */
+  private int stalls;
+
+  private boolean beaconHasPlan;
   private int boots;
 
   /** Counts boots and beacons: work that was begun under another number is void. */
@@ -114,9 +122,25 @@ public final class Machine {
     return uplink;
   }
 
+  /** Tells the checkers what is wrong with the machine now. */
   void noteImpairment() {
+    long nowNanos = queue.nowNanos();
     truth.impaired(
-        loop == null || frozen || !uplink.returns() || uplink.slow > 0, queue.nowNanos());
+        loop == null || isBeaconPaused() || !uplink.returns() || uplink.isSlow(), nowNanos);
+    truth.machinePaused().set(frozen, nowNanos);
+    truth.clockStopped().set(clockStopped, nowNanos);
+    truth.beaconPaused().set(isBeaconPaused(), nowNanos);
+    truth
+        .beaconUnable()
+        .set(host.runsAnything() && (loop == null || isBeaconPaused() || !beaconHasPlan), nowNanos);
+  }
+
+  private boolean isBeaconPaused() {
+    return frozen || stalls > 0;
+  }
+
+  long uptimeNanos() {
+    return clock.uptimeNanos(queue.nowNanos());
   }
 
   PeerNetwork network() {
@@ -173,20 +197,13 @@ public final class Machine {
   public void powerOff(String why) {
     if (on) {
       on = false;
-      resumeWithoutWork();
       generation++;
       log(why);
-      endBeacon();
       host.powerOff();
-      truth.planLost(false, queue.nowNanos());
-    }
-  }
-
-  private void resumeWithoutWork() {
-    frozenWork.clear();
-    if (frozen) {
+      frozenWork.clear();
       frozen = false;
-      truth.endUnresponsive(queue.nowNanos());
+      clockStopped = false;
+      endBeacon();
     }
   }
 
@@ -196,9 +213,9 @@ public final class Machine {
       loop =
           new BeaconLoop(
               new Identity(cluster, name, boot), disk, clock.uptimeNanos(queue.nowNanos()));
-      noteImpairment();
       Plan plan = planOnDisk ? keptPlan : null;
-      truth.planLost(plan == null && host.runsAnything(), queue.nowNanos());
+      beaconHasPlan = false;
+      noteImpairment();
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
     }
   }
@@ -208,6 +225,7 @@ public final class Machine {
     loop = null;
     beaconGeneration++;
     alarmNanos = Long.MAX_VALUE;
+    unread.clear();
     host.orphan();
     network.close();
     noteImpairment();
@@ -223,10 +241,11 @@ public final class Machine {
   void freeze(boolean clockToo) {
     if (on && !frozen) {
       frozen = true;
-      truth.beginUnresponsive();
+      clockStopped = clockToo;
       if (clockToo) {
         clock.stop(queue.nowNanos());
       }
+      noteImpairment();
       log("is paused");
     }
   }
@@ -234,7 +253,8 @@ public final class Machine {
   void resume() {
     if (frozen) {
       frozen = false;
-      truth.endUnresponsive(queue.nowNanos());
+      clockStopped = false;
+      noteImpairment();
       clock.resume(queue.nowNanos());
       log("resumes");
       List<Runnable> work = List.copyOf(frozenWork);
@@ -242,6 +262,13 @@ public final class Machine {
       work.forEach(Runnable::run);
       feed(new Event.Tick());
     }
+  }
+
+  /** Begins (1) or ends (-1) a pause of the beacon alone, as under memory pressure. */
+  void stall(int step) {
+    stalls += step;
+    noteImpairment();
+    feed(new Event.Tick());
   }
 
   /** A clean shutdown begins. */
@@ -255,6 +282,11 @@ public final class Machine {
   void later(long nanos, Runnable what) {
     long startedIn = generation;
     queue.after(nanos, () -> arrive(startedIn, what));
+  }
+
+  /** Like {@link #later}, at about the time when the machine's clock shows this uptime. */
+  void atUptime(long uptimeNanos, Runnable what) {
+    later(Math.max(0, clock.virtualTimeNanos(uptimeNanos) - queue.nowNanos()), what);
   }
 
   private void arrive(long startedIn, Runnable what) {
@@ -274,16 +306,17 @@ public final class Machine {
     if (now == null) {
       return;
     }
-    if (frozen) {
-      long startedIn = beaconGeneration;
-      frozenWork.add(() -> {
-        if (beaconGeneration == startedIn) {
-          feed(event);
-        }
-      });
+    unread.add(event);
+    if (isBeaconPaused()) {
       return;
     }
-    List<Action> actions = now.handle(event, clock.uptimeNanos(queue.nowNanos()));
+    List<Event> events = List.copyOf(unread);
+    unread.clear();
+    if (!beaconHasPlan && events.stream().anyMatch(Event.PlanArrived.class::isInstance)) {
+      beaconHasPlan = true;
+      noteImpairment();
+    }
+    List<Action> actions = now.handle(events, uptimeNanos());
     queue.note(actions.size());
     for (Action action : actions) {
       perform(action);
@@ -311,7 +344,7 @@ public final class Machine {
       return;
     }
     alarmNanos = Long.MAX_VALUE;
-    if (frozen) {
+    if (isBeaconPaused()) {
       return; // Resuming wakes the loop.
     }
     BeaconLoop now = loop;
@@ -347,8 +380,7 @@ public final class Machine {
               queue.after(random.between(5_000_000_000L, 60_000_000_000L), this::powerOn);
             });
       }
-      // The invariants concern services, which no lease stops. Interfaces are not simulated.
-      case Action.RenewLease _ -> {}
+      case Action.RenewLease a -> host.setLifetime(a);
       case Action.Log a -> log(a.text());
       case Action.Exit _ -> {
         log("its beacon ends");
@@ -395,7 +427,11 @@ public final class Machine {
       former.groups().forEach(group -> dropped(group, plan));
     }
     named(plan).forEach(truth::owned);
-    truth.planLost(false, queue.nowNanos());
+    truth.unmanaged(
+        plan.groups().stream()
+            .flatMap(
+                g -> g.services().stream().map(Service::name).filter(s -> !g.options(s).managed()))
+            .collect(Collectors.toSet()));
     keptPlan = plan;
     planOnDisk = diskFaults == 0;
   }
@@ -414,9 +450,12 @@ public final class Machine {
     return plan.groups().stream().flatMap(group -> group.services().stream()).map(Service::name);
   }
 
+  /** The checkers see an instance both when it begins and when it ends. */
   void serviceChanged(String service, boolean runs) {
-    truth.runs(service, runs);
+    truth.runs(service, true);
     cloud.history().emit(new Fact.ServiceChanged(cluster, name, service, runs));
+    truth.runs(service, runs);
+    noteImpairment();
   }
 
   void log(String message) {

@@ -8,8 +8,10 @@ import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.world.EventQueue;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Injects and ends the faults of one machine. */
 public final class NodeFaultInjector {
@@ -23,6 +25,9 @@ public final class NodeFaultInjector {
   private final Cloud cloud;
   private final EventQueue queue;
   private final ClusterSpec spec;
+
+  /** Ends the current round of a fault that repeats; null: no such fault is active. */
+  private @Nullable Runnable endRound;
 
   public NodeFaultInjector(Machine machine, Cloud cloud, ClusterSpec spec) {
     this.machine = machine;
@@ -39,16 +44,13 @@ public final class NodeFaultInjector {
         machine.powerOff("reboots");
         machine.powerOn();
       }
-      case NODE_LEAVE -> {
-        machine.truth().wasUnresponsive(queue.nowNanos());
-        machine.leave();
-      }
+      case NODE_LEAVE -> machine.leave();
       case NODE_FREEZE -> machine.freeze(false);
       case NODE_PAUSE -> machine.freeze(true);
-      case BEACON_CRASH -> {
-        machine.truth().beginUnresponsive();
-        machine.endBeacon();
-      }
+      case BEACON_CRASH -> machine.endBeacon();
+      case BEACON_RESTARTS -> repeat(fault, machine::endBeacon, machine::startBeacon);
+      case BEACON_STALLS -> repeat(fault, () -> machine.stall(1), () -> machine.stall(-1));
+      case NODE_STALLS -> repeat(fault, () -> machine.freeze(false), machine::resume);
       case NODE_CLOCK_JUMP ->
           machine
               .clock()
@@ -74,6 +76,7 @@ public final class NodeFaultInjector {
       case PEERS_UNREADABLE -> machine.uplink().peersLost++;
       case PEERS_LATE -> machine.uplink().peersLate++;
       case SLOW_NETWORK -> machine.uplink().slow++;
+      case SLOW_CALLS -> machine.uplink().slowCallsNanos.add(spec.beat().timeout().toNanos());
       case GATEWAY_LOST -> machine.host().gatewaysLost++;
       case PROBE_BLIND -> machine.host().probesBlind++;
       default -> service(fault, 1);
@@ -90,10 +93,8 @@ public final class NodeFaultInjector {
         machine.powerOn();
       }
       case NODE_FREEZE, NODE_PAUSE -> machine.resume();
-      case BEACON_CRASH -> {
-        machine.truth().endUnresponsive(queue.nowNanos());
-        machine.startBeacon();
-      }
+      case BEACON_CRASH -> machine.startBeacon();
+      case BEACON_RESTARTS, BEACON_STALLS, NODE_STALLS -> stopRepeating();
       case NODE_CLOCK_JUMP -> machine.clock().setWallError(0);
       case NODE_CLOCK_DRIFT -> machine.clock().rate(1, queue.nowNanos());
       case PARTITION -> {
@@ -108,12 +109,47 @@ public final class NodeFaultInjector {
       case PEERS_UNREADABLE -> machine.uplink().peersLost--;
       case PEERS_LATE -> machine.uplink().peersLate--;
       case SLOW_NETWORK -> machine.uplink().slow--;
+      case SLOW_CALLS -> machine.uplink().slowCallsNanos.removeLast();
       case GATEWAY_LOST -> machine.host().gatewaysLost--;
       case PROBE_BLIND -> machine.host().probesBlind--;
       case NODE_REBOOT, GARBLED_BEAT -> {}
       default -> service(fault, -1);
     }
     machine.noteImpairment();
+  }
+
+  /** Interrupts something for up to two beat intervals, lets it run for up to two, and so on. */
+  private void repeat(Fault fault, Runnable interrupt, Runnable restore) {
+    round(new SeededRandom(fault.choice()), fault.strength(), interrupt, restore);
+  }
+
+  private void round(SeededRandom random, double strength, Runnable interrupt, Runnable restore) {
+    long longestNanos = 2 * spec.beat().interval().toNanos();
+    long interruptedNanos = random.between(0, (long) (strength * longestNanos));
+    interrupt.run();
+    endRound = restore;
+    queue.after(
+        interruptedNanos,
+        () -> {
+          if (endRound != null) {
+            restore.run();
+            endRound = () -> {};
+          }
+        });
+    queue.after(
+        interruptedNanos + random.between(1, longestNanos),
+        () -> {
+          if (endRound != null) {
+            round(random, strength, interrupt, restore);
+          }
+        });
+  }
+
+  private void stopRepeating() {
+    if (endRound != null) {
+      endRound.run();
+      endRound = null;
+    }
   }
 
   private void service(Fault fault, int step) {
@@ -165,18 +201,10 @@ public final class NodeFaultInjector {
       case STOP_HANGS -> state.stopHangs += step;
       case STOP_FAILS -> {
         state.stopFails += step;
-        unresponsive(step);
+        machine.truth().unkillable(service.name(), state.stopFails > 0, queue.nowNanos());
       }
       case CHECK_UNKNOWN -> state.unknown += step;
       default -> throw new IllegalArgumentException(fault.kind() + " is not a node fault");
-    }
-  }
-
-  private void unresponsive(int step) {
-    if (step > 0) {
-      machine.truth().beginUnresponsive();
-    } else {
-      machine.truth().endUnresponsive(queue.nowNanos());
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.Measurement;
 import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.node.SimulatedService.Health;
@@ -31,6 +32,9 @@ final class SimulatedHost {
 
   /** Tasks under way, and what killing each does. */
   private final Map<Long, Runnable> tasks = new HashMap<>();
+
+  /** The kernel's timers that remove addresses, by service. */
+  private final Map<String, MachineTimer> lifetimes = new HashMap<>();
 
   SimulatedHost(Machine machine, SeededRandom random) {
     this.machine = machine;
@@ -62,6 +66,11 @@ final class SimulatedHost {
       service.runs = now;
       service.generation++;
       service.restarting = false;
+      service.expired = false;
+      MachineTimer lifetime = lifetimes.get(service.name);
+      if (lifetime != null) {
+        lifetime.cancel();
+      }
       if (now) {
         service.health = Health.GOOD;
       }
@@ -165,6 +174,31 @@ final class SimulatedHost {
     }
   }
 
+  /** The kernel counts whole seconds, so an address may go a second early or late. */
+  void setLifetime(Action.RenewLease action) {
+    SimulatedService address = service(action.service().name());
+    if (!address.runs) {
+      return;
+    }
+    MachineTimer lifetime =
+        lifetimes.computeIfAbsent(
+            address.name, _ -> new MachineTimer(machine, () -> expire(address)));
+    if (action.isPermanent()) {
+      lifetime.cancel();
+    } else {
+      long secondNanos = Isolation.KERNEL_SECOND.toNanos();
+      lifetime.set(action.untilNanos() + random.between(-secondNanos, secondNanos));
+    }
+    machine.truth().expires(address.name, !action.isPermanent());
+  }
+
+  private void expire(SimulatedService address) {
+    machine.truth().markFaulted(address.name);
+    runs(address, false);
+    address.expired = true;
+    machine.feed(new Event.WentDown(address.instance));
+  }
+
   void monitor(Action.RunMonitor action) {
     SimulatedService service = service(action.service().name());
     long task = action.task();
@@ -201,7 +235,7 @@ final class SimulatedHost {
       return new TaskResult.Unknown("simulated: no permission");
     }
     if (!service.runs) {
-      return new TaskResult.Failed("connection refused");
+      return new TaskResult.Failed("connection refused", service.expired);
     }
     if (service.restarting) {
       return new TaskResult.Unknown("is being restarted outside the cluster");

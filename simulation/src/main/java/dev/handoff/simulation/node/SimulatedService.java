@@ -37,6 +37,9 @@ final class SimulatedService {
   /** Whether it is being restarted externally. */
   boolean restarting;
 
+  /** Whether it is an address that the kernel has removed at the end of its lifetime. */
+  boolean expired;
+
   SimulatedService(String name) {
     this.name = name;
   }

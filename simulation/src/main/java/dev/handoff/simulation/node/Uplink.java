@@ -2,6 +2,8 @@ package dev.handoff.simulation.node;
 
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A node's network: what arrives, and how long it takes. Faults may overlap, so they are counted.
@@ -18,6 +20,9 @@ final class Uplink {
   int peersLost;
   int peersLate;
   int slow;
+
+  /** The longest delay of each active fault that makes calls slow. */
+  final List<Long> slowCallsNanos = new ArrayList<>();
 
   Uplink(SeededRandom random) {
     this.random = random;
@@ -37,8 +42,15 @@ final class Uplink {
     return returns() && peersLost == 0;
   }
 
+  boolean isSlow() {
+    return slow > 0 || !slowCallsNanos.isEmpty();
+  }
+
   /** How long one way takes. */
   long delayNanos() {
+    if (!slowCallsNanos.isEmpty() && random.chance(0.2)) {
+      return random.between(QUICK_NANOS, slowCallsNanos.getLast());
+    }
     return slow > 0 && random.chance(0.4)
         ? random.between(USUAL_NANOS, SLOW_NANOS)
         : random.between(QUICK_NANOS, USUAL_NANOS);

@@ -1,0 +1,35 @@
+package dev.handoff.simulation.invariant;
+
+/** Something that is true of a machine for a while, such as a pause. Times are virtual. */
+public final class Condition {
+
+  private boolean holds;
+  private long beganNanos;
+  private long endedNanos = Long.MIN_VALUE / 2;
+
+  Condition() {}
+
+  /** Notes whether it holds from now on. */
+  public void set(boolean next, long nowNanos) {
+    if (next && !holds) {
+      beganNanos = nowNanos;
+    } else if (holds && !next) {
+      endedNanos = nowNanos;
+    }
+    holds = next;
+  }
+
+  boolean holds() {
+    return holds;
+  }
+
+  /** Whether it held at that time or later. */
+  boolean heldSince(long sinceNanos) {
+    return holds || endedNanos >= sinceNanos;
+  }
+
+  /** Returns how long it has lasted if it ends at this very moment, and otherwise zero. */
+  long justEndedAfterNanos(long nowNanos) {
+    return !holds && endedNanos == nowNanos ? endedNanos - beganNanos : 0;
+  }
+}
