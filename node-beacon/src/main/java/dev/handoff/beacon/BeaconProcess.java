@@ -3,6 +3,7 @@ package dev.handoff.beacon;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.AddressLifetimes;
 import dev.handoff.beacon.host.Host;
+import dev.handoff.beacon.host.KillTimer;
 import dev.handoff.beacon.host.OwnUnit;
 import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.link.LinkSocket;
@@ -49,6 +50,7 @@ public final class BeaconProcess {
   private final Logger log;
   private final Host host;
   private final AddressLifetimes lifetimes;
+  private final KillTimer killTimer;
   private final Watchdog watchdog;
 
   /** How far the loop's clock is ahead of Java's. */
@@ -75,6 +77,7 @@ public final class BeaconProcess {
     this.plans = new PlanLoader(guarded, state, host, events::add, log);
     this.link = new LinkSocket(self, config.link(), events::add, log);
     this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + aheadNanos, log);
+    this.killTimer = new KillTimer(state, boot, System.getenv(), clock::toUptimeNanos, log);
     this.watchdog = Watchdog.of(System.getenv(), ProcessHandle.current().pid(), log);
     this.aheadNanos = clock.nowNanos() - System.nanoTime();
   }
@@ -92,7 +95,7 @@ public final class BeaconProcess {
     try (link;
         MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), log)) {
       // Created last: from then on the probes have only a short time until the first heartbeat.
-      run(new BeaconLoop(self, failures, clock.nowNanos()), meter);
+      run(new BeaconLoop(self, failures, killTimer.saved(), clock.nowNanos()), meter);
       plans.releaseUnits();
     }
   }
@@ -198,6 +201,8 @@ public final class BeaconProcess {
       case Action.Kill a -> host.kill(a.task());
       case Action.Abandon a -> host.kill(a.task());
       case Action.RenewLease a -> lifetimes.renewLease(a);
+      case Action.SaveLease a -> killTimer.save(a);
+      case Action.KillServices a -> killTimer.kill(a);
       case Action.Remember a -> remember(a);
       case Action.Reboot a -> Background.run(() -> reboot(a));
       case Action.Log a -> log.atLevel(level(a)).log(a.text());

@@ -70,6 +70,11 @@ final class MachineClock {
     return monotonic.getAsLong() + offsetNanos;
   }
 
+  /** Converts a time of this clock to the kernel's uptime. In a container the two may differ. */
+  long toUptimeNanos(long timeNanos) {
+    return timeNanos - nowNanos() + uptime.getAsLong();
+  }
+
   private long wallOffsetNanos() {
     return wallMillis.getAsLong() * NANOS_PER_MILLI - monotonic.getAsLong();
   }

@@ -38,6 +38,17 @@ public record Isolation(Duration after, Action action) {
   }
 
   /**
+   * Returns the time on a node's own clock, from when its last acknowledged beat was sent, at which
+   * it kills what still runs. That is before the timeout, despite clock drift. In a valid spec it
+   * leaves time for {@link #after} and an orderly stop.
+   *
+   * @param timeout of the beats
+   */
+  public static Duration killAfter(Duration timeout) {
+    return timeout.multipliedBy(100).dividedBy(100 + DRIFT_PERCENT);
+  }
+
+  /**
    * Returns the lease time of an interface address, from when the last acknowledged beat was sent.
    * The lease ends before the timeout, despite clock drift and the kernel's delay. It does not end
    * before {@link #after}, despite the kernel's rounding to seconds.
@@ -48,8 +59,7 @@ public record Isolation(Duration after, Action action) {
   public Optional<Duration> lease(Duration timeout) {
     return minTimeoutForLease().compareTo(timeout) > 0
         ? Optional.empty()
-        : Optional.of(
-            timeout.multipliedBy(100).dividedBy(100 + DRIFT_PERCENT).minus(KERNEL_SECOND));
+        : Optional.of(killAfter(timeout).minus(KERNEL_SECOND));
   }
 
   /** The shortest timeout of the beats that leaves time for a {@link #lease}. */

@@ -76,8 +76,14 @@ final class ClusterUnits {
   ClusterUnits(Path run, Map<String, String> environment) {
     this.folder = run.resolve("systemd/system");
     this.stateDirectory = environment.get("STATE_DIRECTORY");
-    this.listening = environment.containsKey("NOTIFY_SOCKET") && Files.isDirectory(folder);
+    this.listening = isStartedBySystemd(run, environment);
     this.flags = new UnitFlags(run.resolve("handoff"), listening);
+  }
+
+  /** Whether systemd has booted the machine and started this beacon. */
+  static boolean isStartedBySystemd(Path run, Map<String, String> environment) {
+    return environment.containsKey("NOTIFY_SOCKET")
+        && Files.isDirectory(run.resolve("systemd/system"));
   }
 
   /** Returns the full names of the units that a plan manages or needs. */

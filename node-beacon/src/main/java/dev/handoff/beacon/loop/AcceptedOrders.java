@@ -122,6 +122,11 @@ final class AcceptedOrders {
     return accepted.get(group);
   }
 
+  /** Whether the newest orders omit the group, so that {@link #of} returns an older order. */
+  boolean isOmitted(String group) {
+    return omitted.contains(group);
+  }
+
   /** Returns the accepted revision; {@link Long#MIN_VALUE} before the first. */
   long revision() {
     return revision;

@@ -8,11 +8,13 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A side effect that the loop requests. List order matters: {@link Remember} must be durable before
- * the next {@link Publish} starts. All others run concurrently and return their results as {@link
- * Event}s. The loop tracks each timeout and never blocks on a result.
+ * the next {@link Publish} starts, and {@link SaveLease} done before the next {@link Start}. All
+ * others run concurrently and return their results as {@link Event}s. The loop tracks each timeout
+ * and never blocks on a result.
  */
 public sealed interface Action {
 
@@ -55,6 +57,26 @@ public sealed interface Action {
     /** Returns whether the lease never expires. */
     public boolean isPermanent() {
       return untilNanos == Nanos.NEVER;
+    }
+  }
+
+  /**
+   * Save the lease until the next reboot, and kill these services at its end, even if the beacon
+   * dies. It replaces the previous one.
+   *
+   * @param lease null: there is none, and nothing is killed
+   * @param kills processes and systemd units
+   */
+  record SaveLease(@Nullable SavedLease lease, List<Service> kills) implements Action {
+    public SaveLease {
+      kills = List.copyOf(kills);
+    }
+  }
+
+  /** Send SIGKILL to all processes of these services, because the lease has ended. */
+  record KillServices(List<Service> services) implements Action {
+    public KillServices {
+      services = List.copyOf(services);
     }
   }
 

@@ -5,7 +5,6 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkMessage;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.Collections;
@@ -60,14 +59,19 @@ public final class BeaconLoop {
    * Creates a loop whose first wake-up is now.
    *
    * @param remembered content of this boot's last {@link Action.Remember}; empty after a reboot
+   * @param lease of this boot's last {@link Action.SaveLease}; null after a reboot
    */
-  public BeaconLoop(Identity self, Map<String, FailureRecord> remembered, long nowNanos) {
+  public BeaconLoop(
+      Identity self,
+      Map<String, FailureRecord> remembered,
+      @Nullable SavedLease lease,
+      long nowNanos) {
     this.self = self;
     this.beganNanos = nowNanos;
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(remembered);
     status = new StatusTracker(plans, registry, probes);
-    isolation = new IsolationGuard(nowNanos);
+    isolation = new IsolationGuard(lease, orders, registry, nowNanos);
     pauseDetector = new PauseDetector(nowNanos);
     scheduler = new BeatScheduler(nowNanos);
     poller = new OrderPoller(scheduler);
@@ -98,8 +102,12 @@ public final class BeaconLoop {
     if (paused) {
       resume(pause, nowNanos);
     }
-    // Most ticks and datagrams change nothing, and then the services are not looked at.
-    boolean routine = !paused && nowNanos < dueNanos;
+    // The beacon resumes after the end of its lease, and a late reply waits among the events.
+    // Another node may run the groups by now, so the reply must not hide that the lease has ended.
+    isolation.enforceEnd(nowNanos, out);
+    // Most ticks and datagrams change nothing, and then the services are not looked at. But a
+    // postponed stop needs the next promise at once.
+    boolean routine = !paused && !isolation.lease().isPostponed() && nowNanos < dueNanos;
     for (Event event : events) {
       routine &= event instanceof Event.Tick || event instanceof Event.PeerMessage;
       if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
@@ -107,7 +115,6 @@ public final class BeaconLoop {
       }
     }
     routine &= !link.advance(nowNanos, out);
-    renewByPromises();
     if (!routine && shutdown.stage() != ShutdownSequence.Stage.GONE) {
       advance(nowNanos);
     }
@@ -133,8 +140,10 @@ public final class BeaconLoop {
   /** A datagram that every peer has promised postpones isolation like an acknowledged beat. */
   private void renewByPromises() {
     long sentAtNanos = link.promisedNanos(scheduler.reported().link());
-    if (sentAtNanos != 0 && !isolation.isRecovering(orders)) {
-      isolation.acknowledged(sentAtNanos);
+    // An isolated node hears its peers again, but not the store. Only orders can confirm its
+    // groups, so it must not look like an owner that serves in failsafe.
+    if (sentAtNanos != 0 && !isolation.isRecovering()) {
+      isolation.lease().renew(sentAtNanos);
       leases.acknowledged(sentAtNanos);
     }
   }
@@ -191,12 +200,18 @@ public final class BeaconLoop {
     registry.forgive(orders);
     probes.adopt(plan.probes(), nowNanos, out);
     peers.follow(plan.watch(), plan.beat());
-    isolation.follow(plan.isolation(), plan.beat().timeout());
+    isolation.follow(plan, nowNanos);
     leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
     pauseDetector.follow(plan);
     scheduler.follow(plan.beat());
     poller.follow(plan.beat());
     link.follow(plan.beat(), out);
+    // The new plan has a longer interval. The next ordinary beat would come after the old lease.
+    if (isolation.lease().awaitsBeat()) {
+      scheduler.sendNow();
+    }
+    // The first plan of a restarted beacon shows what the saved lease is about.
+    isolation.enforceEnd(nowNanos, out);
   }
 
   private void acknowledged(long sequence, @Nullable Orders found, long nowNanos) {
@@ -209,9 +224,13 @@ public final class BeaconLoop {
     isolation.acknowledged(sentAtNanos);
     leases.acknowledged(sentAtNanos);
     link.beatAcknowledged(sentAtNanos, nowNanos);
+    // This beat will cause a handover. Without a nudge, the next owner would read its order only
+    // with its next beat.
     if (scheduler.reported().expectsOrdersAfter(earlier) && link.nudge()) {
       poller.nudge(nowNanos);
     }
+    // The reply to a beat from before a pause carries old orders. Restarting a service on them
+    // could start it beside the new owner.
     if (unsureSinceNanos <= sentAtNanos) {
       unsureSinceNanos = Nanos.NEVER;
     }
@@ -222,9 +241,12 @@ public final class BeaconLoop {
 
   private void ordersArrived(@Nullable Orders found, long sentAtNanos, long nowNanos) {
     poller.beatAcknowledged(found, sentAtNanos);
+    // Orders for an earlier boot name peers that have promised nothing to this one.
     if (found == null || found.boot().equals(self.boot())) {
       link.follow(found, peers, nowNanos, out);
     }
+    // The cluster was destroyed, and its table may be deleted next. Nothing will take over, so
+    // isolation would only stop a service that the operator meant to keep.
     if (found == null) {
       if (orders.forgotten(nowNanos, out)) {
         isolation.suspend();
@@ -238,7 +260,7 @@ public final class BeaconLoop {
       if (orders.revision() != before) {
         scheduler.endFastPeriod();
       }
-      isolation.releaseConfirmed(orders, sentAtNanos);
+      isolation.releaseConfirmed(sentAtNanos);
     }
   }
 
@@ -252,17 +274,21 @@ public final class BeaconLoop {
     link.reset();
     scheduler.reset();
     unsureSinceNanos = nowNanos;
+    // A live migration pauses the machine for longer than isolation.after. Its services need not
+    // restart if one beat gets through before the lease ends.
+    isolation.lease().postponeStop(Nanos.after(nowNanos, scheduler.timeoutNanos()));
   }
 
   private void advance(long nowNanos) {
     scheduler.advance(nowNanos);
+    // The store is away. Waiting for it would block a shutdown, or keep a beacon that was paused
+    // from restarting a failed service.
     if (scheduler.isFailing() && !scheduler.isInFlight()) {
       shutdown.failed();
       unsureSinceNanos = Nanos.NEVER;
     }
-    if (unsureSinceNanos == Nanos.NEVER) {
-      isolate(nowNanos);
-    }
+    renewByPromises();
+    isolation.advance(nowNanos, out);
     registry.advance(this::desiredState, nowNanos, out);
     leases.advance(isolation, out);
     probes.advance(nowNanos, out);
@@ -280,12 +306,15 @@ public final class BeaconLoop {
     scheduler.quiet(mode == LinkMessage.Mode.QUIET);
     beat(nowNanos);
     poller.advance(nowNanos, out);
+    isolation.save(shutdown.isUnderWay(), out);
   }
 
   private LinkMessage.Mode mode(long nowNanos) {
-    if (!status.usesLink() || shutdown.isUnderWay() || isolation.isRecovering(orders)) {
+    if (!status.usesLink() || shutdown.isUnderWay() || isolation.isRecovering()) {
       return LinkMessage.Mode.NORMAL;
     }
+    // An owner without the store gives its group up. In failsafe the controller would go on
+    // trusting its last beat, and never move the group. One lost beat is no failsafe either.
     if (scheduler.isFailing()) {
       return !scheduler.hasFailedForAnInterval(nowNanos)
               || status.significance().needsPlacementAfter(scheduler.reported())
@@ -295,27 +324,6 @@ public final class BeaconLoop {
     return link.isHealthy() && status.isPublished()
         ? LinkMessage.Mode.QUIET
         : LinkMessage.Mode.NORMAL;
-  }
-
-  private void isolate(long nowNanos) {
-    Iterable<String> names = () -> registry.groups().stream().map(g -> g.spec().name()).iterator();
-    Isolation.Action action = isolation.advance(names, orders, nowNanos);
-    if (action == null) {
-      return;
-    }
-    String why = "no beat was acknowledged for too long: this node is cut off";
-    switch (action) {
-      case IGNORE -> {}
-      case STOP -> out.error(why + ", and stops its active groups");
-      case REBOOT -> {
-        if (registry.groups().stream().noneMatch(group -> group.spec().isManaged())) {
-          out.error(why + ", but manages no group and does not reboot");
-          return;
-        }
-        out.error(why + ", and reboots");
-        out.add(new Action.Reboot(why));
-      }
-    }
   }
 
   private Group.Desired desiredState(String group) {
@@ -332,6 +340,8 @@ public final class BeaconLoop {
     if (shutdown.isUnderWay() || isolation.holdsDown(group)) {
       return TargetState.FORCED_DOWN;
     }
+    // A restarted beacon finds its services running. Stopping them would make every upgrade an
+    // outage, and starting one could run it twice.
     if (!orders.isKnown()) {
       return TargetState.LEFT_ALONE;
     }
@@ -397,11 +407,11 @@ public final class BeaconLoop {
       return Nanos.NEVER;
     }
     long beatNanos = Math.min(nextBeatNanos(nowNanos), poller.nextWakeNanos());
-    long silenceNanos = unsureSinceNanos == Nanos.NEVER ? isolation.nextWakeNanos() : Nanos.NEVER;
+
     long watchingNanos =
         Math.min(Math.min(peers.nextWakeNanos(), probes.nextWakeNanos()), plans.nextWakeNanos());
     return Math.min(
-        Math.min(beatNanos, silenceNanos),
+        Math.min(beatNanos, isolation.nextWakeNanos()),
         Math.min(watchingNanos, registry.nextWakeNanos(nowNanos)));
   }
 }

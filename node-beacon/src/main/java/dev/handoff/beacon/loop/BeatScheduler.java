@@ -100,7 +100,7 @@ final class BeatScheduler {
   /** Returns when a beat is due, or when the one in flight times out. */
   long nextWakeNanos(boolean urgent) {
     if (inFlight != 0) {
-      return Nanos.after(lastSentNanos, Math.max(intervalNanos, Nanos.of(MIN_TIMEOUT)));
+      return Nanos.after(lastSentNanos, timeoutNanos());
     }
     if (dueNow) {
       return 0;
@@ -147,6 +147,11 @@ final class BeatScheduler {
 
   boolean hasFailedForAnInterval(long nowNanos) {
     return isFailing() && nowNanos - firstAttemptNanos >= intervalNanos;
+  }
+
+  /** Returns how long a beat may take before it counts as failed. */
+  long timeoutNanos() {
+    return Math.max(intervalNanos, Nanos.of(MIN_TIMEOUT));
   }
 
   boolean isInFlight() {

@@ -42,6 +42,13 @@ final class Group {
     return members;
   }
 
+  /** Returns the exclusive services that this node starts and stops. */
+  List<ServiceMachine> controlled() {
+    return members.stream()
+        .filter(m -> isManaged(m) && !m.isEverywhere() && !Health.isExternal(m.spec()))
+        .toList();
+  }
+
   /**
    * A group's desired state.
    *

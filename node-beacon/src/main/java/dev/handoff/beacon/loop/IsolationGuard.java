@@ -1,19 +1,20 @@
 package dev.handoff.beacon.loop;
 
 import dev.handoff.events.Order;
+import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Isolation;
-import java.time.Duration;
+import dev.handoff.events.spec.Service;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Triggers isolation when beats are no longer acknowledged. The controller may then consider the
- * node dead and move its groups.
- *
- * <p>The time counts from when the last acknowledged beat was <em>sent</em>, because the controller
- * can have seen nothing newer. Before the first one it counts from the beacon's start.
+ * Isolates the node when its {@link Lease} is no longer renewed. The controller may then consider
+ * the node dead and move its groups.
  *
  * <p>A group stopped by isolation stays down until the controller confirms it. This takes an active
  * order, read with a beat sent after isolation triggered,
@@ -30,17 +31,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class IsolationGuard {
 
-  private Isolation rule = Isolation.IGNORE;
+  private final Lease lease;
+  private final AcceptedOrders orders;
+  private final ServiceRegistry registry;
   private long timeoutNanos;
 
-  /** When the last acknowledged beat was sent. */
-  private long lastAckedSentAtNanos;
+  /** What this beacon or an earlier one has saved last; null: nothing is saved. */
+  private @Nullable SavedLease saved;
 
-  /** When isolation triggered; NEVER while the node is not isolated. */
-  private long triggeredAtNanos = Nanos.NEVER;
+  /** The services that the saved lease kills at its end. */
+  private List<Service> savedKills = List.of();
 
-  /** Send time of the first beat acknowledged after isolation triggered. */
-  private long contactNanos = Nanos.NEVER;
+  /** Isolation has triggered, and contact has not returned. */
+  private boolean isolated;
+
+  private boolean rebooting;
+
+  /** The end of the lease at which services were last killed. */
+  private long killedForNanos = Nanos.NEVER;
 
   /** No controller manages this node, so none can mistake it for dead. */
   private boolean suspended;
@@ -48,21 +56,36 @@ final class IsolationGuard {
   /** Groups that are held down, with the epoch that they had. */
   private final Map<String, Long> held = new HashMap<>();
 
-  IsolationGuard(long nowNanos) {
-    lastAckedSentAtNanos = nowNanos;
+  private long heldSinceNanos;
+
+  /** Send time of the first beat acknowledged since the groups are held. */
+  private long contactNanos = Nanos.NEVER;
+
+  IsolationGuard(
+      @Nullable SavedLease saved, AcceptedOrders orders, ServiceRegistry registry, long nowNanos) {
+    this.lease = new Lease(saved, nowNanos);
+    this.saved = saved;
+    this.orders = orders;
+    this.registry = registry;
+    heldSinceNanos = nowNanos;
+    if (saved != null) {
+      held.putAll(saved.held());
+    }
   }
 
-  void follow(Isolation isolation, Duration beatTimeout) {
-    rule = isolation;
-    timeoutNanos = Nanos.of(beatTimeout);
+  Lease lease() {
+    return lease;
+  }
+
+  void follow(Plan plan, long nowNanos) {
+    lease.follow(plan, nowNanos);
+    timeoutNanos = Nanos.of(plan.beat().timeout());
   }
 
   /** Records the acknowledgement of a beat sent at this time. */
   void acknowledged(long sentAtNanos) {
-    lastAckedSentAtNanos = Math.max(lastAckedSentAtNanos, sentAtNanos);
-    if (triggeredAtNanos != Nanos.NEVER
-        && sentAtNanos >= triggeredAtNanos
-        && contactNanos == Nanos.NEVER) {
+    lease.acknowledged(sentAtNanos);
+    if (sentAtNanos >= heldSinceNanos && contactNanos == Nanos.NEVER) {
       contactNanos = sentAtNanos;
     }
   }
@@ -73,42 +96,142 @@ final class IsolationGuard {
   }
 
   /** Releases groups confirmed by the orders read with a beat sent at this time. */
-  void releaseConfirmed(AcceptedOrders orders, long sentAtNanos) {
+  void releaseConfirmed(long sentAtNanos) {
     suspended = false;
-    if (contactNanos != Nanos.NEVER && sentAtNanos >= contactNanos) {
-      held.entrySet().removeIf(e -> proves(orders.of(e.getKey()), e.getValue(), sentAtNanos));
+    if (lease.hasPlan() && sentAtNanos >= contactNanos) {
+      held.entrySet().removeIf(e -> isConfirmed(e.getKey(), e.getValue(), sentAtNanos));
+    }
+  }
+
+  /** Kills what still runs if the lease has ended. */
+  void enforceEnd(long nowNanos, Outbox out) {
+    if (!isArmed() || nowNanos < lease.endNanos() || killedForNanos == lease.endNanos()) {
+      return;
+    }
+    killedForNanos = lease.endNanos();
+    advance(nowNanos, out);
+    List<ServiceMachine> killed = mayRun().stream().filter(ServiceMachine::endsBySignal).toList();
+    if (!killed.isEmpty()) {
+      List<Service> services = killed.stream().map(ServiceMachine::spec).toList();
+      out.error(
+          "the lease has ended: killing what is left of "
+              + String.join(", ", services.stream().map(Service::name).toList()));
+      out.add(new Action.KillServices(services));
+      killed.forEach(machine -> machine.killedAtLeaseEnd(nowNanos, out));
+    }
+  }
+
+  /** Triggers isolation when its time has come, and ends it when contact has returned. */
+  void advance(long nowNanos, Outbox out) {
+    if (nowNanos < lease.stopAtNanos()) {
+      isolated &= contactNanos == Nanos.NEVER;
+      return;
+    }
+    // Contact returns and is lost again before the groups are confirmed. The wait starts over.
+    contactNanos = Nanos.NEVER;
+    if (!isArmed()) {
+      return;
+    }
+    if (!isolated) {
+      isolated = true;
+      rebooting = false;
+      heldSinceNanos = nowNanos;
+      held.putAll(epochs());
+      // A beacon that was stopped with nothing running finds an old lease. That is no fault.
+      if (orders.isKnown() || saved == null || !saved.running().isEmpty()) {
+        out.error(
+            "no beat was acknowledged for too long: this node is cut off, and stops its active groups");
+      }
+    }
+    if (lease.action() == Isolation.Action.REBOOT && !rebooting && needsReboot()) {
+      rebooting = true;
+      String why = "this node is cut off while a service runs";
+      out.error(why + ", and reboots");
+      out.add(new Action.Reboot(why));
     }
   }
 
   /**
-   * Triggers isolation at the deadline.
-   *
-   * @return the action to run now, or null
+   * The store is down, and every node would reboot again and again. So a node reboots only if it
+   * was in contact during this boot, and finds something that is not down.
    */
-  Isolation.@Nullable Action advance(
-      Iterable<String> groups, AcceptedOrders orders, long nowNanos) {
-    if (nowNanos < deadlineNanos()) {
-      if (contactNanos != Nanos.NEVER) {
-        triggeredAtNanos = Nanos.NEVER;
-        contactNanos = held.isEmpty() ? Nanos.NEVER : contactNanos;
+  private boolean needsReboot() {
+    return hasHadContact()
+        && registry.exclusive().stream().anyMatch(m -> m.phase().isInspected() && !m.isDown());
+  }
+
+  private boolean hasHadContact() {
+    return saved != null || orders.isKnown();
+  }
+
+  /**
+   * Saves the lease if it has changed. Call it last in a step: the action goes before the others,
+   * so that no service starts before the lease names it.
+   *
+   * @param leaving the node says goodbye, which lets the controller move its groups at once. So a
+   *     beacon that starts again must not trust the first order that it reads
+   */
+  void save(boolean leaving, Outbox out) {
+    if (!lease.hasPlan()) {
+      return; // This beacon does not know what runs. The saved lease stays in force.
+    }
+    SavedLease next = null;
+    List<Service> kills = new ArrayList<>();
+    if (isArmed() && hasHadContact()) {
+      List<String> running = new ArrayList<>();
+      for (ServiceMachine machine : mayRun()) {
+        running.add(machine.spec().name());
+        if (machine.endsBySignal()) {
+          kills.add(machine.spec());
+        }
       }
-      return null;
+      Map<String, Long> epochs = epochs();
+      next =
+          new SavedLease(
+              lease.stopAtNanos(),
+              lease.endNanos(),
+              lease.isPostponed(),
+              epochs,
+              leaving ? epochs : held,
+              running);
     }
-    contactNanos = Nanos.NEVER;
-    if (triggeredAtNanos != Nanos.NEVER || !isArmed()) {
-      return null;
+    if (!Objects.equals(next, saved) || !kills.equals(savedKills)) {
+      saved = next;
+      savedKills = kills;
+      out.addFirst(new Action.SaveLease(next, kills));
     }
-    triggeredAtNanos = nowNanos;
-    for (String group : groups) {
-      Order order = orders.of(group);
-      held.put(group, order == null ? 0 : order.epoch());
+  }
+
+  /** Until a restarted beacon has inspected a service, the saved lease tells whether it may run. */
+  private List<ServiceMachine> mayRun() {
+    List<ServiceMachine> found = new ArrayList<>();
+    for (ServiceMachine machine : registry.exclusive()) {
+      boolean listed = saved != null && saved.running().contains(machine.spec().name());
+      if (machine.phase().isInspected() ? !machine.isDown() : listed) {
+        found.add(machine);
+      }
     }
-    return rule.action();
+    return found;
+  }
+
+  /**
+   * A restarted beacon is cut off, and so has no orders. Without the saved epochs, the old order
+   * would look like a new decision when contact returns.
+   */
+  private Map<String, Long> epochs() {
+    Map<String, Long> epochs = new HashMap<>();
+    for (Group group : registry.groups()) {
+      String name = group.spec().name();
+      Order order = orders.of(name);
+      long inherited = saved == null ? 0 : saved.epochs().getOrDefault(name, 0L);
+      epochs.put(name, order == null ? inherited : order.epoch());
+    }
+    return epochs;
   }
 
   /** Whether isolation has triggered, and the controller has not yet confirmed every group. */
-  boolean isRecovering(AcceptedOrders orders) {
-    return triggeredAtNanos != Nanos.NEVER
+  boolean isRecovering() {
+    return isolated
         || (!held.isEmpty() && held.keySet().stream().anyMatch(group -> orders.of(group) != null));
   }
 
@@ -116,22 +239,24 @@ final class IsolationGuard {
     return held.containsKey(group);
   }
 
-  /** Returns the deadline; NEVER if isolation has triggered or is disabled. */
+  /** Returns when the node must stop or kill its services; NEVER if neither is left to do. */
   long nextWakeNanos() {
-    return triggeredAtNanos == Nanos.NEVER && isArmed() ? deadlineNanos() : Nanos.NEVER;
+    if (!isArmed() || killedForNanos == lease.endNanos()) {
+      return Nanos.NEVER;
+    }
+    return isolated ? lease.endNanos() : lease.stopAtNanos();
   }
 
   /** Returns whether isolation is enabled. */
   boolean isArmed() {
-    return !suspended && rule.action() != Isolation.Action.IGNORE;
+    return !suspended && lease.action() != Isolation.Action.IGNORE;
   }
 
-  private long deadlineNanos() {
-    return Nanos.after(lastAckedSentAtNanos, rule.after());
-  }
-
-  private boolean proves(@Nullable Order order, long epochBefore, long sentAtNanos) {
-    if (order == null) {
+  private boolean isConfirmed(String group, long epochBefore, long sentAtNanos) {
+    Order order = orders.of(group);
+    // The spec has dropped the group, and the node refuses the new plan. The order that it still
+    // has is older than the isolation.
+    if (order == null || orders.isOmitted(group)) {
       return false;
     }
     return order.role() == Role.STANDBY

@@ -14,6 +14,11 @@ final class Outbox {
     actions.add(action);
   }
 
+  /** Adds an action that runs before the others of this step. */
+  void addFirst(Action action) {
+    actions.addFirst(action);
+  }
+
   /** Logs a normal change. */
   void log(String text) {
     actions.add(new Action.Log(Level.INFO, text));

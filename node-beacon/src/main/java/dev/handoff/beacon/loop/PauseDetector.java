@@ -68,11 +68,13 @@ final class PauseDetector {
    * Plans the next wake-up.
    *
    * @param wantedNanos when there is something to do
-   * @return when to wake, which may be earlier
+   * @return when to wake, which may be earlier, but is never in the past
    */
   long expect(long wantedNanos, long nowNanos) {
     awakeNanos = nowNanos;
-    expectedNanos = Math.min(wantedNanos, Nanos.after(nowNanos, limitNanos / 2));
+    // Work that is due at once may name a time long ago. The next wake-up would then look like a
+    // pause of that length.
+    expectedNanos = Math.clamp(wantedNanos, nowNanos, Nanos.after(nowNanos, limitNanos / 2));
     return expectedNanos;
   }
 

@@ -167,7 +167,10 @@ sealed interface Phase {
       return failure != null ? KILL_LIMIT : spec.stopTimeout();
     }
 
-    /** Adds only the certain part of the pause, because others may be waiting for the stop. */
+    /**
+     * Adds only the certain part of the pause, because others may be waiting for the stop. The end
+     * of the {@link Lease} applies regardless.
+     */
     @Override
     public Stopping without(Pause pause, Service spec) {
       return new Stopping(task, Nanos.after(deadlineNanos, pause.atLeastNanos()), failure);

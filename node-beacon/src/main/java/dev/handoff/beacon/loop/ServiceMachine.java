@@ -2,6 +2,7 @@ package dev.handoff.beacon.loop;
 
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
@@ -55,6 +56,11 @@ final class ServiceMachine {
     return spec.runs() == Service.Runs.EVERYWHERE;
   }
 
+  /** Returns whether SIGKILL ends it. Any other service needs its stop action. */
+  boolean endsBySignal() {
+    return spec.kind() instanceof Kind.Supervised || spec.kind() instanceof Kind.Systemd;
+  }
+
   boolean isDown() {
     return phase instanceof Phase.Stopped;
   }
@@ -100,6 +106,8 @@ final class ServiceMachine {
 
   /** Applies a new definition: at once, unless a different one started the running service. */
   void redefine(Service next, long nowNanos, Outbox out) {
+    // A plan changes the unit of a running service. A stop under the new definition would miss the
+    // old unit, which would then run for ever.
     if (!next.kind().equals(spec.kind()) && !isDown()) {
       successor = next.equals(successor) ? successor : next;
       return;
@@ -148,6 +156,8 @@ final class ServiceMachine {
         }
       }
       case Phase.Unknown p -> {
+        // The inspection of a broken agent never gives an answer. Waiting for one would keep a
+        // service running that the node must give up.
         if (p.tried()) {
           beginStop(nowNanos, out);
         }
@@ -158,6 +168,7 @@ final class ServiceMachine {
         }
       }
       case Phase.Inspecting p -> {
+        // An inspection may take as long as a start. The next owner cannot wait for minutes.
         if (p.isSlow(spec, nowNanos)) {
           out.add(new Action.Abandon(p.task()));
           beginStop(nowNanos, out);
@@ -169,6 +180,20 @@ final class ServiceMachine {
         beginStop(nowNanos, out);
       }
       case Phase.Stopped _, Phase.Stopping _ -> {}
+    }
+  }
+
+  /**
+   * Notes that its processes are killed because the lease has ended. Their exit is no failure of
+   * the service, or an outage of the store could ban it from the node. A stop in order still
+   * follows.
+   */
+  void killedAtLeaseEnd(long nowNanos, Outbox out) {
+    if (phase instanceof Phase.Launching) {
+      stop(nowNanos, out);
+    } else if (phase instanceof Phase.Verifying || phase instanceof Phase.Running) {
+      health.monitors().end(out);
+      broken();
     }
   }
 
@@ -197,6 +222,8 @@ final class ServiceMachine {
       adoptFinding(task, finding, nowNanos);
     } else if (recheck.accept(task) && !(finding instanceof InspectionResult.Unclear)) {
       recheck.note(finding);
+      // A package script or a socket starts the service on a standby. The finding makes it run
+      // again for its group, which then stops it.
       if (!isDown()) {
         adoptFinding(task, finding, nowNanos);
       } else if (!(finding instanceof InspectionResult.IsStopped)) {
@@ -226,6 +253,7 @@ final class ServiceMachine {
     if (!(phase instanceof Phase.Launching p) || p.task() != task) {
       return;
     }
+    // A start succeeds just as it is killed. Parts of it may be dead, so it is stopped first.
     if (p.killed()) {
       broken();
     } else if (outcome instanceof TaskResult.Ok) {
@@ -233,6 +261,9 @@ final class ServiceMachine {
       health.monitors().beginVerifying(spec.monitors(), nowNanos);
       runningIfAllOk(nowNanos);
     } else if (p.disturbed() && failures().excuse()) {
+      // The machine is paused during a start, and systemd's own timeout ends it. A failed start
+      // would ban a healthy service from this node.
+
       out.warn(
           "%s did not start (%s), but the machine was paused meanwhile: retrying"
               .formatted(spec.name(), outcome.detail()));
@@ -286,7 +317,8 @@ final class ServiceMachine {
       }
       case Phase.Inspecting p -> {
         if (p.task() == task) {
-          // The process exited before the inspection reported it.
+          // The process exits while the answer "it runs" is still on its way. Believing that answer
+          // would leave a dead service up, because no second exit follows.
           phase = new Phase.Unknown(nowNanos, false);
         }
       }
@@ -328,6 +360,8 @@ final class ServiceMachine {
       case Phase.Inspecting p -> {
         out.add(new Action.Abandon(p.task()));
         unclear("no answer within " + limit, nowNanos);
+        // A restarted beacon finds a service so hung that its check never ends. Inspecting it again
+        // and again would never recover it.
         if (Health.mayStopOnFailure(spec)) {
           phase = new Phase.Unresponsive();
         }
@@ -345,6 +379,8 @@ final class ServiceMachine {
 
   /** Excludes a pause from start, stop and monitor timeouts. */
   void onPause(Pause pause) {
+    // The machine is paused for longer than a timeout. The service had no time to start or to stop,
+    // and must not be blamed. The end of the lease is not moved by this.
     if (phase instanceof Phase.Timed p && pause.matters(p.limit(spec))) {
       phase = p.without(pause, spec);
     }
@@ -354,6 +390,8 @@ final class ServiceMachine {
   /** Repeats the checks after a long pause, and allows time for them. */
   void resume(long nowNanos, Outbox out) {
     health.monitors().reset(nowNanos, out);
+    // The pause comes at the end of a slow start. Its first checks were just discarded, and the new
+    // ones would not fit into the rest of the timeout.
     if (phase instanceof Phase.Verifying p) {
       phase = new Phase.Verifying(p.instance(), Nanos.after(nowNanos, spec.startTimeout()));
     }
@@ -386,6 +424,8 @@ final class ServiceMachine {
     } else if (phase instanceof Phase.Running p
         && verdict.outcome() instanceof TaskResult.Failed failed) {
       long ranForNanos = nowNanos - p.sinceNanos();
+      // A network manager removes the address from the interface. Restarting the whole group would
+      // cause a longer outage than adding the address again.
       if (failed.removed() && failures().removed(failed.detail(), ranForNanos)) {
         out.warn("%s: %s, and is put back".formatted(spec.name(), failed.detail()));
         health.monitors().end(out);
@@ -414,12 +454,14 @@ final class ServiceMachine {
 
   private void verifyingTimedOut(String limit, long nowNanos, Outbox out) {
     if (health.monitors().noneFailed()) {
-      // A check cannot run. This is not a failure: the service counts as up and shows as
-      // unknown.
+      // A check cannot run, for example because its program is missing. It would be missing on the
+      // next node too, so a failover would only take a working service down.
       verified(nowNanos);
       return;
     }
     String detail = "not up within " + limit + SLOW_START + ": " + health.whyNotUp();
+    // Nobody here can restart an external service, so a failed start would never be retried. Its
+    // monitors go on, and show when it is back.
     if (Health.isExternal(spec)) {
       verified(nowNanos);
       failures().counted(detail);
@@ -453,6 +495,8 @@ final class ServiceMachine {
   }
 
   private void notStopped(Phase.Stopping p, String detail, long nowNanos, Outbox out) {
+    // A failed stop is followed by one kill. If that fails too, the beat must say so, because only
+    // fencing or a person can free the group.
     if (p.failure() != null) {
       stuck(p.failure() + ": " + detail, nowNanos);
     } else {

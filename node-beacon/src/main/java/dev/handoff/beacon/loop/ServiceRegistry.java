@@ -37,6 +37,9 @@ final class ServiceRegistry {
   /** The services of the plan, then the retired ones. */
   private final List<ServiceMachine> all = new ArrayList<>();
 
+  /** Those of them that this node must stop when it is cut off. */
+  private final List<ServiceMachine> exclusive = new ArrayList<>();
+
   /** All failures of this boot, including those of services that left the plan. */
   private final Map<String, FailureRecord> records;
 
@@ -66,6 +69,9 @@ final class ServiceRegistry {
     all.clear();
     all.addAll(machines.values());
     retired.forEach(group -> all.addAll(group.members()));
+    exclusive.clear();
+    Stream.concat(groups.stream(), retired.stream())
+        .forEach(group -> exclusive.addAll(group.controlled()));
   }
 
   /** Takes all steps that are possible now. */
@@ -109,6 +115,11 @@ final class ServiceRegistry {
         group.members().forEach(m -> m.forgive(order.forgiven().getOrDefault(name(m), 0L)));
       }
     }
+  }
+
+  /** Returns the managed exclusive services, including retired ones. */
+  List<ServiceMachine> exclusive() {
+    return exclusive;
   }
 
   List<Group> groups() {

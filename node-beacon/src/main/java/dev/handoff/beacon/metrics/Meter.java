@@ -189,6 +189,8 @@ public final class Meter {
           Action.Stop _,
           Action.Kill _,
           Action.RenewLease _,
+          Action.SaveLease _,
+          Action.KillServices _,
           Action.RunProbe _,
           Action.Remember _,
           Action.Reboot _,

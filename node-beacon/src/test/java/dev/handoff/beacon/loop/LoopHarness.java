@@ -42,6 +42,7 @@ final class LoopHarness {
   final Map<String, Measurement> measurements = new HashMap<>();
   final List<PeerBeat> peers = new ArrayList<>();
   Map<String, FailureRecord> disk = Map.of();
+  @Nullable SavedLease lease;
   boolean storeAway;
   boolean peersAway;
   Duration storeDelay = STEP;
@@ -73,7 +74,7 @@ final class LoopHarness {
   private record Due(long atNanos, long order, Consumer<LoopHarness> what) {}
 
   LoopHarness() {
-    loop = new BeaconLoop(SELF, disk, nowNanos);
+    loop = new BeaconLoop(SELF, disk, lease, nowNanos);
     meter = new Meter(SELF, disk, nowNanos);
   }
 
@@ -122,7 +123,7 @@ final class LoopHarness {
   /** Restarts the beacon without touching services. */
   void restartBeacon() {
     loseEverything();
-    loop = new BeaconLoop(SELF, disk, nowNanos);
+    loop = new BeaconLoop(SELF, disk, lease, nowNanos);
     meter = new Meter(SELF, disk, nowNanos);
   }
 
@@ -246,6 +247,9 @@ final class LoopHarness {
       case Action.Abandon a -> killable.remove(a.task());
       case Action.RunProbe a -> probe(a);
       case Action.Remember a -> disk = a.failures();
+      case Action.SaveLease a -> lease = a.lease();
+      case Action.KillServices a ->
+          a.services().forEach(s -> service(s.name()).runs &= service(s.name()).immortal);
       case Action.Exit _ -> exited = true;
       case Action.RenewLease _, Action.Reboot _, Action.Log _ -> {}
     }

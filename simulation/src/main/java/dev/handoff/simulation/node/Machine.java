@@ -5,6 +5,7 @@ import dev.handoff.beacon.loop.BeaconLoop;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.FailureRecord;
 import dev.handoff.beacon.loop.Identity;
+import dev.handoff.beacon.loop.SavedLease;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
@@ -40,6 +41,8 @@ public final class Machine {
   /** How late a timer fires at most. */
   private static final long TIMER_SLACK_NANOS = Duration.ofMillis(2).toNanos();
 
+  private static final Action.SaveLease NO_LEASE = new Action.SaveLease(null, List.of());
+
   private final Cloud cloud;
   private final EventQueue queue;
   private final String cluster;
@@ -73,6 +76,11 @@ public final class Machine {
   private String boot = "";
   private @Nullable BeaconLoop loop;
   private Map<String, FailureRecord> disk = Map.of();
+
+  /** The saved lease. It is in memory, so a failing disk does not lose it. */
+  private Action.SaveLease lease = NO_LEASE;
+
+  private final MachineTimer killTimer = new MachineTimer(this, this::leaseEnded);
   private @Nullable Plan keptPlan;
   private boolean planOnDisk;
   private int diskFaults;
@@ -181,6 +189,8 @@ public final class Machine {
     generation++;
     boot = name + "-boot-" + ++boots;
     truth.booted(boot);
+    lease = NO_LEASE;
+    killTimer.cancel();
     disk = Map.of();
     clock.boot(queue.nowNanos(), random.between(1_000_000_000L, 20_000_000_000L));
     log("boots as " + boot);
@@ -212,7 +222,10 @@ public final class Machine {
       beaconGeneration++;
       loop =
           new BeaconLoop(
-              new Identity(cluster, name, boot), disk, clock.uptimeNanos(queue.nowNanos()));
+              new Identity(cluster, name, boot),
+              disk,
+              lease.lease(),
+              clock.uptimeNanos(queue.nowNanos()));
       Plan plan = planOnDisk ? keptPlan : null;
       beaconHasPlan = false;
       noteImpairment();
@@ -380,6 +393,8 @@ public final class Machine {
               queue.after(random.between(5_000_000_000L, 60_000_000_000L), this::powerOn);
             });
       }
+      case Action.SaveLease a -> saveLease(a);
+      case Action.KillServices a -> later(0, () -> host.killAll(a.services()));
       case Action.RenewLease a -> host.setLifetime(a);
       case Action.Log a -> log(a.text());
       case Action.Exit _ -> {
@@ -387,6 +402,19 @@ public final class Machine {
         endBeacon();
       }
     }
+  }
+
+  private void saveLease(Action.SaveLease action) {
+    lease = action;
+    SavedLease saved = action.lease();
+    killTimer.set(
+        saved == null || action.kills().isEmpty()
+            ? Long.MAX_VALUE
+            : saved.endNanos() + TIMER_SLACK_NANOS);
+  }
+
+  private void leaseEnded() {
+    host.killAll(lease.kills());
   }
 
   /** Whether its plan says of a group that it is not managed, as in maintenance. */

@@ -201,6 +201,7 @@ public final class NodeFaultInjector {
       case STOP_HANGS -> state.stopHangs += step;
       case STOP_FAILS -> {
         state.stopFails += step;
+        machine.host().deliverKill(state);
         machine.truth().unkillable(service.name(), state.stopFails > 0, queue.nowNanos());
       }
       case CHECK_UNKNOWN -> state.unknown += step;

@@ -12,6 +12,7 @@ import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -67,6 +68,7 @@ final class SimulatedHost {
       service.generation++;
       service.restarting = false;
       service.expired = false;
+      service.killPending = null;
       MachineTimer lifetime = lifetimes.get(service.name);
       if (lifetime != null) {
         lifetime.cancel();
@@ -252,6 +254,22 @@ final class SimulatedHost {
     }
   }
 
+  /** Sends SIGKILL. A process that is stuck in the kernel dies of it as soon as it can. */
+  void killAll(List<Service> specs) {
+    for (Service spec : specs) {
+      SimulatedService service = service(spec.name());
+      service.killPending = service.runs ? spec : null;
+      deliverKill(service);
+    }
+  }
+
+  void deliverKill(SimulatedService service) {
+    Service spec = service.killPending;
+    if (spec != null && service.stopFails == 0) {
+      die(spec, service);
+    }
+  }
+
   void abandon(long task) {
     tasks.remove(task);
   }
@@ -273,13 +291,19 @@ final class SimulatedHost {
     SimulatedService service = service(spec.name());
     if (service.runs) {
       machine.truth().markFaulted(spec.name());
-      long instance = service.instance;
-      runs(service, false);
-      if (spec.kind() instanceof Kind.Supervised) {
+      die(spec, service);
+    }
+  }
+
+  private void die(Service spec, SimulatedService service) {
+    long instance = service.instance;
+    runs(service, false);
+    if (spec.kind() instanceof Kind.Supervised) {
+      if (service.starts) {
         tasks.remove(instance); // The start ends with the process.
-        service.starts = false;
-        machine.feed(new Event.ProcessExited(instance, "exited with 137"));
       }
+      service.starts = false;
+      machine.feed(new Event.ProcessExited(instance, "exited with 137"));
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.handoff.simulation.node;
 
+import dev.handoff.events.spec.Service;
+import org.jspecify.annotations.Nullable;
+
 /** A service on one machine: whether it runs, and what is wrong with it. */
 final class SimulatedService {
 
@@ -39,6 +42,9 @@ final class SimulatedService {
 
   /** Whether it is an address that the kernel has removed at the end of its lifetime. */
   boolean expired;
+
+  /** Its definition, if it was sent SIGKILL and has not died yet. */
+  @Nullable Service killPending;
 
   SimulatedService(String name) {
     this.name = name;

@@ -1,0 +1,219 @@
+package dev.handoff.beacon.host;
+
+import dev.handoff.beacon.loop.Action;
+import dev.handoff.beacon.loop.SavedLease;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Keeps the node's lease in a file, and runs a small process that kills the exclusive services when
+ * the lease ends. That process outlives the beacon, and shares nothing with it but the file. So the
+ * lease also ends on time if the beacon hangs, is swapped out, or cannot start.
+ *
+ * <p>The file's first line is for that process: the number of the newest timer, the end of the
+ * lease in hundredths of a second of {@code /proc/uptime}, and what to kill. The second line is for
+ * the next beacon.
+ *
+ * <p>A timer ends without killing if the file is gone or a newer timer runs. Not thread-safe.
+ */
+public final class KillTimer {
+
+  /** Its arguments are the file and the timer's number. Or they are "now" and what to kill. */
+  private static final String SCRIPT =
+      """
+      trap 'kill $! 2>/dev/null; exit' TERM
+      file=$1
+      shift
+      targets=$*
+      while [ "$file" != now ]; do
+        read -r uptime _ </proc/uptime
+        read -r newest end targets <"$file" && [ "$newest" -le "$1" ] || exit 0
+        left=$((end - ${uptime%.*} * 100 - 1${uptime#*.} + 100))
+        [ "$left" -gt 0 ] || break
+        sleep "$((left / 100)).$((left / 10 % 10))$((left % 10))" &
+        wait
+      done 2>/dev/null
+      trap '' TERM
+      for target in $targets; do
+        name=${target#*:}
+        case $target in
+          unit:*)
+            systemctl kill --signal=SIGKILL -- "$name"
+            systemctl stop --no-block -- "$name" ;;
+          mark:*)
+            # More than once, because a process may fork while it is being killed.
+            for _ in 1 2 3; do
+              grep -ls "^Max file locks  *$name " /proc/[0-9]*/limits |
+                while IFS=/ read -r _ _ pid _; do kill -KILL "$pid"; done
+            done ;;
+        esac 2>/dev/null &
+      done
+      wait
+      """;
+
+  private static final long HUNDREDTH_NANOS = Duration.ofMillis(10).toNanos();
+
+  /** The second line of the file. */
+  private record OfBoot(String boot, SavedLease lease) {}
+
+  /** A timer process. A later one has a higher number. */
+  private record Timer(long number, Process process) {}
+
+  private final Path file;
+  private final String boot;
+  private final StateDirectory state;
+  private final LongUnaryOperator toUptime;
+  private final Logger log;
+
+  private @Nullable Timer timer;
+
+  /** The end that was saved last, in the loop's time. */
+  private long endNanos;
+
+  private boolean failing;
+
+  /**
+   * Starts no process yet.
+   *
+   * @param environment of this process
+   * @param toUptime converts the loop's time to the kernel's uptime, both in nanoseconds
+   */
+  public KillTimer(
+      StateDirectory state,
+      String boot,
+      Map<String, String> environment,
+      LongUnaryOperator toUptime,
+      Logger log) {
+    this.file = folder(state, environment).resolve("lease");
+    this.boot = boot;
+    this.state = state;
+    this.toUptime = toUptime;
+    this.log = log;
+  }
+
+  /** The machine's own beacon uses memory, because a disk may be full, read-only or hung. */
+  private static Path folder(StateDirectory state, Map<String, String> environment) {
+    Path run = Path.of("/run");
+    return ClusterUnits.isStartedBySystemd(run, environment) && Files.isWritable(run)
+        ? run.resolve("handoff")
+        : state.root();
+  }
+
+  /** Returns the lease that an earlier beacon of this boot has saved, or null. */
+  public @Nullable SavedLease saved() {
+    try {
+      List<String> lines = Files.readAllLines(file);
+      OfBoot kept = Json.read(lines.isEmpty() ? "" : lines.getLast(), OfBoot.class);
+      if (kept.boot().equals(boot)) {
+        return kept.lease();
+      }
+    } catch (IOException | MalformedMessageException _) {
+      // As at the first start of a boot.
+    }
+    remove();
+    return null;
+  }
+
+  /** Saves the lease, and makes sure that a timer waits for its end. Failures are logged. */
+  public void save(Action.SaveLease action) {
+    SavedLease lease = action.lease();
+    if (lease == null) {
+      remove();
+      return;
+    }
+    List<String> targets = targets(action.kills());
+    // A timer sleeps until the end that it has read, and would miss an earlier one.
+    boolean outdated = timer == null || !timer.process.isAlive() || lease.endNanos() < endNanos;
+    endNanos = lease.endNanos();
+    try {
+      write(lease, targets);
+      if (targets.isEmpty()) {
+        endTimer();
+      } else if (outdated) {
+        // The file names the new timer only from the next save on. So there is no moment without
+        // one.
+        long number = System.nanoTime();
+        Process started = start(List.of(file.toString(), Long.toString(number)));
+        endTimer();
+        timer = new Timer(number, started);
+      }
+      failing = false;
+    } catch (IOException e) {
+      // A timer that reads an old lease would kill a service that the cluster still wants here.
+      remove();
+      if (!failing) {
+        log.error(
+            "cannot save the lease, so it ends only while this beacon runs: {}", e.toString());
+      }
+      failing = true;
+    }
+  }
+
+  /** Kills services at once, and does not wait for that. */
+  public void kill(Action.KillServices action) {
+    List<String> arguments = new ArrayList<>(List.of("now"));
+    arguments.addAll(targets(action.services()));
+    try {
+      start(arguments);
+    } catch (IOException e) {
+      log.error("cannot kill the services at the end of the lease: {}", e.toString());
+    }
+  }
+
+  private void write(SavedLease lease, List<String> targets) throws IOException {
+    // Rounded up, so that a beacon which runs knows of the end before it sees a process die.
+    long end = toUptime.applyAsLong(lease.endNanos()) / HUNDREDTH_NANOS + 2;
+    String forTimer =
+        (timer == null ? 0 : timer.number) + " " + end + " " + String.join(" ", targets);
+    Path next = file.resolveSibling("lease.next");
+    Files.createDirectories(file.getParent());
+    // Not synced to the disk, because a reboot ends the lease anyway.
+    Files.writeString(next, forTimer + "\n" + Json.write(new OfBoot(boot, lease)) + "\n");
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private void remove() {
+    endTimer();
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      if (!failing) {
+        log.warn("cannot remove the lease: {}", e.toString());
+      }
+    }
+  }
+
+  private void endTimer() {
+    if (timer != null) {
+      timer.process.destroy();
+      timer = null;
+    }
+  }
+
+  private List<String> targets(List<Service> services) {
+    return services.stream()
+        .map(service ->
+            service.kind() instanceof Kind.Systemd systemd
+                ? "unit:" + ClusterUnits.fullName(systemd.unit())
+                : "mark:" + state.mark(service.name()).number())
+        .toList();
+  }
+
+  private static Process start(List<String> arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, "handoff-kill-timer"));
+    command.addAll(arguments);
+    return CleanProcess.leader(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+  }
+}
