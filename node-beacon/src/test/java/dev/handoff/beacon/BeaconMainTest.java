@@ -12,7 +12,6 @@ import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
 import dev.handoff.testing.Slow;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -201,6 +200,13 @@ class BeaconMainTest {
   }
 
   private Process launch(Path config) throws IOException {
+    Process process = launch(config, folder.resolve("beacon.log"));
+    started.add(process);
+    return process;
+  }
+
+  /** Starts a beacon in a JVM of its own, and appends its output to a file. */
+  static Process launch(Path config, Path log) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes = System.getProperty("java.class.path");
     ProcessBuilder builder =
@@ -214,11 +220,8 @@ class BeaconMainTest {
             "--config",
             config.toString());
     builder.redirectErrorStream(true);
-    builder.redirectOutput(
-        ProcessBuilder.Redirect.appendTo(new File(folder.toFile(), "beacon.log")));
-    Process process = builder.start();
-    started.add(process);
-    return process;
+    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    return builder.start();
   }
 
   private long servicePid() throws IOException {

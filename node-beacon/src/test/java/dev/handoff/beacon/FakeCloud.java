@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,8 @@ public final class FakeCloud implements AutoCloseable {
   private @Nullable Orders orders;
   private long revision;
   private boolean refusing;
+  private volatile Predicate<String> unanswered = _ -> false;
+  private final AtomicInteger ignored = new AtomicInteger();
 
   public FakeCloud() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -70,6 +73,16 @@ public final class FakeCloud implements AutoCloseable {
     refusing = all;
   }
 
+  /** From now on, calls with such a path get no answer. */
+  public void ignore(Predicate<String> path) {
+    unanswered = path;
+  }
+
+  /** Returns how many calls have got no answer. */
+  public int ignoredCalls() {
+    return ignored.get();
+  }
+
   public synchronized List<Beat> beats() {
     return List.copyOf(beats);
   }
@@ -94,6 +107,10 @@ public final class FakeCloud implements AutoCloseable {
   }
 
   private void handle(HttpExchange exchange) throws IOException {
+    if (unanswered.test(exchange.getRequestURI().getPath())) {
+      ignored.incrementAndGet();
+      return; // The connection stays open until the server stops.
+    }
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       String authorization = exchange.getRequestHeaders().getFirst("Authorization");

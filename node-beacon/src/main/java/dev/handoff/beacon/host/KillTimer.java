@@ -3,6 +3,7 @@ package dev.handoff.beacon.host;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.SavedLease;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.helpers.NOPLogger;
 
 /** A fake second node. It uses the real socket at the default pace, and always promises. */
-final class QuietPeer implements AutoCloseable {
+public final class QuietPeer implements AutoCloseable {
 
   private final int port = FreeUdpPort.find();
   private final AtomicLong quietDatagrams = new AtomicLong();
@@ -32,12 +32,12 @@ final class QuietPeer implements AutoCloseable {
   private volatile @Nullable LinkEndpoint own;
   private volatile Map<String, LinkEndpoint> beacon = Map.of();
 
-  void start() {
+  public void start() {
     thread.start();
   }
 
   /** Learns the beacon's endpoint from its beat, as the controller would. */
-  void onBeat(String json) throws IOException {
+  public void onBeat(String json) throws IOException {
     try {
       LinkReport link = Json.read(json, Beat.class).link();
       if (link != null && link.endpoint() != null) {
@@ -49,12 +49,12 @@ final class QuietPeer implements AutoCloseable {
   }
 
   /** Returns the peers for the beacon's orders; empty until this peer listens. */
-  List<LinkPeer> forOrders() {
+  public List<LinkPeer> forOrders() {
     return own == null ? List.of() : List.of(new LinkPeer("b", "boot-b", own, null));
   }
 
   /** Returns how many datagrams the beacon has sent while its link was healthy. */
-  long quietDatagrams() {
+  public long quietDatagrams() {
     return quietDatagrams.get();
   }
 

@@ -237,8 +237,7 @@ class IsolationTest {
     world.done.clear();
     Plan stop = plan(Isolation.Action.STOP);
     world.feed(new Event.PlanArrived(Plans.of("2", stop.beat(), stop.isolation(), stop.groups())));
-
-    world.run(Duration.ofSeconds(1));
+    world.run(stop.isolation().after().plusSeconds(1));
 
     assertEquals("stop web, stop db", world.steps());
   }

@@ -135,7 +135,7 @@ class PausedBeaconTest {
   void triesBeatBeforeIsolating() {
     LoopHarness world = LoopHarness.active(isolated());
     world.run(Duration.ofMillis(2300));
-    world.freeze(Duration.ofSeconds(30));
+    world.freeze(Duration.ofMillis(3100));
     world.done.clear();
 
     world.run(Duration.ofSeconds(5));
@@ -144,11 +144,10 @@ class PausedBeaconTest {
   }
 
   @Test
-  void isolatesWhenFirstBeatAfterPauseFails() {
+  void isolatesAtOnceAfterAPauseBeyondTheLease() {
     LoopHarness world = LoopHarness.active(isolated());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
-    world.storeAway = true;
     world.done.clear();
 
     world.run(Duration.ofMillis(500));
@@ -160,7 +159,7 @@ class PausedBeaconTest {
   void isolatesWhenFirstBeatAfterPauseTimesOut() {
     LoopHarness world = LoopHarness.active(isolated());
     world.run(Duration.ofMillis(2300));
-    world.freeze(Duration.ofSeconds(30));
+    world.freeze(Duration.ofMillis(3100));
     world.storeDelay = Duration.ofMinutes(5);
     world.done.clear();
 
@@ -178,6 +177,16 @@ class PausedBeaconTest {
 
     assertTrue(
         world.actions(Action.Log.class).stream().noneMatch(log -> log.text().contains("paused")));
+  }
+
+  @Test
+  void workThatWasDueLongAgoIsNoPause() {
+    PauseDetector watch = new PauseDetector(0);
+    long dayNanos = Duration.ofDays(1).toNanos();
+
+    watch.expect(0, dayNanos);
+
+    assertFalse(watch.isLongPause(watch.wake(dayNanos)));
   }
 
   @Test

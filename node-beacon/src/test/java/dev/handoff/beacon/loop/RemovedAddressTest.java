@@ -126,7 +126,7 @@ class RemovedAddressTest {
   void anAddressWhoseLeaseEndedIsNotPutBackBeforeTheControllerIsHeard() {
     LoopHarness world = active();
     world.storeDelay = Duration.ofMillis(300);
-    world.freeze(Duration.ofSeconds(10));
+    world.freeze(Duration.ofSeconds(4));
 
     world.remove("vip");
     world.run(Duration.ofMillis(250));

@@ -20,13 +20,14 @@ class NeverTwiceTest {
 
   private static final List<String> TWICE = List.of("httpd runs on node-a and on node-b");
 
-  /** In nanoseconds: no machine is excused for so long. */
-  private static final long LONG_AGO = Duration.ofHours(1).toNanos();
+  /** No machine is excused for so long. */
+  private static final long LONG_AGO_NANOS = Duration.ofHours(1).toNanos();
 
   private final ClusterSpec spec = spec();
   private final GroundTruth truth = new GroundTruth(spec);
   private final NodeGroundTruth former = truth.node("node-a");
   private final List<String> broken = new ArrayList<>();
+  private final NeverTwice checker = new NeverTwice();
   private Failures blocked = Failures.NONE;
 
   @Test
@@ -45,21 +46,49 @@ class NeverTwiceTest {
   }
 
   @Test
-  void unresponsiveMachineIsExcused() {
+  void pausedMachineIsExcused() {
     former.runs("httpd", true);
-    former.beginUnresponsive();
+    former.machinePaused().set(true, 0);
 
     assertEquals(List.of(), startedOnNodeB());
   }
 
   @Test
-  void beaconWithoutItsPlanIsExcusedUntilItHasOne() {
+  void machineThatResumedASecondAgoIsNotExcused() {
     former.runs("httpd", true);
-    former.planLost(true, -LONG_AGO);
-    assertEquals(List.of(), startedOnNodeB());
+    former.machinePaused().set(true, -LONG_AGO_NANOS);
+    former.machinePaused().set(false, -Duration.ofSeconds(1).toNanos());
 
-    former.planLost(false, -LONG_AGO);
     assertEquals(TWICE, startedOnNodeB());
+  }
+
+  @Test
+  void missingBeaconDoesNotExcuseAUnit() {
+    former.runs("httpd", true);
+    former.beaconUnable().set(true, 0);
+
+    assertEquals(TWICE, startedOnNodeB());
+  }
+
+  @Test
+  void anotherServiceThatCannotBeKilledDoesNotExcuseAUnit() {
+    former.runs("httpd", true);
+    former.unkillable("db", true, 0);
+
+    assertEquals(TWICE, startedOnNodeB());
+  }
+
+  @Test
+  void overlapThatOutlastsItsExcuseIsAViolation() {
+    former.runs("httpd", true);
+    former.unkillable("httpd", true, 0);
+    truth.node("node-b").runs("httpd", true);
+    startedOnNodeB();
+
+    former.unkillable("httpd", false, 0);
+    checker.observe(new Fact.MachineLogged("web", "node-a", "anything"), truth, new Noted(broken));
+
+    assertEquals(List.of(TWICE.getFirst() + ", although the reason for that has ended"), broken);
   }
 
   @Test
@@ -85,9 +114,9 @@ class NeverTwiceTest {
   @Test
   void ownerMayRestartBesideAnInstanceBlockedSinceAPause() {
     former.runs("httpd", true);
-    former.beginUnresponsive();
+    former.machinePaused().set(true, -LONG_AGO_NANOS);
     startedOnNodeB();
-    former.endUnresponsive(-LONG_AGO);
+    former.machinePaused().set(false, -LONG_AGO_NANOS);
     assertEquals(TWICE, startedOnNodeB());
     broken.clear();
 
@@ -105,8 +134,8 @@ class NeverTwiceTest {
         new ClusterRecord(
             spec, Map.of("node-a", nodeA), Map.of(), List.of(), false, null, null, 1, List.of());
     truth.committed(record, 0);
-    new NeverTwice()
-        .observe(new Fact.ServiceChanged("web", "node-b", "httpd", true), truth, new Noted(broken));
+    checker.observe(
+        new Fact.ServiceChanged("web", "node-b", "httpd", true), truth, new Noted(broken));
     return broken;
   }
 
