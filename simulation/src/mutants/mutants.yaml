@@ -302,14 +302,32 @@ beacon/loop/AcceptedOrders:
     becomes: "if (false) {"
 beacon/loop/IsolationGuard:
   - name: an isolated node goes on serving
-    was: "if (nowNanos < deadlineNanos()) {"
+    was: "if (nowNanos < lease.stopAtNanos()) {"
     becomes: "if (true) {"
   - name: an isolated node serves again at the first answer
     was: "|| sentAtNanos - contactNanos >= timeoutNanos;"
     becomes: "|| true;"
   - name: measures its isolation by when the answer came
-    was: "lastAckedSentAtNanos = Math.max(lastAckedSentAtNanos, sentAtNanos);"
-    becomes: "lastAckedSentAtNanos = Math.max(lastAckedSentAtNanos, sentAtNanos + 5_000_000_000L);"
+    was: "lease.acknowledged(sentAtNanos);"
+    becomes: "lease.acknowledged(sentAtNanos + 5_000_000_000L);"
+  - name: lease - nothing kills the services without the beacon
+    was: "new Action.SaveLease(next, kills)"
+    becomes: "new Action.SaveLease(next, List.of())"
+  - name: lease - reboots a node that runs nothing
+    was: "&& !rebooting && needsReboot()"
+    becomes: "&& !rebooting"
+beacon/loop/Lease:
+  - name: lease - a restarted beacon begins a new lease
+    was: "stopAtNanos = saved.stopAtNanos();\n      endNanos = saved.endNanos();"
+    becomes: ""
+beacon/loop/BeaconLoop:
+  - name: lease - every pause extends the lease
+    was: "postponeStop(Nanos.after(nowNanos, scheduler.timeoutNanos()));"
+    becomes: "renew(nowNanos - scheduler.timeoutNanos());"
+beacon/loop/PauseDetector:
+  - name: lease - takes overdue work for a pause
+    was: "Math.clamp(wantedNanos, nowNanos, "
+    becomes: "Math.min(wantedNanos, "
 beacon/loop/PeerWatch:
   - name: does not notice that a peer goes on beating
     was: "|| old.sequence() != fresh.sequence();"

@@ -27,7 +27,8 @@ public final class Invariants {
         new NoMoveWithoutReason(),
         new NoDecisionLoop(),
         new ServedOrReported(),
-        new NoFalsePause());
+        new NoFalsePause(),
+        new NoNeedlessReboot());
   }
 
   /** The names of all checkers. */

@@ -34,6 +34,7 @@ public final class NodeGroundTruth {
   private boolean forgotten;
   private long impairedUntilNanos = Long.MAX_VALUE;
   private final Set<String> unmanaged = new HashSet<>();
+  private final Set<String> notSeenDown = new HashSet<>();
   private final Set<String> expiring = new HashSet<>();
   private final Set<String> unkillable = new HashSet<>();
   private final Condition anythingUnkillable = new Condition();
@@ -50,6 +51,7 @@ public final class NodeGroundTruth {
   /** The machine is switched on. */
   public void booted(String now) {
     lastBoot = now;
+    notSeenDown.clear();
   }
 
   /** Returns the machine's last boot, whether or not the store has a beat of it. */
@@ -215,6 +217,20 @@ public final class NodeGroundTruth {
 
   boolean isExpiring(String address) {
     return expiring.contains(address);
+  }
+
+  /** Notes whether the last thing that a beacon has done or read shows the service as stopped. */
+  public void seenDown(String service, boolean down) {
+    if (down) {
+      notSeenDown.remove(service);
+    } else {
+      notSeenDown.add(service);
+    }
+  }
+
+  /** Returns the services that may be running, as far as the beacons of this boot can tell. */
+  Set<String> notSeenDown() {
+    return notSeenDown;
   }
 
   /** Notes whether the service survives SIGKILL. */

@@ -143,7 +143,7 @@ public final class Machine {
         .set(host.runsAnything() && (loop == null || isBeaconPaused() || !beaconHasPlan), nowNanos);
   }
 
-  private boolean isBeaconPaused() {
+  boolean isBeaconPaused() {
     return frozen || stalls > 0;
   }
 

@@ -93,15 +93,30 @@ final class SimulatedHost {
               service.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
           InspectionResult found =
               service.unknown > 0 ? new InspectionResult.Unclear("simulated: state unknown") : seen;
+          boolean down = found instanceof InspectionResult.IsStopped;
+          if (!down) {
+            machine.truth().seenDown(service.name, false);
+          }
           machine.feed(new Event.Inspected(action.task(), found));
+          if (down) {
+            noteDownOnceRead(service);
+          }
         },
         () -> {});
+  }
+
+  /** A paused beacon has not read the result yet, and one that has may have started the service. */
+  private void noteDownOnceRead(SimulatedService service) {
+    if (!machine.isBeaconPaused() && !service.runs) {
+      machine.truth().seenDown(service.name, true);
+    }
   }
 
   void start(Action.Start action) {
     SimulatedService service = service(action.service().name());
     long task = action.task();
     machine.truth().startedFromOutside(service.name, false);
+    machine.truth().seenDown(service.name, false);
     runs(service, true);
     service.instance = task;
     service.starts = true;
@@ -158,6 +173,7 @@ final class SimulatedHost {
         () -> {
           runs(service, false);
           machine.feed(new Event.StopEnded(task, TaskResult.OK));
+          noteDownOnceRead(service);
         };
     Runnable forced =
         () -> {

@@ -221,17 +221,12 @@ class PeerLinkTest extends ScriptedCluster {
   }
 
   @Test
-  void beaconWithoutItsPlanStopsItsServiceOnlyOnceItReachesTheStore() {
+  void serviceOfABeaconWithoutItsPlanEndsWithTheLease() {
     start(SPEC);
     begin("a", FaultKind.DISK_FAILS);
     Runnable reconnect = begin("a", FaultKind.CUT);
     begin("a", FaultKind.BEACON_CRASH).run();
-    assertEquals(List.of("a", "b"), running("httpd"));
-
-    functions.operate("c", new OperatorCommand.Standby("b"), _ -> {});
-    assertEquals(List.of("a"), running("httpd"));
-    functions.operate("c", new OperatorCommand.Online("b"), _ -> {});
-    assertEquals(List.of("a", "b"), running("httpd")); // Still the exception of guarantee 4.
+    assertEquals(List.of("b"), running("httpd"));
 
     reconnect.run();
     assertEquals(List.of("b"), running("httpd"));
