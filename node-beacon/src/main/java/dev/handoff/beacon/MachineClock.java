@@ -72,7 +72,9 @@ final class MachineClock {
 
   /** Converts a time of this clock to the kernel's uptime. In a container the two may differ. */
   long toUptimeNanos(long timeNanos) {
-    return timeNanos - nowNanos() + uptime.getAsLong();
+    long leftNanos = timeNanos - nowNanos();
+    long uptimeNanos = uptime.getAsLong();
+    return uptimeNanos == 0 ? timeNanos : uptimeNanos + leftNanos;
   }
 
   private long wallOffsetNanos() {

@@ -52,7 +52,11 @@ public final class KillTimer {
         case $target in
           unit:*)
             systemctl kill --signal=SIGKILL -- "$name"
-            systemctl stop --no-block -- "$name" ;;
+            # The stop undoes a mount or a oneshot unit, and keeps Restart= from applying.
+            systemctl stop --no-block -- "$name"
+            # Restart= or a socket may have been faster than the stop.
+            systemctl kill --signal=SIGKILL --kill-who=main -- "$name" &&
+              systemctl kill --signal=SIGKILL -- "$name" ;;
           mark:*)
             # More than once, because a process may fork while it is being killed.
             for _ in 1 2 3; do
