@@ -37,12 +37,14 @@ final class CloudChecks {
 
   private final Problems problems;
   private final Names names;
+  private final ValueChecks values;
   private final Place interval;
 
   /**
    * @param interval the position of the beat interval in the file
    */
-  CloudChecks(Problems problems, Names names, Place interval) {
+  CloudChecks(Problems problems, Names names, ValueChecks values, Place interval) {
+    this.values = values;
     this.problems = problems;
     this.names = names;
     this.interval = interval;
@@ -87,7 +89,7 @@ final class CloudChecks {
     Map<String, String> owners = new HashMap<>();
     for (NodeSpec node : spec.nodes()) {
       String id = Objects.requireNonNullElse(idOf.apply(node), "");
-      String other = id.isEmpty() ? null : owners.putIfAbsent(id, node.name());
+      String other = !isValid(id) ? null : owners.putIfAbsent(id, node.name());
       if (other != null) {
         String both = Problems.quoted(other) + " and " + Problems.quoted(node.name());
         problems.add(
@@ -115,7 +117,7 @@ final class CloudChecks {
   }
 
   /** Returns the cloud objects that an address uses, omitting invalid values. */
-  private static List<String> targets(Address address) {
+  private List<String> targets(Address address) {
     List<String> ids =
         switch (address) {
           case Address.ElasticIp ip -> List.of(ip.allocation());
@@ -125,7 +127,7 @@ final class CloudChecks {
           case Address.Route route -> route.tables();
         };
     String within = address instanceof Address.Route route ? " " + route.destination() : "";
-    return ids.stream().filter(id -> !id.isEmpty()).map(id -> id + within).toList();
+    return ids.stream().filter(this::isValid).map(id -> id + within).toList();
   }
 
   /** A public address of a group, and the private IP of the node that it is bound to. */
@@ -216,7 +218,9 @@ final class CloudChecks {
     spec.addresses()
         .forEach(address -> {
           if (address instanceof Address.Route route
-              && route.tables().stream().anyMatch(table -> table.startsWith(OCID))
+              && route.tables().stream()
+                  .filter(this::isValid)
+                  .anyMatch(table -> table.startsWith(OCID))
               && (route.destination().contains(":") || route.destination().startsWith("pl-"))) {
             problems.add(
                 names.placeOfResource(route.name()),
@@ -307,11 +311,15 @@ final class CloudChecks {
     return clouds(ids.flatMap(Stream::ofNullable)).map(cloud -> new Evidence(cloud, what, place));
   }
 
-  /** Returns the distinct clouds that ids imply. An invalid id is empty, and is skipped. */
-  private static Stream<Cloud> clouds(Stream<String> ids) {
-    return ids.filter(id -> !id.isEmpty())
+  /** Returns the distinct clouds that ids imply. An invalid id is skipped. */
+  private Stream<Cloud> clouds(Stream<String> ids) {
+    return ids.filter(this::isValid)
         .map(id -> id.startsWith(OCID) ? Cloud.OCI : Cloud.AWS)
         .distinct();
+  }
+
+  private boolean isValid(String id) {
+    return !id.isEmpty() && values.accepted(id);
   }
 
   private static String describe(Address address) {

@@ -21,12 +21,6 @@ import org.yaml.snakeyaml.nodes.Node;
 /** Reads the top level of a spec. */
 final class ClusterReader {
 
-  static final Duration MIN_DURATION = Duration.ofMillis(100);
-  static final Duration MIN_LINK_INTERVAL = Duration.ofMillis(20);
-  static final Duration HOUR = Duration.ofHours(1);
-  static final Duration MIN_WINDOW = Duration.ofSeconds(1);
-  static final Duration MAX_WINDOW = Duration.ofDays(30);
-
   private final Problems problems;
   private final Names names;
 
@@ -38,7 +32,7 @@ final class ClusterReader {
   /** Returns the spec, which must not be used if a problem was found. */
   ClusterSpec read(Node root) {
     Fields top = Fields.of(root, "the spec", problems);
-    String cluster = top.text("cluster", Formats.CLUSTER_NAME);
+    String cluster = top.text("cluster");
     BeatSpec timing = beat(top);
     BeatSpec beat = new BeatSpec(timing.interval(), timing.timeout(), link(top));
     Isolation isolation = isolation(top);
@@ -53,8 +47,8 @@ final class ClusterReader {
     }
     List<NodeSpec> nodes = nodes(top);
     List<GroupSpec> groups = new GroupReader(problems, names, defaults.meta()).read(top);
-    List<Placed<Constraint>> constraints = new ConstraintReader(problems, names).read(top);
-    List<Probe> probes = new ProbeReader(problems).read(top);
+    List<Placed<Constraint>> constraints = new ConstraintReader(problems).read(top);
+    List<Probe> probes = new ProbeReader(problems, names).read(top);
     String topic = topic(top);
     top.refuseUnknown();
     ClusterSpec spec =
@@ -71,9 +65,8 @@ final class ClusterReader {
             probes,
             options,
             topic);
-    new ConsistencyChecks(problems, names, top::placeOf).check(spec);
-    new CloudChecks(problems, names, placeOfInterval(top)).check(spec);
-    new ConstraintChecks(problems, names).check(spec, constraints);
+    new SpecChecks(problems, names, Origin.of(root, "the spec"))
+        .check(spec, defaults.meta(), constraints);
     return spec;
   }
 
@@ -83,10 +76,8 @@ final class ClusterReader {
       return BeatSpec.DEFAULT;
     }
     Fields fields = Fields.of(node, "beat", problems);
-    Duration interval =
-        fields.duration(
-            "interval", BeatSpec.DEFAULT.interval(), MIN_DURATION, Duration.ofMinutes(1));
-    Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout(), MIN_DURATION, HOUR);
+    Duration interval = fields.duration("interval", BeatSpec.DEFAULT.interval());
+    Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout());
     fields.refuseUnknown();
     return new BeatSpec(interval, timeout);
   }
@@ -99,16 +90,11 @@ final class ClusterReader {
     Fields fields = Fields.of(node, "link", problems);
     LinkSpec link =
         new LinkSpec(
-            fields.integer("port", LinkSpec.DEFAULT.port(), 1, 65_535),
-            fields.duration("interval", LinkSpec.DEFAULT.interval(), MIN_LINK_INTERVAL, HOUR),
-            fields.duration("timeout", LinkSpec.DEFAULT.timeout(), MIN_DURATION, HOUR));
+            fields.integer("port", LinkSpec.DEFAULT.port()),
+            fields.duration("interval", LinkSpec.DEFAULT.interval()),
+            fields.duration("timeout", LinkSpec.DEFAULT.timeout()));
     fields.refuseUnknown();
     return link;
-  }
-
-  private Place placeOfInterval(Fields top) {
-    Node node = top.optional("beat");
-    return node == null ? top.place() : Fields.of(node, "beat", problems).placeOf("interval");
   }
 
   private Isolation isolation(Fields top) {
@@ -117,7 +103,7 @@ final class ClusterReader {
       return Isolation.IGNORE;
     }
     Fields fields = Fields.of(node, "isolation", problems);
-    Duration after = fields.duration("after", Isolation.IGNORE.after(), MIN_DURATION, HOUR);
+    Duration after = fields.duration("after", Isolation.IGNORE.after());
     Isolation.Action action = fields.choice("do", Isolation.Action.IGNORE);
     if (action != Isolation.Action.IGNORE && fields.required("after") == null) {
       after = Duration.ZERO;
@@ -132,8 +118,8 @@ final class ClusterReader {
       return Limits.DEFAULT;
     }
     Fields fields = Fields.of(node, "limits", problems);
-    int maxMoves = fields.integer("max-moves", Limits.DEFAULT.maxMoves(), 1, 1000);
-    Duration window = fields.duration("window", Limits.DEFAULT.window(), MIN_WINDOW, MAX_WINDOW);
+    int maxMoves = fields.integer("max-moves", Limits.DEFAULT.maxMoves());
+    Duration window = fields.duration("window", Limits.DEFAULT.window());
     fields.refuseUnknown();
     return new Limits(maxMoves, window);
   }
@@ -164,8 +150,7 @@ final class ClusterReader {
     }
     Fields fields = Fields.of(all, "nodes", problems);
     for (Fields.Entry entry : fields.entries()) {
-      fields.checkName(entry, "the name of a node", Formats.NODE_NAME);
-      names.declareNode(entry);
+      names.declareNode(entry.key(), entry.place());
       nodes.add(node(entry));
     }
     if (nodes.isEmpty() && fields.readable()) {
@@ -180,9 +165,9 @@ final class ClusterReader {
     NodeSpec node =
         new NodeSpec(
             entry.key(),
-            fields.optionalText("instance", Formats.INSTANCE),
-            fields.optionalText("interface", Formats.INTERFACE),
-            fields.strings("attributes", Formats.ATTRIBUTE));
+            fields.optionalText("instance"),
+            fields.optionalText("interface"),
+            fields.strings("attributes"));
     fields.refuseUnknown();
     return node;
   }
@@ -193,7 +178,7 @@ final class ClusterReader {
       return null;
     }
     Fields fields = Fields.of(node, "alerts", problems);
-    String topic = fields.text("topic", Formats.TOPIC);
+    String topic = fields.text("topic");
     fields.refuseUnknown();
     return topic;
   }

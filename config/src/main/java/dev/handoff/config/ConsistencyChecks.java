@@ -12,33 +12,33 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.function.Function;
 
 /**
  * Checks that the durations of a spec are consistent, and that its nodes meet its requirements. A
- * zero duration could not be parsed, and is not reported again here.
+ * duration that is already refused is not compared with others.
  */
 final class ConsistencyChecks {
 
   private final Problems problems;
   private final Names names;
-  private final Function<String, Place> places;
+  private final ValueChecks values;
+  private final Origin top;
 
-  /**
-   * @param places where a key of the spec is
-   */
-  ConsistencyChecks(Problems problems, Names names, Function<String, Place> places) {
+  ConsistencyChecks(Problems problems, Names names, ValueChecks values, Origin top) {
     this.problems = problems;
     this.names = names;
-    this.places = places;
+    this.values = values;
+    this.top = top;
   }
 
   void check(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
     Duration min = beat.interval().multipliedBy(2);
-    if (!beat.timeout().isZero() && beat.timeout().compareTo(min) < 0) {
+    if (values.accepted(beat.interval())
+        && values.accepted(beat.timeout())
+        && beat.timeout().compareTo(min) < 0) {
       problems.add(
-          places.apply("beat"),
+          top.key("beat").place(),
           "a timeout of "
               + Durations.format(beat.timeout())
               + " is shorter than two beats, which are "
@@ -63,13 +63,13 @@ final class ConsistencyChecks {
   private void isolation(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
     Isolation isolation = spec.isolation();
-    if (isolation.after().isZero() || beat.timeout().isZero()) {
+    if (!values.accepted(isolation.after()) || !values.accepted(beat.timeout())) {
       return;
     }
     Duration min = beat.interval().multipliedBy(2);
-    if (isolation.after().compareTo(min) < 0) {
+    if (values.accepted(beat.interval()) && isolation.after().compareTo(min) < 0) {
       problems.add(
-          places.apply("isolation"),
+          top.key("isolation").place(),
           "isolation after "
               + Durations.format(isolation.after())
               + " is shorter than two beats, which are "
@@ -78,6 +78,7 @@ final class ConsistencyChecks {
           "to tolerate one lost beat, use at least " + Durations.format(min));
     }
     spec.groups().stream()
+        .filter(values::accepted)
         .max(Comparator.comparing(GroupSpec::stopTime))
         .ifPresent(slowest -> mustFit(isolation, slowest, beat.timeout()));
     if (isolation.lease(beat.timeout()).isEmpty()) {
@@ -95,7 +96,7 @@ final class ConsistencyChecks {
 
   private void warnNoLease(Address address, Isolation isolation, Duration timeout) {
     problems.warn(
-        places.apply("isolation"),
+        top.key("isolation").place(),
         "a node whose beacon is dead or paused keeps the address "
             + Problems.quoted(address.name())
             + " on its interface while another has it: a timeout of "
@@ -111,7 +112,7 @@ final class ConsistencyChecks {
     if (stopped.compareTo(timeout) > 0) {
       Duration exact = isolation.after().plus(slowest.stopTime());
       problems.add(
-          places.apply("isolation"),
+          top.key("isolation").place(),
           "an isolated node may still run group "
               + Problems.quoted(slowest.name())
               + " when another takes it: after "
@@ -151,7 +152,7 @@ final class ConsistencyChecks {
   }
 
   private void link(ClusterSpec spec, LinkSpec link) {
-    Place place = places.apply("link");
+    Place place = top.key("link").place();
     if (spec.nodes().size() > LinkSpec.MAX_NODES) {
       problems.add(
           place,
@@ -161,12 +162,13 @@ final class ConsistencyChecks {
     boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
     // An echo is up to two intervals old when nothing is lost.
     Duration min = link.interval().multipliedBy(4);
-    Duration max = (isolates ? spec.isolation().after() : spec.beat().timeout()).dividedBy(2);
-    if (link.timeout().isZero() || max.isZero()) {
-      return; // The reader has reported the value.
+    Duration fallback = isolates ? spec.isolation().after() : spec.beat().timeout();
+    Duration max = fallback.dividedBy(2);
+    if (!values.accepted(link.timeout()) || !values.accepted(fallback)) {
+      return;
     }
     String timeout = "a link timeout of " + Durations.format(link.timeout());
-    if (link.timeout().compareTo(min) < 0) {
+    if (values.accepted(link.interval()) && link.timeout().compareTo(min) < 0) {
       problems.add(
           place,
           timeout + " is shorter than four link intervals",

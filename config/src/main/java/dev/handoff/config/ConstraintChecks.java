@@ -39,9 +39,10 @@ final class ConstraintChecks {
     Set<String> published = published(spec);
     for (Placed<Constraint> placed : constraints) {
       switch (placed.value()) {
-        case Constraint.Colocation c -> addEdge(c.group(), c.with(), colocations, placed.place());
-        case Constraint.Order o -> addEdge(o.first(), o.then(), orders, placed.place());
-        case Constraint.ByRule l -> attributes(l.rule(), published, placed.place());
+        case Constraint.Colocation c ->
+            addEdge(c.group(), c.with(), colocations, placed.origin().place());
+        case Constraint.Order o -> addEdge(o.first(), o.then(), orders, placed.origin().place());
+        case Constraint.ByRule l -> attributes(l.rule(), published, placed.origin().place());
         case Constraint.OnNode l -> {}
       }
     }
@@ -54,7 +55,7 @@ final class ConstraintChecks {
     String from = names.groupOf(fromName);
     String to = names.groupOf(toName);
     if (from == null || to == null) {
-      return; // an unknown name, reported where it was read
+      return; // an unknown name, which is already reported
     }
     if (from.equals(to)) {
       problems.add(

@@ -9,15 +9,16 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** Reads {@code constraints}, when all names are declared. */
+/** Reads {@code constraints}. */
 final class ConstraintReader {
 
-  private final Problems problems;
-  private final Names names;
+  /** Stands in for a rule that is reported, so that the rest of its location is still checked. */
+  private static final Rule UNREADABLE = new Rule.NotDefined("#uname");
 
-  ConstraintReader(Problems problems, Names names) {
+  private final Problems problems;
+
+  ConstraintReader(Problems problems) {
     this.problems = problems;
-    this.names = names;
   }
 
   List<Placed<Constraint>> read(Fields top) {
@@ -29,28 +30,28 @@ final class ConstraintReader {
     for (Node node : top.elements(all, "constraints", "- {type: location, …}")) {
       Fields bare = Fields.of(node, "constraint", problems);
       String type = bare.oneOf("type", List.of("location", "colocation", "order"));
-      Constraint constraint = type == null ? null : constraint(bare.named(type, "type"), type);
-      if (constraint != null) {
-        constraints.add(new Placed<>(constraint, Place.of(node)));
+      if (type != null) {
+        constraints.add(
+            new Placed<>(constraint(bare.named(type, "type"), type), Origin.of(node, type)));
       }
     }
     return constraints;
   }
 
-  private @Nullable Constraint constraint(Fields fields, String type) {
+  private Constraint constraint(Fields fields, String type) {
     Constraint constraint =
         switch (type) {
           case "location" -> location(fields);
           case "colocation" ->
               new Constraint.Colocation(
-                  names.groupOrResource(fields, "group"),
-                  names.groupOrResource(fields, "with"),
+                  fields.text("group"),
+                  fields.text("with"),
                   fields.score("score"),
                   fields.optionalBool("influence"));
           case "order" ->
               new Constraint.Order(
-                  names.groupOrResource(fields, "first"),
-                  names.groupOrResource(fields, "then"),
+                  fields.text("first"),
+                  fields.text("then"),
                   fields.bool("mandatory", true),
                   fields.optionalBool("symmetrical"));
           default -> throw new IllegalStateException("no constraint is of type " + type);
@@ -59,25 +60,25 @@ final class ConstraintReader {
     return constraint;
   }
 
-  private @Nullable Constraint location(Fields fields) {
-    String group = names.groupOrResource(fields, "group");
+  private Constraint location(Fields fields) {
+    String group = fields.text("group");
     var score = fields.score("score");
     Node ruleNode = fields.optional("rule");
     Node node = fields.optional("node");
     if ((ruleNode == null) == (node == null)) {
       String both = ruleNode == null ? "neither node nor rule" : "both node and rule";
       problems.add(fields.place(), "a location with " + both, "exactly one of node and rule");
-      return null;
+      return new Constraint.ByRule(group, UNREADABLE, score);
     }
     if (ruleNode == null) {
-      return new Constraint.OnNode(group, names.node(fields, "node"), score);
+      return new Constraint.OnNode(group, fields.text("node"), score);
     }
     Rule rule = rule(fields, ruleNode);
-    return rule == null ? null : new Constraint.ByRule(group, rule, score);
+    return new Constraint.ByRule(group, rule == null ? UNREADABLE : rule, score);
   }
 
   private @Nullable Rule rule(Fields fields, Node node) {
-    String text = fields.text("rule", Formats.ANY);
+    String text = fields.text("rule");
     if (text.isEmpty() || !(node instanceof ScalarNode scalar)) {
       return null;
     }

@@ -2,6 +2,7 @@ package dev.handoff.config;
 
 import dev.handoff.events.spec.Score;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -22,6 +23,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 /**
  * One mapping of the file. A key counts as known once it has been read, so after the last read
  * {@link #refuseUnknown} can report the unknown keys.
+ *
+ * <p>The readers of a spec use the methods without a form or range, and leave those to {@link
+ * SpecChecks}. Other files have no validator, and give their rules here.
  */
 public final class Fields {
 
@@ -147,6 +151,14 @@ public final class Fields {
     return node == null ? "" : scalars.text(node, describeKey(key), form);
   }
 
+  String text(String key) {
+    return text(key, Formats.ANY);
+  }
+
+  @Nullable String optionalText(String key) {
+    return optionalText(key, Formats.ANY);
+  }
+
   /** A text, or null if it is not there; empty after a problem. */
   public @Nullable String optionalText(String key, Formats form) {
     Node node = optional(key);
@@ -165,6 +177,14 @@ public final class Fields {
     return node == null ? absent : scalars.duration(node, describeKey(key), min, max);
   }
 
+  Duration duration(String key, Duration absent) {
+    return duration(key, absent, Duration.ZERO, ChronoUnit.FOREVER.getDuration());
+  }
+
+  @Nullable Integer optionalInteger(String key) {
+    return optionalInteger(key, Integer.MIN_VALUE, Integer.MAX_VALUE);
+  }
+
   /** A whole number within a range, or null if it is not there. */
   public @Nullable Integer optionalInteger(String key, int min, int max) {
     Node node = optional(key);
@@ -177,14 +197,18 @@ public final class Fields {
     return value == null ? absent : value;
   }
 
-  Score score(String key) {
-    Node node = required(key);
-    return node == null ? Score.ZERO : scalars.score(node, describeKey(key), Score.MINUS_INFINITY);
+  int integer(String key, int absent) {
+    return integer(key, absent, Integer.MIN_VALUE, Integer.MAX_VALUE);
   }
 
-  Score score(String key, Score absent, Score min) {
+  Score score(String key) {
+    Node node = required(key);
+    return node == null ? Score.ZERO : scalars.score(node, describeKey(key));
+  }
+
+  Score score(String key, Score absent) {
     Node node = optional(key);
-    return node == null ? absent : scalars.score(node, describeKey(key), min);
+    return node == null ? absent : scalars.score(node, describeKey(key));
   }
 
   boolean bool(String key, boolean absent) {
@@ -267,24 +291,17 @@ public final class Fields {
   }
 
   /** Reads a mapping of user-defined names to strings. */
-  SortedMap<String, String> strings(String key, Formats names) {
+  SortedMap<String, String> strings(String key) {
     SortedMap<String, String> strings = new TreeMap<>();
     Node node = optional(key);
     if (node != null) {
       for (Entry entry : of(node, describeKey(key), problems).entries()) {
-        checkName(entry, "a name in " + describeKey(key), names);
+
         String value = "'" + entry.key() + "' in " + describeKey(key);
         strings.put(entry.key(), scalars.argument(entry.value(), value));
       }
     }
     return strings;
-  }
-
-  void checkName(Entry entry, String name, Formats form) {
-    if (!form.matches(entry.key())) {
-      String wrong = name + " cannot be " + Problems.quoted(entry.key());
-      problems.add(entry.place(), wrong, form.allowed());
-    }
   }
 
   /** Reports every key that was never read. */

@@ -1,154 +1,161 @@
 package dev.handoff.config;
 
+import static dev.handoff.config.ValueChecks.HOUR;
+import static dev.handoff.config.ValueChecks.MIN_DURATION;
+
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
-import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/** Applies the reader's rules to groups and resources that did not come from YAML. */
+/** The rules for groups and their resources. */
 record GroupChecks(ValueChecks values) {
+  private static final int MAX_PRIORITY = 1_000_000;
 
-  void check(GroupSpec group) {
+  void check(Origin groups, GroupSpec group) {
     String what = "group " + Problems.quoted(group.name());
-    values.checkFormat("the name of a group", group.name(), Formats.NAME);
+    Origin at = groups.key(group.name(), what);
     values.notEmpty("the resources of " + what, group.resources());
-    meta(what, group.meta());
-    group
-        .own()
-        .forEach((name, options) -> {
-          if (group.resource(name).isEmpty()) {
-            values.report(
-                what + " has options for " + Problems.quoted(name), "one of its resources");
-          }
-          meta("resource " + Problems.quoted(name), options.meta());
-        });
+    meta(at, group.meta());
+    for (String name : group.own().keySet()) {
+      if (group.resource(name).isEmpty()) {
+        values.report(
+            at, what + " has options for " + Problems.quoted(name), "one of its resources");
+      }
+    }
+    Origin resources = at.key("resources");
     for (Resource resource : group.resources()) {
-      values.checkFormat("the name of a resource", resource.name(), Formats.NAME);
+      String quoted = Problems.quoted(resource.name());
+      String type = resources.key(resource.name()).key("type").text();
+      Origin own =
+          resources
+              .key(resource.name(), type + " " + quoted)
+              .orCalled((resource instanceof Service ? "service " : "address ") + quoted);
+      if (group.own().containsKey(resource.name())) {
+        meta(own, group.options(resource.name()).meta());
+      }
       switch (resource) {
-        case Address address -> address(address);
-        case Service service -> service(group, service);
+        case Address address -> address(own, group, address);
+        case Service service -> service(own, group, service);
       }
     }
   }
 
-  private void meta(String what, Meta meta) {
-    if (meta.migrationThreshold().value() < 0) {
-      values.report(
-          "the migration-threshold of " + what + " is negative", "0 or more, or INFINITY");
-    }
-    values.within(
-        "the failure-timeout of " + what, meta.failureTimeout(), Duration.ZERO, ValueChecks.YEAR);
+  void meta(Origin at, Meta meta) {
+
+    values.number(at.key("priority"), meta.priority(), -MAX_PRIORITY, MAX_PRIORITY);
+    values.notNegative(at.key("migration-threshold"), meta.migrationThreshold());
+    values.duration(
+        at.key("failure-timeout"), meta.failureTimeout(), Duration.ZERO, Duration.ofDays(365));
   }
 
-  private void address(Address address) {
-    String what = "of " + Problems.quoted(address.name());
+  private void address(Origin at, GroupSpec group, Address address) {
+
     switch (address) {
       case Address.ElasticIp ip -> {
-        values.checkFormat("the allocation " + what, ip.allocation(), Formats.ALLOCATION);
-        if (ip.privateIp() != null) {
-          values.ipv4("the private-ip " + what, ip.privateIp());
-        }
+        values.text(at.key("allocation"), ip.allocation(), Formats.ALLOCATION);
+        ipv4(at.key("private-ip"), ip.privateIp());
       }
       case Address.Route route -> {
-        values.notEmpty("the tables " + what, route.tables());
-        route
-            .tables()
-            .forEach(table -> values.checkFormat("a table " + what, table, Formats.ROUTE_TABLE));
-        if (!Networks.isDestination(route.destination())) {
-          values.report(
-              Problems.quoted(route.destination()) + " is not a destination",
-              "an IPv4 or IPv6 block without bits beyond its prefix, or a prefix list pl-…");
-        }
-        if (route.loopback() && !Networks.isOneAddress(route.destination())) {
-          values.report(
-              Problems.quoted(route.destination()) + " is not one address to be put on lo",
-              "a destination such as 10.9.0.1/32, or no 'loopback'");
-        }
+        values.texts(at.key("tables"), route.tables(), Formats.ROUTE_TABLE);
+        destination(at, group, route);
       }
       case Address.PrivateIp ip -> {
-        values.ipv4("the address " + what, ip.address());
-        if (ip.prefix() != null && (ip.prefix() < 1 || ip.prefix() > 32)) {
-          values.report("the prefix " + what + " cannot be " + ip.prefix(), "from 1 to 32");
-        }
+        ipv4(at.key("address"), ip.address());
+        values.number(at.key("prefix"), ip.prefix(), 1, 32);
       }
       case Address.PublicIp ip -> {
-        values.checkFormat("the id " + what, ip.id(), Formats.PUBLIC_IP);
-        values.optional("the private-ip " + what, ip.privateIp(), Formats.PRIVATE_IP);
+        values.text(at.key("id"), ip.id(), Formats.PUBLIC_IP);
+        values.text(at.key("private-ip"), ip.privateIp(), Formats.PRIVATE_IP);
       }
     }
   }
 
-  private void service(GroupSpec group, Service service) {
+  /** Clouds move no other kind of address from one interface to another. */
+  private void ipv4(Origin at, @Nullable String address) {
+    if (address != null && !Networks.IPV4.matcher(address).matches()) {
+      values.refuse(
+          at,
+          Problems.quoted(address) + " is not an IPv4 address",
+          "four numbers from 0 to 255, for example 10.0.0.10");
+    }
+  }
+
+  private void destination(Origin at, GroupSpec group, Address.Route route) {
+    String quoted = Problems.quoted(route.destination());
+    if (!Networks.isDestination(route.destination())) {
+      values.refuse(
+          at.key("destination"),
+          quoted + " is not a destination",
+          "an IPv4 or IPv6 block such as 10.9.0.0/16 or 2001:db8::/32, or a prefix list pl-…");
+    }
+    if (route.loopback() && !Networks.isOneAddress(route.destination())) {
+      values.exclude(group); // Its services cannot be listed: one of them would be this address.
+      values.report(
+          at.key("loopback"),
+          quoted + " is not one address, so it cannot be put on lo",
+          "'loopback: true' with a destination such as 10.9.0.1/32 or 2001:db8::1/128");
+    }
+  }
+
+  private void service(Origin at, GroupSpec group, Service service) {
     String what = "service " + Problems.quoted(service.name());
-    Duration min = ServiceReader.MIN_TIMEOUT;
-    values.within(
-        "the start-timeout of " + what, service.startTimeout(), min, ServiceReader.MAX_TIMEOUT);
-    values.within(
-        "the stop-timeout of " + what, service.stopTimeout(), min, ServiceReader.MAX_TIMEOUT);
-    kind(what, service.kind());
+    values.duration(at.key("start-timeout"), service.startTimeout(), MIN_DURATION, HOUR);
+    if (!values.duration(at.key("stop-timeout"), service.stopTimeout(), MIN_DURATION, HOUR)) {
+      values.exclude(group);
+    }
+    values.port(at.key("port"), service.port());
+    kind(at, service.kind());
+    if (!service.standbyCheck().isEmpty()) {
+      values.command("the standby-check of " + what, service.standbyCheck());
+    }
     if (!(service.kind() instanceof Kind.Supervised)) {
       values.notEmpty("the monitors of " + what, service.monitors());
     }
-    service.monitors().forEach(monitor -> monitor(what, monitor));
-    boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
-    if (everywhere && group.options(service.name()).targetRole() != group.targetRole()) {
-      values.report(what + " runs everywhere and has a target-role", "that of its group");
+    Origin monitors = at.key("monitor");
+    for (int i = 0; i < service.monitors().size(); i++) {
+      Origin monitor = monitors.element(i, "monitor").orCalled("a monitor of " + what);
+      new MonitorChecks(values).check(monitor, service.monitors().get(i));
+    }
+    Origin role = at.key("target-role");
+    if (service.runs() == Service.Runs.EVERYWHERE
+        && (role.isWritten() || group.options(service.name()).targetRole() != group.targetRole())) {
+      values.report(
+          role,
+          what + " runs everywhere and has a target-role",
+          "such a service is neither started nor stopped with its group; take it out of the spec"
+              + " to stop it");
     }
   }
 
-  private void kind(String what, Kind kind) {
+  private void kind(Origin at, Kind kind) {
+    String what = at.what();
     switch (kind) {
       case Kind.Supervised process -> {
-        values.notEmpty("the command of " + what, process.command());
-        process
-            .environment()
-            .keySet()
-            .forEach(name -> values.checkFormat("a variable of " + what, name, Formats.VARIABLE));
+        values.command("the command of " + what, process.command());
+        values.names(
+            at.key("environment").orCalled("a variable of " + what),
+            process.environment(),
+            Formats.VARIABLE);
+        values.text(at.key("directory"), process.directory(), Formats.ANY);
       }
-      case Kind.Systemd systemd ->
-          values.checkFormat("the unit of " + what, systemd.unit(), Formats.UNIT);
+      case Kind.Systemd systemd -> values.text(at.key("unit"), systemd.unit(), Formats.UNIT);
       case Kind.Ocf ocf -> {
-        values.checkFormat("the agent of " + what, ocf.agent(), Formats.AGENT);
-        ocf.parameters()
-            .keySet()
-            .forEach(name -> values.checkFormat("a parameter of " + what, name, Formats.PARAMETER));
+        values.text(at.key("agent"), ocf.agent(), Formats.AGENT);
+        values.names(at.key("parameters"), ocf.parameters(), Formats.PARAMETER);
       }
       case Kind.Command command -> {
-        values.notEmpty("the start of " + what, command.start());
-        values.notEmpty("the stop of " + what, command.stop());
-        values.notEmpty("the monitor of " + what, command.monitor());
+        values.command("the start of " + what, command.start());
+        values.command("the stop of " + what, command.stop());
+        values.command("the monitor of " + what, command.monitor());
       }
       case Kind.InterfaceAddress _ ->
-          values.report(what + " is an address", "declare it as an address resource");
+          values.report(at, what + " is an address", "declare it as an address resource");
       case Kind.External _ -> {}
     }
-  }
-
-  private void monitor(String what, Monitor monitor) {
-    Duration shortest = MonitorReader.MIN_DURATION;
-    values.within("a monitor of " + what, monitor.interval(), shortest, MonitorReader.MAX_DURATION);
-    values.within(
-        "the timeout of a monitor of " + what,
-        monitor.timeout(),
-        shortest,
-        MonitorReader.MAX_TIMEOUT);
-    values.within(
-        "the start-delay of a monitor of " + what,
-        monitor.delay(),
-        Duration.ZERO,
-        MonitorReader.MAX_DELAY);
-    if (monitor.retry() instanceof Monitor.Retry(int fall, Duration interval)) {
-      values.within(
-          "the retry-interval of " + what, interval, shortest, MonitorReader.MAX_DURATION);
-      if (fall < 2 || fall > Monitor.Retry.MAX_FALL) {
-        values.report("the fall of " + what + " is " + fall, "2 to " + Monitor.Retry.MAX_FALL);
-      }
-    }
-    QuestionReader.validate(monitor.check())
-        .forEach(mistake -> values.report("a monitor of " + what + ": " + mistake, ""));
   }
 }

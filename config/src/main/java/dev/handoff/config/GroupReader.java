@@ -5,7 +5,6 @@ import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Score;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,11 +35,10 @@ final class GroupReader {
     }
     Fields fields = Fields.of(all, "groups", problems);
     for (Fields.Entry entry : fields.entries()) {
-      fields.checkName(entry, "the name of a group", Formats.NAME);
-      names.declareGroup(entry);
+      names.declareGroup(entry.key(), entry.place());
       groups.add(group(entry));
     }
-    names.refuseNamesOfOtherGroups();
+
     if (groups.isEmpty() && fields.readable()) {
       problems.add(fields.place(), "groups is empty", "at least one group");
     }
@@ -52,7 +50,7 @@ final class GroupReader {
     Meta meta = meta(fields, defaults);
     Meta ranked =
         new Meta(
-            fields.integer("priority", meta.priority(), -1_000_000, 1_000_000),
+            fields.integer("priority", meta.priority()),
             meta.resourceStickiness(),
             meta.migrationThreshold(),
             meta.failureTimeout());
@@ -91,8 +89,7 @@ final class GroupReader {
     String what = "the resources of group " + Problems.quoted(groupName);
     Fields fields = Fields.of(all, what, problems);
     for (Fields.Entry entry : fields.entries()) {
-      fields.checkName(entry, "the name of a resource", Formats.NAME);
-      names.declareResource(entry, groupName);
+      names.declareResource(entry.key(), entry.place(), groupName);
       ResourceReader.@Nullable Read one = resources.read(entry, shared);
       if (one != null) {
         read.add(one.resource());
@@ -112,12 +109,11 @@ final class GroupReader {
     return new Meta(
         absent.priority(),
         stickiness(fields, absent),
-        fields.score("migration-threshold", absent.migrationThreshold(), Score.ZERO),
-        fields.duration(
-            "failure-timeout", absent.failureTimeout(), Duration.ZERO, Duration.ofDays(365)));
+        fields.score("migration-threshold", absent.migrationThreshold()),
+        fields.duration("failure-timeout", absent.failureTimeout()));
   }
 
   static Score stickiness(Fields fields, Meta absent) {
-    return fields.score("resource-stickiness", absent.resourceStickiness(), Score.MINUS_INFINITY);
+    return fields.score("resource-stickiness", absent.resourceStickiness());
   }
 }

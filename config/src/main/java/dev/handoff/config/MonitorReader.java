@@ -24,23 +24,16 @@ final class MonitorReader {
   /** The default timeout of a monitor, unless its interval is shorter. */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  static final Duration MIN_DURATION = Duration.ofMillis(100);
-  static final Duration MAX_DURATION = Duration.ofHours(24);
-  static final Duration MAX_TIMEOUT = Duration.ofHours(1);
-
-  /** A service that needs longer must wait in its own start action. */
-  static final Duration MAX_DELAY = Duration.ofHours(1);
-
   private static final List<String> CHECK_TYPES = List.of("http", "tcp", "process", "command");
 
   private final Problems problems;
   private final Networks networks;
-  private final QuestionReader checkReader;
+  private final CheckReader checkReader;
 
   MonitorReader(Problems problems) {
     this.problems = problems;
     this.networks = new Networks(problems);
-    this.checkReader = new QuestionReader(problems, networks);
+    this.checkReader = new CheckReader(problems);
   }
 
   /**
@@ -90,11 +83,11 @@ final class MonitorReader {
   private Monitor monitor(Node node, String type, List<String> ownCommand) {
     Fields fields = Fields.of(node, "monitor", problems);
     Monitor.Check check = check(fields, type, ownCommand);
-    Duration interval = fields.duration("interval", INTERVAL, MIN_DURATION, MAX_DURATION);
+    Duration interval = fields.duration("interval", INTERVAL);
     Duration defaultTimeout = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
-    Duration timeout = fields.duration("timeout", defaultTimeout, MIN_DURATION, MAX_TIMEOUT);
+    Duration timeout = fields.duration("timeout", defaultTimeout);
     Monitor.OnFail onFail = fields.choice("on-fail", Monitor.OnFail.RESTART);
-    Duration delay = fields.duration("start-delay", Duration.ZERO, Duration.ZERO, MAX_DELAY);
+    Duration delay = fields.duration("start-delay", Duration.ZERO);
     Monitor.Retry retry = retry(fields, interval);
     fields.refuseUnknown();
     if (!interval.isZero() && timeout.compareTo(interval) > 0) {
@@ -110,14 +103,17 @@ final class MonitorReader {
   }
 
   private Monitor.@Nullable Retry retry(Fields fields, Duration interval) {
-    int fall = fields.integer("fall", 1, 1, Monitor.Retry.MAX_FALL);
-    Duration between = fields.duration("retry-interval", interval, MIN_DURATION, MAX_DURATION);
+    int fall = fields.integer("fall", 1);
+    // With a fall of 1 no record keeps this value, so the validator would never see it.
+    Duration between =
+        fields.duration(
+            "retry-interval", interval, ValueChecks.MIN_DURATION, MonitorChecks.MAX_INTERVAL);
     if (fall == 1 && fields.has("retry-interval")) {
       problems.warn(
           fields.placeOf("retry-interval"),
           "retry-interval has no effect: set 'fall' to 2 or more");
     }
-    return fall > 1 ? new Monitor.Retry(fall, between) : null;
+    return fall == 1 ? null : new Monitor.Retry(fall, between);
   }
 
   private Monitor.Check check(Fields fields, String type, List<String> ownCommand) {

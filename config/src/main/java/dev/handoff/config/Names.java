@@ -1,19 +1,22 @@
 package dev.handoff.config;
 
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Probe;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes, groups and resources that a spec declares, and the references to them. */
+/** The names that a spec declares. Each must have its form and be unique. */
 final class Names {
 
   private final Problems problems;
   private final Map<String, Place> nodes = new LinkedHashMap<>();
   private final Map<String, Place> groups = new LinkedHashMap<>();
+  private final Map<String, Place> probes = new LinkedHashMap<>();
   private final Map<String, Declared> resources = new LinkedHashMap<>();
 
   private record Declared(Place place, String group) {}
@@ -22,38 +25,44 @@ final class Names {
     this.problems = problems;
   }
 
-  void declareNode(Fields.Entry node) {
-    nodes.put(node.key(), node.place());
+  /** Declares the names of records that have no file. */
+  void declare(List<NodeSpec> allNodes, List<GroupSpec> allGroups, List<Probe> allProbes) {
+    allNodes.forEach(node -> declareNode(node.name(), Place.START));
+    for (GroupSpec group : allGroups) {
+      declareGroup(group.name(), Place.START);
+      group.resources().forEach(r -> declareResource(r.name(), Place.START, group.name()));
+    }
+    allProbes.forEach(probe -> declareProbe(probe.name(), Place.START));
   }
 
-  void declareGroup(Fields.Entry group) {
-    groups.put(group.key(), group.place());
+  void declareNode(String name, Place place) {
+    check("node", name, place, Formats.NODE_NAME, nodes.putIfAbsent(name, place));
+  }
+
+  void declareGroup(String name, Place place) {
+    check("group", name, place, Formats.NAME, groups.putIfAbsent(name, place));
+  }
+
+  void declareProbe(String name, Place place) {
+    check("probe", name, place, Formats.ATTRIBUTE, probes.putIfAbsent(name, place));
   }
 
   /** A resource; its name must be free in the whole cluster. */
-  void declareResource(Fields.Entry resource, String group) {
-    declareResource(resource.key(), resource.place(), group);
+  void declareResource(String name, Place place, String group) {
+    Declared first = resources.putIfAbsent(name, new Declared(place, group));
+    check("resource", name, place, Formats.NAME, first == null ? null : first.place());
   }
 
-  /** Declares the names of a spec that has no file positions. */
-  void declare(ClusterSpec spec) {
-    spec.nodes().forEach(node -> nodes.put(node.name(), Place.START));
-    for (GroupSpec group : spec.groups()) {
-      groups.put(group.name(), Place.START);
-      group.resources().forEach(r -> declareResource(r.name(), Place.START, group.name()));
+  private void check(String kind, String name, Place place, Formats form, @Nullable Place first) {
+    String quoted = Problems.quoted(name);
+    if (!form.matches(name)) {
+      problems.add(place, "the name of a " + kind + " cannot be " + quoted, form.allowed());
     }
-  }
-
-  private void declareResource(String resource, Place place, String group) {
-    Declared first = resources.putIfAbsent(resource, new Declared(place, group));
     if (first != null) {
-      String quoted = Problems.quoted(resource);
+      String where = place.equals(Place.START) ? "" : ", first at " + first;
       problems.add(
           place,
-          "resource "
-              + quoted
-              + " is declared twice"
-              + (place.equals(Place.START) ? "" : ", first at " + first.place()),
+          kind + " " + quoted + " is declared twice" + where,
           "names must be unique in a cluster");
     }
   }
@@ -93,26 +102,13 @@ final class Names {
     return declared == null ? Place.START : declared.place();
   }
 
-  String node(Fields fields, String key) {
-    String name = fields.text(key, Formats.NODE_NAME);
-    return known(fields, key, name, "node", nodes.keySet());
+  Set<String> nodes() {
+    return nodes.keySet();
   }
 
-  String groupOrResource(Fields fields, String key) {
-    String name = fields.text(key, Formats.NAME);
+  Set<String> groupsAndResources() {
     Set<String> both = new LinkedHashSet<>(groups.keySet());
     both.addAll(resources.keySet());
-    return known(fields, key, name, "group or resource", both);
-  }
-
-  private String known(Fields fields, String key, String name, String kind, Set<String> names) {
-    if (!name.isEmpty() && !names.contains(name)) {
-      problems.add(
-          fields.placeOf(key),
-          "no " + kind + " is called " + Problems.quoted(name),
-          Suggestion.instead(name, names));
-      return "";
-    }
-    return name;
+    return both;
   }
 }

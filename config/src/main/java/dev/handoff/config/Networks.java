@@ -28,52 +28,27 @@ final class Networks {
     this.problems = problems;
   }
 
-  /** An IPv4 address. Clouds move no other kind from one interface to another. */
-  String address(Fields fields, String key) {
-    return checkedAddress(fields, key, fields.text(key, Formats.ANY));
-  }
-
-  @Nullable String optionalAddress(Fields fields, String key) {
-    String address = fields.optionalText(key, Formats.ANY);
-    return address == null ? null : checkedAddress(fields, key, address);
-  }
-
-  private String checkedAddress(Fields fields, String key, String address) {
-    if (!address.isEmpty() && !IPV4.matcher(address).matches()) {
-      problems.add(
-          fields.placeOf(key),
-          Problems.quoted(address) + " is not an IPv4 address",
-          "four numbers from 0 to 255, for example 10.0.0.10");
-    }
-    return address;
-  }
-
   /**
    * A block in its canonical form, because route tables are searched for exactly this text. IPv6
-   * has many spellings of one block; the one of RFC 5952, which clouds print, is returned.
+   * has many spellings of one block; the one of RFC 5952, which clouds print, is returned. Any
+   * other text stays as it is.
    */
   String destination(Fields fields, String key) {
     String text = fields.text(key, Formats.ANY);
-    if (text.isEmpty() || PREFIX_LIST.matcher(text).matches()) {
-      return text;
-    }
     Matcher block = BLOCK.matcher(text);
     byte[] address = block.matches() ? bytes(block.group(1)) : null;
     int prefix = address == null ? 0 : Integer.parseInt(block.group(2));
     if (address == null || prefix > address.length * 8) {
-      problems.add(
-          fields.placeOf(key),
-          Problems.quoted(text) + " is not a destination",
-          "an IPv4 or IPv6 block such as 10.9.0.0/16 or 2001:db8::/32, or a prefix list pl-…");
-    } else if (hasBitsBeyond(address, prefix)) {
+      return text;
+    }
+    if (hasBitsBeyond(address, prefix)) {
       problems.add(
           fields.placeOf(key),
           Problems.quoted(text) + " has bits set beyond its prefix, so no route table shows it",
           "did you mean '" + canonical(address, prefix) + "'?");
-    } else {
-      return canonical(address, prefix);
+      return text;
     }
-    return text;
+    return canonical(address, prefix);
   }
 
   /** Whether route tables can show exactly this text as a destination. */
@@ -145,18 +120,6 @@ final class Networks {
       }
     }
     return false;
-  }
-
-  /** A URL that a monitor can get; empty after a problem. */
-  String url(Fields fields, String key) {
-    String text = fields.text(key, Formats.ANY);
-    if (!text.isEmpty() && !isUrl(text)) {
-      problems.add(
-          fields.placeOf(key),
-          Problems.quoted(text) + " is not a URL that a monitor can get",
-          "http://host:port/path or https://…");
-    }
-    return text;
   }
 
   static boolean isUrl(String text) {

@@ -1,4 +1,4 @@
 package dev.handoff.config;
 
-/** A value with its position in the file. */
-record Placed<T>(T value, Place place) {}
+/** An element of a list with its origin, where the reader may have left out other elements. */
+record Placed<T>(T value, Origin origin) {}

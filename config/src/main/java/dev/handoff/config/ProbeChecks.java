@@ -1,56 +1,57 @@
 package dev.handoff.config;
 
+import static dev.handoff.config.ValueChecks.HOUR;
+import static dev.handoff.config.ValueChecks.MIN_DURATION;
+
 import dev.handoff.events.spec.Probe;
 import java.time.Duration;
+import java.util.List;
 
-/** Applies the reader's rules to probes that did not come from YAML. */
+/** The rules for probes. */
 record ProbeChecks(ValueChecks values) {
+  private static final int MAX_MULTIPLIER = 1_000_000;
 
-  void check(Probe probe) {
+  /** With more packets per round, none would have time to return. */
+  private static final int MAX_ATTEMPTS = 10;
+
+  void check(Origin probes, Probe probe) {
     String what = "probe " + Problems.quoted(probe.name());
-    values.checkFormat("the name of a probe", probe.name(), Formats.ATTRIBUTE);
+    Origin at = probes.key(probe.name(), what);
     switch (probe) {
       case Probe.Ping ping -> {
-        values.notEmpty("the hosts of " + what, ping.hosts());
-        ping.hosts().forEach(host -> values.checkFormat("a host of " + what, host, Formats.HOST));
-        multiplier(what, ping.multiplier());
-        if (ping.tries() < 1 || ping.tries() > ProbeReader.MAX_ATTEMPTS) {
-          values.report(
-              what + " has " + ping.tries() + " attempts", "from 1 to " + ProbeReader.MAX_ATTEMPTS);
-        }
+        values.texts(at.key("hosts"), ping.hosts(), Formats.HOST);
+        values.number(at.key("multiplier"), ping.multiplier(), 1, MAX_MULTIPLIER);
+        values.number(
+            at.key("attempts"),
+            ping.tries(),
+            1,
+            MAX_ATTEMPTS,
+            what + " has " + ping.tries() + " attempts");
       }
       case Probe.Tcp tcp -> {
         values.notEmpty("the endpoints of " + what, tcp.endpoints());
-        tcp.endpoints().forEach(endpoint -> values.port("an endpoint of " + what, endpoint.port()));
-        multiplier(what, tcp.multiplier());
+        tcp.endpoints().forEach(e -> values.port(at.key("endpoints"), e.port()));
+        values.number(at.key("multiplier"), tcp.multiplier(), 1, MAX_MULTIPLIER);
       }
-      case Probe.Command command -> values.notEmpty("the command of " + what, command.command());
-      case Probe.Disk disk -> values.checkFormat("the path of " + what, disk.path(), Formats.PATH);
-      case Probe.Load load -> {
-        if (!Probe.Load.AVERAGES.contains(load.minutes())) {
-          values.report(
-              what + " has an average of " + load.minutes() + " minutes", ProbeReader.MINUTES);
-        }
-      }
+      case Probe.Command command -> values.command("the command of " + what, command.command());
+      case Probe.Disk disk -> values.text(at.key("path"), disk.path(), Formats.PATH);
+      case Probe.Load load -> minutes(at.key("minutes"), what, load.minutes());
     }
     Probe.Timing timing = probe.timing();
-    values.within(
-        "the interval of " + what,
-        timing.interval(),
-        ProbeReader.MIN_DURATION,
-        ProbeReader.MAX_DURATION);
-    values.within(
-        "the timeout of " + what,
-        timing.timeout(),
-        ProbeReader.MIN_DURATION,
-        ProbeReader.MAX_DURATION);
-    values.within(
-        "the dampen of " + what, timing.dampen(), Duration.ZERO, ProbeReader.MAX_DURATION);
+    values.duration(at.key("interval"), timing.interval(), MIN_DURATION, HOUR);
+    values.duration(at.key("timeout"), timing.timeout(), MIN_DURATION, HOUR);
+    values.duration(at.key("dampen"), timing.dampen(), Duration.ZERO, HOUR);
   }
 
-  private void multiplier(String what, int multiplier) {
-    if (multiplier < 1) {
-      values.report(what + " has an invalid multiplier", "a multiplier of at least 1");
+  private void minutes(Origin at, String what, int minutes) {
+    String wrong = what + " has an average of " + minutes + " minutes";
+    List<Integer> averages = Probe.Load.AVERAGES;
+    if (values.number(at, minutes, averages.getFirst(), averages.getLast(), wrong)
+        && !averages.contains(minutes)) {
+      values.report(
+          at,
+          at.isWritten() ? "there is no load average of " + minutes + " minutes" : wrong,
+          "1, 5 or 15, as the kernel keeps them");
     }
   }
 }

@@ -10,12 +10,6 @@ import org.yaml.snakeyaml.nodes.Node;
 final class ProbeReader {
 
   private static final int MULTIPLIER = 1000;
-  private static final int MAX_MULTIPLIER = 1_000_000;
-
-  /** With more packets per round, none would have time to return. */
-  static final int MAX_ATTEMPTS = 10;
-
-  static final String MINUTES = "1, 5 or 15, as the kernel keeps them";
 
   private static final List<String> TYPES = List.of("ping", "tcp", "command", "disk", "load");
   private static final Duration DAMPEN = Duration.ofSeconds(5);
@@ -24,13 +18,12 @@ final class ProbeReader {
   /** The default timeout of a probe, unless its interval is shorter. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  static final Duration MIN_DURATION = Duration.ofMillis(100);
-  static final Duration MAX_DURATION = Duration.ofHours(1);
-
   private final Problems problems;
+  private final Names names;
   private final Networks networks;
 
-  ProbeReader(Problems problems) {
+  ProbeReader(Problems problems, Names names) {
+    this.names = names;
     this.problems = problems;
     this.networks = new Networks(problems);
   }
@@ -41,7 +34,7 @@ final class ProbeReader {
     if (all != null) {
       Fields fields = Fields.of(all, "probes", problems);
       for (Fields.Entry entry : fields.entries()) {
-        fields.checkName(entry, "the name of a probe", Formats.ATTRIBUTE);
+        names.declareProbe(entry.key(), entry.place());
         probes.add(probe(entry));
       }
     }
@@ -53,8 +46,9 @@ final class ProbeReader {
     Fields fields = Fields.of(entry.value(), what, problems);
     String type = fields.oneOf("type", TYPES);
     if (type == null) {
-      Probe.Timing none = new Probe.Timing(Duration.ZERO, Duration.ZERO, Duration.ZERO);
-      return new Probe.Ping(entry.key(), List.of(), 0, none);
+      // A valid stand-in, so that the rules that name this probe are still checked.
+      return new Probe.Command(
+          entry.key(), List.of("true"), new Probe.Timing(INTERVAL, TIMEOUT, DAMPEN));
     }
     Probe probe =
         switch (type) {
@@ -67,14 +61,18 @@ final class ProbeReader {
                   timing(fields),
                   fields.choice("result", Probe.Command.Result.OUTPUT));
           case "disk" -> new Probe.Disk(entry.key(), path(fields), timing(fields));
-          case "load" -> new Probe.Load(entry.key(), minutes(fields), timing(fields));
+          case "load" ->
+              new Probe.Load(
+                  entry.key(),
+                  fields.integer("minutes", Probe.Load.AVERAGES.getFirst()),
+                  timing(fields));
           default ->
               new Probe.Ping(
                   entry.key(),
-                  fields.texts("hosts", Formats.HOST, "[192.168.0.1]"),
+                  fields.texts("hosts", Formats.ANY, "[192.168.0.1]"),
                   multiplier(fields),
                   timing(fields),
-                  fields.optionalInteger("attempts", 1, MAX_ATTEMPTS));
+                  fields.optionalInteger("attempts"));
         };
     fields.refuseUnknown();
     return probe;
@@ -89,33 +87,18 @@ final class ProbeReader {
   }
 
   private static String path(Fields fields) {
-    String path = fields.optionalText("path", Formats.PATH);
+    String path = fields.optionalText("path");
     return path == null ? "/" : path;
   }
 
-  private int minutes(Fields fields) {
-    List<Integer> averages = Probe.Load.AVERAGES;
-    int minutes = fields.integer("minutes", averages.getFirst(), averages.getFirst(), 15);
-    if (!averages.contains(minutes)) {
-      problems.add(
-          fields.placeOf("minutes"),
-          "there is no load average of " + minutes + " minutes",
-          MINUTES);
-      return averages.getFirst();
-    }
-    return minutes;
-  }
-
   private static int multiplier(Fields fields) {
-    return fields.integer("multiplier", MULTIPLIER, 1, MAX_MULTIPLIER);
+    return fields.integer("multiplier", MULTIPLIER);
   }
 
   private static Probe.Timing timing(Fields fields) {
-    Duration interval = fields.duration("interval", INTERVAL, MIN_DURATION, MAX_DURATION);
+    Duration interval = fields.duration("interval", INTERVAL);
     Duration defaultTimeout = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
     return new Probe.Timing(
-        interval,
-        fields.duration("timeout", defaultTimeout, MIN_DURATION, MAX_DURATION),
-        fields.duration("dampen", DAMPEN, Duration.ZERO, MAX_DURATION));
+        interval, fields.duration("timeout", defaultTimeout), fields.duration("dampen", DAMPEN));
   }
 }

@@ -42,6 +42,17 @@ public final class Problems {
     }
   }
 
+  /**
+   * Makes a problem at a place more exact. The reader knows only the type of a value that it cannot
+   * read, such as "a whole number"; the validator knows its range.
+   */
+  void narrow(Place place, String general, String allowed) {
+    problems.replaceAll(p ->
+        p.line() == place.line() && p.column() == place.column() && p.allowed().equals(general)
+            ? new SpecProblem(file, p.line(), p.column(), p.wrong(), allowed)
+            : p);
+  }
+
   void warn(Place place, String what) {
     if (warnings.size() < MAX_PROBLEMS) {
       warnings.add(new SpecProblem(file, place.line(), place.column(), "warning: " + what, ""));

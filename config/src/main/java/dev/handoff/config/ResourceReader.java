@@ -63,15 +63,6 @@ final class ResourceReader {
                 GroupReader.stickiness(fields, meta),
                 meta.migrationThreshold(),
                 meta.failureTimeout());
-    if (fields.has("target-role")
-        && resource instanceof Service service
-        && service.runs() == Service.Runs.EVERYWHERE) {
-      problems.add(
-          fields.placeOf("target-role"),
-          "service " + Problems.quoted(service.name()) + " runs everywhere and has a target-role",
-          "such a service is neither started nor stopped with its group; take it out of the spec"
-              + " to stop it");
-    }
     return new ResourceOptions(
         own,
         fields.choice("target-role", shared.targetRole()),
@@ -82,34 +73,18 @@ final class ResourceReader {
   private Address address(String name, String type, Fields fields) {
     return switch (type) {
       case "elastic-ip" ->
-          new Address.ElasticIp(
+          new Address.ElasticIp(name, fields.text("allocation"), fields.optionalText("private-ip"));
+      case "route" ->
+          new Address.Route(
               name,
-              fields.text("allocation", Formats.ALLOCATION),
-              networks.optionalAddress(fields, "private-ip"));
-      case "route" -> route(name, fields);
+              networks.destination(fields, "destination"),
+              fields.texts("tables", Formats.ANY, "[rtb-…]"),
+              fields.bool("loopback", false));
       case "private-ip" ->
-          new Address.PrivateIp(
-              name, networks.address(fields, "address"), fields.optionalInteger("prefix", 1, 32));
+          new Address.PrivateIp(name, fields.text("address"), fields.optionalInteger("prefix"));
       case "public-ip" ->
-          new Address.PublicIp(
-              name,
-              fields.text("id", Formats.PUBLIC_IP),
-              fields.optionalText("private-ip", Formats.PRIVATE_IP));
+          new Address.PublicIp(name, fields.text("id"), fields.optionalText("private-ip"));
       default -> throw new IllegalStateException("no address is of type " + type);
     };
-  }
-
-  private Address route(String name, Fields fields) {
-    String destination = networks.destination(fields, "destination");
-    List<String> tables = fields.texts("tables", Formats.ROUTE_TABLE, "[rtb-…]");
-    boolean loopback = fields.bool("loopback", false);
-    if (loopback && !Networks.isOneAddress(destination)) {
-      problems.add(
-          fields.placeOf("loopback"),
-          Problems.quoted(destination) + " is not one address, so it cannot be put on lo",
-          "'loopback: true' with a destination such as 10.9.0.1/32 or 2001:db8::1/128");
-    }
-    return new Address.Route(
-        name, destination, tables, loopback && Networks.isOneAddress(destination));
   }
 }

@@ -79,15 +79,14 @@ final class Scalars {
       return Duration.ZERO;
     }
     if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
-      String range = "from " + Durations.format(min) + " to " + Durations.format(max);
-      problems.add(Place.of(node), what + " cannot be " + value, range);
+      problems.add(Place.of(node), what + " cannot be " + value, range(min, max));
       return Duration.ZERO;
     }
     return duration;
   }
 
   int integer(Node node, String what, int min, int max) {
-    String range = "a whole number from " + min + " to " + max;
+    String range = range(min, max);
     String value = scalarValue(node, what, range);
     if (value == null) {
       return min;
@@ -104,12 +103,8 @@ final class Scalars {
     return number.intValue();
   }
 
-  Score score(Node node, String what, Score min) {
-    String range =
-        "a whole number from "
-            + (min.isMinusInfinity() ? "-1000000" : min)
-            + " to 1000000"
-            + (min.isMinusInfinity() ? ", INFINITY or -INFINITY" : " or INFINITY");
+  Score score(Node node, String what) {
+    String range = range(Score.MINUS_INFINITY);
     String value = scalarValue(node, what, range);
     if (value == null) {
       return Score.ZERO;
@@ -120,11 +115,25 @@ final class Scalars {
           case "-INFINITY" -> Score.MINUS_INFINITY;
           default -> isPlain(node, INTEGER) ? finite(value) : null;
         };
-    if (score == null || score.compareTo(min) < 0) {
+    if (score == null) {
       problems.add(Place.of(node), what + " cannot be " + Problems.quoted(value), range);
       return Score.ZERO;
     }
     return score;
+  }
+
+  static String range(Duration min, Duration max) {
+    return "from " + Durations.format(min) + " to " + Durations.format(max);
+  }
+
+  static String range(int min, int max) {
+    return "a whole number from " + min + " to " + max;
+  }
+
+  static String range(Score min) {
+    return min.isMinusInfinity()
+        ? "a whole number from -1000000 to 1000000, INFINITY or -INFINITY"
+        : "a whole number from " + min + " to 1000000 or INFINITY";
   }
 
   boolean bool(Node node, String what) {

@@ -15,9 +15,6 @@ final class ServiceReader {
   /** Pacemaker's default timeout of an action. */
   static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
-  static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
-  static final Duration MAX_TIMEOUT = Duration.ofHours(1);
-
   /** Variables by which loaders, shells and interpreters are made to run other code. */
   private static final Pattern LOADS_CODE =
       Pattern.compile(
@@ -41,10 +38,10 @@ final class ServiceReader {
         name,
         kind,
         watched.checks(),
-        fields.duration("start-timeout", ACTION_TIMEOUT, MIN_TIMEOUT, MAX_TIMEOUT),
-        fields.duration("stop-timeout", ACTION_TIMEOUT, MIN_TIMEOUT, MAX_TIMEOUT),
+        fields.duration("start-timeout", ACTION_TIMEOUT),
+        fields.duration("stop-timeout", ACTION_TIMEOUT),
         fields.choice("runs", Service.Runs.ACTIVE),
-        fields.optionalInteger("port", 1, 65_535),
+        fields.optionalInteger("port"),
         !type.equals("external") && fields.optional("standby-check") != null
             ? fields.command("standby-check")
             : List.of());
@@ -54,14 +51,11 @@ final class ServiceReader {
     return switch (type) {
       case "process" ->
           new Kind.Supervised(
-              fields.command("command"),
-              environment(fields),
-              fields.optionalText("directory", Formats.ANY));
-      case "systemd" -> new Kind.Systemd(fields.text("unit", Formats.UNIT));
+              fields.command("command"), environment(fields), fields.optionalText("directory"));
+      case "systemd" -> new Kind.Systemd(fields.text("unit"));
       case "ocf" -> {
         secrets.check(fields, "parameters");
-        yield new Kind.Ocf(
-            fields.text("agent", Formats.AGENT), fields.strings("parameters", Formats.PARAMETER));
+        yield new Kind.Ocf(fields.text("agent"), fields.strings("parameters"));
       }
       case "command" ->
           new Kind.Command(fields.command("start"), fields.command("stop"), watched.ownCommand());
@@ -73,7 +67,7 @@ final class ServiceReader {
   /** Only the nodes know which variables they allow, but a warning before a failover helps. */
   private Map<String, String> environment(Fields fields) {
     secrets.check(fields, "environment");
-    Map<String, String> environment = fields.strings("environment", Formats.VARIABLE);
+    Map<String, String> environment = fields.strings("environment");
     for (String name : environment.keySet()) {
       if (LOADS_CODE.matcher(name).matches()) {
         problems.warn(

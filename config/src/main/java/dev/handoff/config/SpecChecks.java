@@ -1,101 +1,169 @@
 package dev.handoff.config;
 
+import static dev.handoff.config.ValueChecks.HOUR;
+import static dev.handoff.config.ValueChecks.MIN_DURATION;
+
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Applies the reader's rules to a spec that did not come from YAML, such as an operator's JSON. The
- * errors have no lines and columns.
+ * The validator of a spec. It checks the records, so the same rules apply to a YAML file and to an
+ * operator's JSON. The readers only turn text into values.
  */
 public final class SpecChecks {
+  private static final Duration MIN_LINK_INTERVAL = Duration.ofMillis(20);
 
-  private final Problems problems = new Problems("spec");
-  private final ValueChecks values = new ValueChecks(problems);
-  private final ClusterSpec spec;
+  private final Problems problems;
+  private final Names names;
+  private final ValueChecks values;
+  private final Origin top;
 
-  private SpecChecks(ClusterSpec spec) {
-    this.spec = spec;
+  /**
+   * Prepares the checks, once the whole spec is read.
+   *
+   * @param names has the declarations of the spec
+   */
+  SpecChecks(Problems problems, Names names, Origin top) {
+    this.problems = problems;
+    this.names = names;
+    this.values = new ValueChecks(problems, top.isWritten());
+    this.top = top;
   }
 
-  /** Returns all errors of a spec; empty if it is valid. */
+  /** Returns all errors of a spec that has no file, one per line; empty if it is valid. */
   public static List<String> problems(ClusterSpec spec) {
-    return new SpecChecks(spec).check();
-  }
-
-  private List<String> check() {
-    cluster();
-    spec.nodes().forEach(this::node);
-    spec.groups().forEach(new GroupChecks(values)::check);
-    spec.probes().forEach(new ProbeChecks(values)::check);
+    Problems problems = new Problems("spec");
     Names names = new Names(problems);
-    names.declare(spec);
-    names.refuseNamesOfOtherGroups();
-    spec.constraints().forEach(constraint -> references(constraint, names));
-    if (problems.none()) {
-      new ConsistencyChecks(problems, names, key -> Place.START).check(spec);
-      new CloudChecks(problems, names, Place.START).check(spec);
-      List<Placed<Constraint>> placed =
-          spec.constraints().stream().map(c -> new Placed<>(c, Place.START)).toList();
-      new ConstraintChecks(problems, names).check(spec, placed);
-    }
-    return values.found();
+    names.declare(spec.nodes(), spec.groups(), spec.probes());
+    SpecChecks checks = new SpecChecks(problems, names, Origin.NONE);
+    checks.check(
+        spec,
+        Meta.DEFAULT,
+        spec.constraints().stream().map(c -> new Placed<>(c, Origin.NONE)).toList());
+    return checks.values.found();
   }
 
-  private void cluster() {
-    values.checkFormat("the name of the cluster", spec.cluster(), Formats.CLUSTER_NAME);
-    values.timing(spec.beat(), spec.isolation());
-    if (spec.limits().maxMoves() < 1) {
-      values.report("limits allow no move at all", "at least one move within a window");
+  /**
+   * Adds the problems and warnings of a spec.
+   *
+   * @param defaults what the file has under {@code defaults}; the spec keeps only what is inherited
+   */
+  void check(ClusterSpec spec, Meta defaults, List<Placed<Constraint>> constraints) {
+    cluster(spec);
+    Origin nodes = top.key("nodes");
+    spec.nodes().forEach(node -> node(nodes, node));
+    new GroupChecks(values).meta(top.key("defaults", "defaults"), defaults);
+    whatNodesRun(spec.cluster(), spec.beat(), spec.isolation(), spec.groups(), spec.probes());
+    names.refuseNamesOfOtherGroups();
+    constraints.forEach(this::references);
+    // A file gets all its errors at once. JSON may hold two groups of one name, which no file can.
+    if (top.isWritten() || problems.none()) {
+      new ConsistencyChecks(problems, names, values, top).check(spec);
+      new CloudChecks(problems, names, values, top.key("beat").key("interval").place()).check(spec);
+      new ConstraintChecks(problems, names).check(spec, constraints);
     }
-    values.within(
-        "the window of limits",
-        spec.limits().window(),
-        ClusterReader.MIN_WINDOW,
-        ClusterReader.MAX_WINDOW);
+  }
+
+  /** Checks the parts of a spec that are also in the plan of each node. */
+  void whatNodesRun(
+      String cluster,
+      BeatSpec beat,
+      Isolation isolation,
+      List<GroupSpec> groups,
+      List<Probe> probes) {
+    values.text(
+        top.key("cluster").orCalled("the name of the cluster"), cluster, Formats.CLUSTER_NAME);
+    timing(beat, isolation);
+    Origin ofGroups = top.key("groups");
+    groups.forEach(group -> new GroupChecks(values).check(ofGroups, group));
+    Origin ofProbes = top.key("probes");
+    probes.forEach(probe -> new ProbeChecks(values).check(ofProbes, probe));
+  }
+
+  ValueChecks values() {
+    return values;
+  }
+
+  private void cluster(ClusterSpec spec) {
+    Origin limits = top.key("limits", "limits");
+
+    values.number(limits.key("max-moves"), spec.limits().maxMoves(), 1, 1000);
+    values.duration(
+        limits.key("window"), spec.limits().window(), Duration.ofSeconds(1), Duration.ofDays(30));
+    values.text(top.key("alerts", "alerts").key("topic"), spec.topic(), Formats.TOPIC);
     values.notEmpty("nodes", spec.nodes());
     values.notEmpty("groups", spec.groups());
-    values.unique("node", spec.nodes().stream().map(NodeSpec::name).toList());
-    values.unique("group", spec.groups().stream().map(GroupSpec::name).toList());
-    values.unique("probe", spec.probes().stream().map(Probe::name).toList());
-    values.optional("the topic", spec.topic(), Formats.TOPIC);
   }
 
-  private void node(NodeSpec node) {
-    values.checkFormat("the name of a node", node.name(), Formats.NODE_NAME);
-    values.optional("the instance of " + node.name(), node.instance(), Formats.INSTANCE);
-    values.optional("the interface of " + node.name(), node.networkInterface(), Formats.INTERFACE);
-    node.attributes()
-        .keySet()
-        .forEach(a -> values.checkFormat("an attribute", a, Formats.ATTRIBUTE));
+  private void timing(BeatSpec beat, Isolation isolation) {
+    Origin at = top.key("beat", "beat");
+    values.duration(
+        at.key("interval").orCalled("beat interval"),
+        beat.interval(),
+        MIN_DURATION,
+        Duration.ofMinutes(1));
+    values.duration(at.key("timeout").orCalled("beat timeout"), beat.timeout(), MIN_DURATION, HOUR);
+    if (beat.link() instanceof LinkSpec link) {
+      at = top.key("link", "link");
+      values.port(at.key("port"), link.port());
+      values.duration(at.key("interval"), link.interval(), MIN_LINK_INTERVAL, HOUR);
+      values.duration(at.key("timeout"), link.timeout(), MIN_DURATION, HOUR);
+    }
+    at = top.key("isolation", "isolation");
+    values.duration(at.key("after"), isolation.after(), MIN_DURATION, HOUR);
   }
 
-  private void references(Constraint constraint, Names names) {
-    switch (constraint) {
+  private void node(Origin nodes, NodeSpec node) {
+    Origin at = nodes.key(node.name(), "node " + Problems.quoted(node.name()));
+
+    values.text(at.key("instance"), node.instance(), Formats.INSTANCE);
+    values.text(
+        at.key("interface").orCalled("the interface of " + node.name()),
+        node.networkInterface(),
+        Formats.INTERFACE);
+    values.names(at.key("attributes"), node.attributes(), Formats.ATTRIBUTE);
+  }
+
+  private void references(Placed<Constraint> constraint) {
+    Origin at = constraint.origin();
+    switch (constraint.value()) {
       case Constraint.OnNode c -> {
-        known(c.group(), names);
-        if (spec.node(c.node()).isEmpty()) {
-          values.report("no node is called " + Problems.quoted(c.node()), "a node of the spec");
-        }
+        groupOrResource(at.key("group"), c.group());
+        known(at.key("node"), "node", c.node(), Formats.NODE_NAME, names.nodes());
       }
-      case Constraint.ByRule c -> known(c.group(), names);
+      case Constraint.ByRule c -> groupOrResource(at.key("group"), c.group());
       case Constraint.Colocation c -> {
-        known(c.group(), names);
-        known(c.with(), names);
+        groupOrResource(at.key("group"), c.group());
+        groupOrResource(at.key("with"), c.with());
       }
       case Constraint.Order c -> {
-        known(c.first(), names);
-        known(c.then(), names);
+        groupOrResource(at.key("first"), c.first());
+        groupOrResource(at.key("then"), c.then());
       }
     }
   }
 
-  private void known(String name, Names names) {
-    if (names.groupOf(name) == null) {
-      values.report("no group or resource is called " + Problems.quoted(name), "one of the spec");
+  private void groupOrResource(Origin at, String name) {
+    known(at, "group or resource", name, Formats.NAME, names.groupsAndResources());
+  }
+
+  private void known(Origin at, String kind, String name, Formats form, Set<String> declared) {
+    if (values.text(at.orCalled("the " + kind + " of a constraint"), name, form)
+        && !declared.contains(name)) {
+      values.report(
+          at,
+          "no " + kind + " is called " + Problems.quoted(name),
+          Suggestion.instead(name, declared));
     }
   }
 }

@@ -1,21 +1,35 @@
 package dev.handoff.config;
 
-import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
-import dev.handoff.events.spec.LinkSpec;
-import dev.handoff.events.text.Durations;
+import dev.handoff.events.spec.Score;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Checks of single values that did not come through the reader, and so have no lines. */
-record ValueChecks(Problems problems) {
+/** Checks single values. A message about a value of a file quotes it as it is written. */
+final class ValueChecks {
+  static final Duration MIN_DURATION = Duration.ofMillis(100);
+  static final Duration HOUR = Duration.ofHours(1);
 
-  static final Duration YEAR = Duration.ofDays(365);
+  private final Problems problems;
+  private final boolean fromFile;
+  private final Set<Place> unreadable = new HashSet<>();
+  private final Set<Object> refused = new HashSet<>();
 
-  /** Returns all errors, one per line. */
+  /**
+   * Starts the checks of one spec or plan.
+   *
+   * @param problems has what the reader has found, if there is a file
+   */
+  ValueChecks(Problems problems, boolean fromFile) {
+    this.problems = problems;
+    this.fromFile = fromFile;
+    problems.sorted().forEach(p -> unreadable.add(new Place(p.line(), p.column())));
+  }
+
+  /** Returns all errors without their places, one per line. */
   List<String> found() {
     return problems.sorted().stream()
         .map(problem ->
@@ -25,69 +39,115 @@ record ValueChecks(Problems problems) {
         .toList();
   }
 
-  /** How often nodes send heartbeats, and what their absence means. */
-  void timing(BeatSpec beat, Isolation isolation) {
-    within("beat interval", beat.interval(), ClusterReader.MIN_DURATION, Duration.ofMinutes(1));
-    within("beat timeout", beat.timeout(), ClusterReader.MIN_DURATION, ClusterReader.HOUR);
-    LinkSpec link = beat.link();
-    if (link != null) {
-      port("link port", link.port());
-      within("link interval", link.interval(), ClusterReader.MIN_LINK_INTERVAL, ClusterReader.HOUR);
-      within("link timeout", link.timeout(), ClusterReader.MIN_DURATION, ClusterReader.HOUR);
+  /** Returns whether a text, duration or group is fit to be compared with other values. */
+  boolean accepted(Object value) {
+    return !refused.contains(value);
+  }
+
+  /** Keeps a value out of those comparisons, where it would only cause further messages. */
+  void exclude(Object value) {
+    refused.add(value);
+  }
+
+  /** Returns whether a text is missing or has its form. */
+  boolean text(Origin at, @Nullable String text, Formats form) {
+    if (text == null || form.matches(text)) {
+      return true;
     }
-    if (isolation.action() != Isolation.Action.IGNORE) {
-      within("isolation after", isolation.after(), ClusterReader.MIN_DURATION, YEAR);
+    exclude(text);
+    problems.narrow(at.place(), Formats.ANY.allowed(), form.allowed());
+    refuse(at, at.what() + " cannot be " + Problems.quoted(text), form.allowed());
+    return false;
+  }
+
+  void texts(Origin at, List<String> texts, Formats form) {
+    notEmpty(at.what(), texts);
+    for (int i = 0; i < texts.size(); i++) {
+      text(at.element(i, "an element of " + at.what()), texts.get(i), form);
     }
   }
 
-  void checkFormat(String what, String text, Formats checkFormat) {
-    if (!checkFormat.matches(text)) {
-      report(what + " cannot be " + Problems.quoted(text), checkFormat.allowed());
+  /** Checks the keys of a mapping. */
+  void names(Origin at, Map<String, String> mapping, Formats form) {
+    mapping.keySet().forEach(name -> text(at.name(name), name, form));
+  }
+
+  /** Returns whether a duration is within a range, both ends included. */
+  boolean duration(Origin at, Duration value, Duration min, Duration max) {
+    if (value.compareTo(min) >= 0 && value.compareTo(max) <= 0) {
+      return true;
+    }
+    exclude(value);
+    refuse(
+        at,
+        at.what() + " cannot be " + (at.isWritten() ? at.text() : value),
+        Scalars.range(min, max));
+    return false;
+  }
+
+  void number(Origin at, @Nullable Integer value, int min, int max) {
+    number(at, value, min, max, at.what() + " cannot be " + value);
+  }
+
+  /**
+   * Returns whether a number is missing or within a range, both ends included.
+   *
+   * @param wrong the message for a number that is not written
+   */
+  boolean number(Origin at, @Nullable Integer value, int min, int max, String wrong) {
+    if (value == null || (value >= min && value <= max)) {
+      return true;
+    }
+    String range = Scalars.range(min, max);
+    problems.narrow(at.place(), Scalars.range(Integer.MIN_VALUE, Integer.MAX_VALUE), range);
+    refuse(at, at.isWritten() ? cannotBe(at) : wrong, range);
+    return false;
+  }
+
+  void port(Origin at, @Nullable Integer port) {
+    number(at, port, 1, Networks.MAX_PORT);
+  }
+
+  void notNegative(Origin at, Score score) {
+    String range = Scalars.range(Score.ZERO);
+    problems.narrow(at.place(), Scalars.range(Score.MINUS_INFINITY), range);
+    if (score.value() < 0) {
+      refuse(at, at.isWritten() ? cannotBe(at) : at.what() + " is negative", range);
     }
   }
 
-  void optional(String what, @Nullable String text, Formats checkFormat) {
-    if (text != null) {
-      checkFormat(what, text, checkFormat);
-    }
-  }
-
-  void ipv4(String what, String text) {
-    if (!Networks.IPV4.matcher(text).matches()) {
-      report(what + " cannot be " + Problems.quoted(text), "an IPv4 address");
-    }
-  }
-
-  void within(String what, Duration duration, Duration min, Duration max) {
-    if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
-      report(
-          what + " cannot be " + duration,
-          "from " + Durations.format(min) + " to " + Durations.format(max));
+  void command(String what, List<String> command) {
+    if (command.isEmpty() || command.getFirst().isBlank()) {
+      refuse(Origin.NONE, what + " names no program", "[/path/to/program]");
     }
   }
 
   void notEmpty(String what, List<?> list) {
     if (list.isEmpty()) {
-      report(what + " must not be empty", "at least one");
+      refuse(Origin.NONE, what + " must not be empty", "at least one");
     }
   }
 
-  void unique(String kind, List<String> names) {
-    Set<String> seen = new HashSet<>();
-    for (String name : names) {
-      if (!seen.add(name)) {
-        report(kind + " " + Problems.quoted(name) + " is declared twice", "names must be unique");
-      }
+  /** Reports a value, unless it only stands in for one that is already reported. */
+  void refuse(Origin at, String wrong, String allowed) {
+    // The reader puts a placeholder where it cannot read a value, and one wrong default is
+    // inherited
+    // many times. Neither is a second mistake. An unwritten value is passed over only in a file
+    // that
+    // is refused anyway, so a misspelt path cannot let it through.
+    boolean reported =
+        at.isWritten() ? unreadable.contains(at.place()) : fromFile && !problems.none();
+    if (!reported) {
+      report(at, wrong, allowed);
     }
   }
 
-  void report(String what, String allowed) {
-    problems.add(Place.START, what, allowed);
+  /** Reports values that do not fit together. */
+  void report(Origin at, String wrong, String allowed) {
+    problems.add(at.place(), wrong, allowed);
   }
 
-  void port(String what, int port) {
-    if (port < 1 || port > Networks.MAX_PORT) {
-      report(what + " has port " + port, "from 1 to " + Networks.MAX_PORT);
-    }
+  private static String cannotBe(Origin at) {
+    return at.what() + " cannot be " + Problems.quoted(at.text());
   }
 }

@@ -62,6 +62,10 @@ class SpecChecksTest {
           "attempts":5               | "attempts":0                  | has 0 attempts
           "path":"/var"              | "path":"var"                  | the path of probe 'free'
           "minutes":5                | "minutes":2                   | an average of 2 minutes
+          "url":"http                | "url":"file                   | is not a URL
+          "priority":0               | "priority":1000001            | the priority of
+          "multiplier":100,          | "multiplier":1000001,         | the multiplier of probe 'pingd'
+          "/opt/load"                | " "                           | names no program
           "timeout":"PT1M30S"        | "timeout":"PT0.3S"            | shorter than two beats
           """)
   void refusesWhatTheReaderWouldRefuse(String right, String wrong, String complaint)

@@ -1,0 +1,107 @@
+package dev.handoff.config;
+
+import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.events.spec.Monitor.StatusRange;
+import dev.handoff.events.spec.Monitor.Tls;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/** Reads the checks that have keys of their own: {@code http} and {@code process}. */
+final class CheckReader {
+
+  private static final Pattern STATUS = Pattern.compile("([0-9]{3})(?:-([0-9]{3}))?");
+
+  private final Problems problems;
+  private final Scalars scalars;
+
+  CheckReader(Problems problems) {
+    this.problems = problems;
+    this.scalars = new Scalars(problems);
+  }
+
+  /** The check {@code http}, a URL alone or a mapping; null if it is not there. */
+  Check.@Nullable Http http(Fields monitor) {
+    Node node = monitor.optional("http");
+    if (node == null) {
+      return null;
+    }
+    if (node instanceof ScalarNode) {
+      return new Check.Http(monitor.text("http"));
+    }
+    Fields fields = Fields.of(node, "http", problems);
+
+    Check.Http http =
+        new Check.Http(
+            fields.text("url"),
+            status(fields),
+            fields.optionalText("body"),
+            fields.optionalText("host"),
+            tls(fields));
+    fields.refuseUnknown();
+    return http;
+  }
+
+  private List<StatusRange> status(Fields fields) {
+    Node node = fields.optional("status");
+    if (node == null) {
+      return List.of();
+    }
+    List<Node> each =
+        node instanceof SequenceNode
+            ? fields.nonEmptyList(node, "status", "[200, 204]")
+            : List.of(node);
+    return each.stream().map(one -> range(scalars.argument(one, "a status of http"))).toList();
+  }
+
+  /** Returns 0-0 for a text of another form. The validator refuses that and quotes the text. */
+  private static StatusRange range(String text) {
+    Matcher matcher = STATUS.matcher(text);
+    if (!matcher.matches()) {
+      return new StatusRange(0, 0);
+    }
+    int from = Integer.parseInt(matcher.group(1));
+    return new StatusRange(
+        from, matcher.group(2) == null ? from : Integer.parseInt(matcher.group(2)));
+  }
+
+  private @Nullable Tls tls(Fields http) {
+    Node node = http.optional("tls");
+    if (node == null) {
+      return null;
+    }
+    Fields fields = Fields.of(node, "tls of http", problems);
+    Tls tls = new Tls(fields.bool("verify", true), fields.optionalText("server-name"));
+    fields.refuseUnknown();
+    return tls;
+  }
+
+  /** The check {@code process}; null if it is not there. */
+  @Nullable Check process(Fields monitor) {
+    Node node = monitor.optional("process");
+    if (node == null) {
+      return null;
+    }
+    Fields fields = Fields.of(node, "process", problems);
+    String file = fields.optionalText("pid-file");
+    String name = fields.optionalText("name");
+    Integer atLeast = fields.optionalInteger("at-least");
+    fields.refuseUnknown();
+    if (file != null && atLeast != null) {
+      problems.add(
+          fields.placeOf("at-least"),
+          "'at-least' of process with a pid-file, which names one process",
+          "'name' alone, to count the processes of that name");
+    }
+    if (file == null && name == null && fields.readable()) {
+      problems.add(fields.place(), "process has neither 'pid-file' nor 'name'", "one of them");
+    }
+    return file != null
+        ? new Check.PidFile(file, name)
+        : new Check.Processes(name == null ? "" : name, atLeast == null ? 1 : atLeast);
+  }
+}
