@@ -95,6 +95,38 @@ final class Groups {
     }
   }
 
+  /**
+   * Marks each overlay address that a service on another node may connect to. Pacemaker gives it
+   * only to the owner. Here every node has it, so such a connection never leaves its machine.
+   */
+  void reportOverlayAddresses() {
+    Map<Primitive, Named> kept = new LinkedHashMap<>();
+    for (Primitive member : layout.entries().stream().flatMap(Entry::primitives).toList()) {
+      if (names.of(member.id()) instanceof Named named) {
+        kept.put(member, named);
+      }
+    }
+    kept.forEach((address, home) -> {
+      if (ImportedAddresses.isAddress(address) && ImportedAddresses.isRoute(address)) {
+        kept.entrySet().stream()
+            .filter(other -> !ImportedAddresses.isAddress(other.getKey()))
+            .filter(service ->
+                !service.getValue().group().equals(home.group())
+                    || layout.everywhere().contains(service.getKey().id()))
+            .findFirst()
+            .ifPresent(service ->
+                remarks
+                    .about(address.id())
+                    .review(
+                        address.line(),
+                        address.id(),
+                        "every node has it on lo, so "
+                            + service.getKey().id()
+                            + " cannot reach it from another node: if a service must, remove 'loopback' and let a service of the group add the address"));
+      }
+    });
+  }
+
   private List<Field> fields(Primitive member, String name) throws MalformedConfigurationException {
     remarks.about(member.id());
     List<Field> fields =

@@ -4,13 +4,16 @@ import static dev.handoff.importer.draft.ImportedPrivateIps.IPV4;
 
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedPrivateIps;
+import dev.handoff.importer.draft.NodeInterface;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -33,11 +36,32 @@ final class ImportedAddresses {
 
   private final Conversion conversion;
   private final Remarks remarks;
+  private final Set<String> otherCards = new HashSet<>();
   private int placeholders;
 
   ImportedAddresses(Conversion conversion) {
     this.conversion = conversion;
     this.remarks = conversion.findings();
+    reportOtherCards();
+  }
+
+  /**
+   * Reads the configuration as it was, because the agent that names the card may be merged away.
+   */
+  private void reportOtherCards() {
+    NodeInterface shared = new NodeInterface();
+    for (Primitive address :
+        conversion.from().resources().stream().flatMap(Entry::primitives).toList()) {
+      Settings settings = address.parameters();
+      String card = settings.value("nic", settings.value("interface", "")).split(":", 2)[0];
+      if (isAddress(address) && !card.isEmpty() && ImportedPrivateIps.isNetworkCard(card)) {
+        String what = address.id() + " on " + Quoting.shortened(card);
+        if (!shared.compare(
+            "device", what, Set.of(card), address.line(), remarks.about(address.id()))) {
+          otherCards.add(address.id());
+        }
+      }
+    }
   }
 
   /** Returns whether a primitive is an address. */
@@ -90,6 +114,9 @@ final class ImportedAddresses {
           default -> privateIp(primitive, settings);
         };
     if (!fields.isEmpty()) {
+      if (otherCards.contains(primitive.id())) {
+        settings.takeFirst("nic", "interface");
+      }
       reportRest(settings);
       primitive.operations().forEach(op -> remarks.operationNotNeeded(primitive.id(), op.name()));
       reportOnFail(primitive, conversion.from().defaults().operations(), remarks);
@@ -187,7 +214,7 @@ final class ImportedAddresses {
     remarks.changed(
         primitive.line(),
         primitive.id() + " puts the address on the active node's interface",
-        "every node has it on lo, and the route points to the owner");
+        "every node has it on lo, and the route points to the owner: a program on a standby that connects to it reaches its own node");
     return fields;
   }
 

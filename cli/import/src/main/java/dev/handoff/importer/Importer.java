@@ -23,6 +23,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,18 @@ public final class Importer {
 
   /** Larger than any configuration. The CIB reader has the same limit. */
   private static final int MAX_BYTES = 8 << 20;
+
+  /** A line with a prompt. Group 1 is a statement in crm's own shell, group 2 a call of a tool. */
+  private static final Pattern PROMPT =
+      Pattern.compile(
+          "(?m)^(?:crm\\([^)\\n]*+\\)\\w*+# *+(.*)"
+              + "|(?:\\[[\\w.-]++@[^]\\n]++][#$]|[\\w.@-]++:[~/][^\\s#$]*+ ?[#$]|\\$)"
+              + "(?: ++(?:sudo )?(?:((?:pcs|crm) .*)|.*))?$)");
+
+  private static final Pattern SHOW_COMMAND =
+      Pattern.compile(
+          "(?m)^(?:sudo )?(?:pcs (?:resource )?config(?: show)?|pcs cluster cib|crm configure show"
+              + "|cibadmin (?:-Q|--query))(?: [-|].*)? *$");
 
   private final String file;
   private final String specName;
@@ -155,9 +168,13 @@ public final class Importer {
     }
   }
 
-  /** Removes colours and the messages that the tools print; line numbers stay the same. */
+  /** Removes colours, prompts and the messages that the tools print. Line numbers stay the same. */
   private static String withoutMessages(String text) {
-    return text.replaceAll("\\e\\[[0-9;]*m", "")
-        .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");
+    String plain =
+        text.replaceAll("\\e\\[[0-9;]*m", "")
+            .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");
+    // A command of pcs or crm stays, because it may configure something.
+    String commands = PROMPT.matcher(plain).replaceAll("$1$2");
+    return SHOW_COMMAND.matcher(commands).replaceAll("");
   }
 }

@@ -50,6 +50,7 @@ final class PacemakerImport {
     if (groups.byName().isEmpty()) {
       throw remarks.nothingToImport();
     }
+    groups.reportOverlayAddresses();
     remarks.about("");
     Map<String, List<Field>> nodes = new Nodes(conversion).byName(probes.byAttribute().keySet());
     List<Field> head = head(conversion, meta);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Forms that real tools print, and configurations that real clusters have. */
 final class CasesTest {
@@ -57,6 +58,11 @@ final class CasesTest {
           c4-deep-monitors.xml | 0 | parameters: OCF_CHECK_LEVEL: 10
           c4-deep-monitors.xml | 0 | monitor: {interval: 30s, timeout: 30s}
           c5-cloned-ping.xml | 0 | probes: pingd: type: ping hosts: ["10.0.0.1", "10.0.0.2"]
+          d1-bundle-crm.txt | 2 | # fill in: inner: it runs inside the bundle shop
+          d2-node-case.xml | 0 | {type: location, group: a, node: n2, score: 100}
+          d3-prompt-crm.txt | 0 | address: 10.4.0.8
+          d4-command-line-pcs.txt | 0 | address: 10.44.1.9
+          d6-two-cards-crm.txt | 1 | backup: # fill in: backup on eth1: it goes to another interface than front on eth0
           """)
   void givesTheExpectedSpec(String name, int losses, String part) {
     Imported imported = imported(name);
@@ -201,5 +207,66 @@ final class CasesTest {
 
     Samples.assertSpecContains(imported, part);
     assertTrue(imported.complete(), imported.spec());
+  }
+
+  @Test
+  void theResourceOfABundleIsLeftOutWithIt() {
+    assertFalse(imported("d1-bundle-crm.txt").spec().contains("apache"));
+    Imported declaredFirst =
+        Samples.imported(
+            "node n1\nbundle b podman image=x primitive web\n" + TWO.replace("node n1\n", ""));
+    assertFalse(declaredFirst.spec().contains("unit: web"), declaredFirst.spec());
+  }
+
+  @Test
+  void aBanNamesItsNodeInAnyCase() {
+    Samples.assertSpecContains(
+        Samples.imported(TWO.replace("node n2", "node LB-2") + "location away vip -inf: lb-2"),
+        "node: LB-2, score: -INFINITY}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[root@n1 ~]# crm configure show\n%s[root@n1 ~]# exit",
+        "admin@n1:/etc$ sudo crm configure show | cat\n%s",
+        "$ sudo crm configure show\n%s$",
+        "crm(live/n1)configure# show\n%scrm(live/n1)configure#"
+      })
+  void theLinesOfATerminalArePassedOver(String copied) {
+    assertEquals(Samples.imported(TWO), Samples.imported(copied.formatted(TWO)));
+  }
+
+  @Test
+  void aCommandThatConfiguresIsNotPassedOverWithItsPrompt() {
+    String location = "n1:~ # crm configure location home vip 50: n2";
+    Samples.assertSpecContains(Samples.imported(TWO + location), "node: n2, score: 50}");
+    assertTrue(
+        Samples.refusal("[root@n1 ~]# pcs resource create vip IPaddr2").contains("pcs commands"));
+  }
+
+  @Test
+  void anOverlayAddressIsMarkedIfAServiceCanRunOnAnotherNode() {
+    String overlay = TWO.replace("IPaddr2", "aws-vpc-move-ip routing_table=rtb-1");
+    String mark = "every node has it on lo, so ";
+
+    Samples.assertSpecContains(
+        imported("d5-overlay-crm.txt"), "# fill in: lock-ip: " + mark + "lock-copy");
+    Samples.assertSpecContains(
+        Samples.imported(overlay + "clone webs web\ncolocation c inf: vip webs"),
+        "# fill in: vip: " + mark + "web");
+    assertTrue(Samples.imported(overlay + "group g vip web").complete());
+  }
+
+  @Test
+  void anAddressOnASecondCardIsMarked() {
+    String both =
+        TWO.replace("10.0.0.5", "10.0.0.5 nic=ens5") + "primitive b IPaddr2 ip=10.0.0.6 nic=";
+
+    Imported two = Samples.imported(both + "ens6");
+
+    Samples.assertSpecContains(two, "# fill in: b on ens6: it goes to another interface");
+    assertFalse(two.remarks().toString().contains("not needed: b: nic"), two.remarks().toString());
+    assertTrue(Samples.imported(both + "ens5").complete());
   }
 }

@@ -106,7 +106,8 @@ class ImportDifferentialTest {
         "follower-of-blocked-primitive",
         "managed-member-of-unmanaged-group",
         "colocation-within-group",
-        "opt-in-location-behind-clone"
+        "opt-in-location-behind-clone",
+        "node-name-in-another-case"
       })
   void rareClustersAgree(String name) throws IOException {
     CrmSimulate.checkVersion();
@@ -188,9 +189,11 @@ class ImportDifferentialTest {
             .setErr(new PrintWriter(remarks))
             .execute("--cloud=AWS", file.toString());
     List<String> lost = remarks.toString().lines().filter(line -> line.contains(LOSS)).toList();
-    assertEquals(lost.isEmpty() ? 0 : 1, exit, name);
+    // A mark for review is not about placement, so it excuses no difference.
+    boolean unmarked = lost.isEmpty() && !remarks.toString().contains(": to review: ");
+    assertEquals(unmarked ? 0 : 1, exit, name);
     assertEquals(
-        lost.isEmpty(),
+        unmarked,
         spec.toString().lines().noneMatch(line -> line.strip().startsWith("# fill in:")),
         name);
     count(lost.stream().map(ImportDifferentialTest::reason), losses);

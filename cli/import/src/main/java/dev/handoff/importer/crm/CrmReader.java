@@ -104,6 +104,11 @@ public final class CrmReader {
         reader.statement(statement);
       }
     }
+    for (List<Word> statement : statements) {
+      if (statement.getFirst().is("bundle")) {
+        reader.leaveOutContent(statement);
+      }
+    }
     reader.holders.sort(Comparator.comparing(holder -> !holder.keyword().equals("group")));
     for (Holder holder : reader.holders) {
       reader.resolve(holder);
@@ -148,6 +153,20 @@ public final class CrmReader {
         }
         String id = words.size() > 1 ? " " + Texts.shortened(words.get(1).text()) : "";
         builder.unread(keyword.line(), name + id, why);
+      }
+    }
+  }
+
+  /** crm prints the resource of a bundle like any other, but it must not run on the machine. */
+  private void leaveOutContent(List<Word> bundle) throws MalformedConfigurationException {
+    for (int i = 2; i + 1 < bundle.size(); i++) {
+      if (bundle.get(i).is("primitive")
+          && builder.removeResource(bundle.get(i + 1).text()) instanceof Entry inner) {
+        builder.about("");
+        builder.unread(
+            inner.line(),
+            inner.id(),
+            "it runs inside the bundle " + Texts.shortened(bundle.get(1).text()));
       }
     }
   }

@@ -17,14 +17,17 @@ public record Field(String key, String yaml, List<Field> inner, @Nullable String
     inner = List.copyOf(inner);
   }
 
+  /** Creates a field whose value is one line of YAML. */
   public static Field of(String key, String yaml) {
     return new Field(key, yaml, List.of(), null);
   }
 
+  /** Creates a mapping. */
   public static Field of(String key, List<Field> inner) {
     return new Field(key, "", inner, null);
   }
 
+  /** Creates a mapping of mappings, in the order of the map. */
   public static Field of(String key, Map<String, List<Field>> byName) {
     return of(key, byName.entrySet().stream().map(e -> of(e.getKey(), e.getValue())).toList());
   }

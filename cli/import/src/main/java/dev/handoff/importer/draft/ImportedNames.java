@@ -40,6 +40,7 @@ public final class ImportedNames {
     return unique(sanitize(wanted, Formats.NAME, "[^A-Za-z0-9_-]"), taken);
   }
 
+  /** Records where an id is in the spec. The first call for an id counts. */
   public void put(String id, Named named) {
     byId.putIfAbsent(id, named);
   }
@@ -49,6 +50,7 @@ public final class ImportedNames {
     return byId.get(id);
   }
 
+  /** Allocates a unique name for a node, and reports it if it differs from the id. */
   public String declareNode(String id, int line) {
     Set<String> others = new HashSet<>(nodes.values());
     String name = unique(sanitize(id, Formats.NODE_NAME, "[^A-Za-z0-9._-]"), others);
@@ -57,6 +59,7 @@ public final class ImportedNames {
     return name;
   }
 
+  /** Returns the name of a node, or null if it is not declared. */
   public @Nullable String node(String id) {
     return nodes.get(id);
   }

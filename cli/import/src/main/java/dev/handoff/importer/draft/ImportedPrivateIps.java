@@ -85,6 +85,7 @@ public final class ImportedPrivateIps {
     return ((bits(parts[0]) ^ bits(ip)) >> (32 - Integer.parseInt(parts[1]))) == 0;
   }
 
+  /** Returns the 32 bits of a text that matches {@link #IPV4}. */
   public static long bits(String address) {
     long bits = 0;
     for (String octet : address.split("\\.", -1)) {

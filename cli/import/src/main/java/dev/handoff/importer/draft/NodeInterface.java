@@ -10,10 +10,11 @@ public final class NodeInterface {
   /** The first address and its interfaces, for each way to name an interface. */
   private final Map<String, Map.Entry<String, Set<String>>> first = new HashMap<>();
 
-  /** Compares the interfaces of an address on all nodes with those of the first address. */
-  public void compare(String kind, String address, Set<String> names, int line, Remarks remarks) {
+  /** Returns whether an address shares an interface with the first one, and reports it if not. */
+  public boolean compare(
+      String kind, String address, Set<String> names, int line, Remarks remarks) {
     if (names.isEmpty()) {
-      return;
+      return true;
     }
     Map.Entry<String, Set<String>> known = first.putIfAbsent(kind, Map.entry(address, names));
     if (known != null && Collections.disjoint(known.getValue(), names)) {
@@ -21,6 +22,8 @@ public final class NodeInterface {
           line,
           address,
           "it goes to another interface than " + known.getKey() + ": a node has only one here");
+      return false;
     }
+    return true;
   }
 }

@@ -25,6 +25,7 @@ public final class Quoting {
     return shortened(value);
   }
 
+  /** Returns the first 80 characters of a value, on one line. */
   public static String shortened(String value) {
     String line = oneLine(value);
     return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";

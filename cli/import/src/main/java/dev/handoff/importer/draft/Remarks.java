@@ -51,6 +51,7 @@ public final class Remarks {
     in(at.file()).add(kind, at.line(), what, why);
   }
 
+  /** Reports a line of the current file, or with line 0 the whole file. See {@link Remark}. */
   public void add(Kind kind, int line, String what, String why) {
     all.add(new Remark(kind, file, line, what, why, subject));
   }

@@ -61,6 +61,7 @@ public final class SpecWriter {
         .forEach(loss -> lines.add("  ".repeat(depth) + "# fill in: " + loss));
   }
 
+  /** Writes keys of the top level. */
   public void head(List<Field> fields) {
     fields.forEach(field -> field(0, "", field));
   }

@@ -40,14 +40,15 @@ public enum TargetCloud {
         Field.toFillIn("interface", networkInterface(node), "where addresses go on " + node));
   }
 
-  public String instance(String node) {
+  private String instance(String node) {
     return (this == AWS ? "i-FILL-IN-" : "ocid1.instance.FILL-IN-") + node;
   }
 
-  public String networkInterface(String node) {
+  private String networkInterface(String node) {
     return (this == AWS ? "eni-FILL-IN-" : "ocid1.vnic.FILL-IN-") + node;
   }
 
+  /** Returns a placeholder for the route table of an address. */
   public String routeTable(String address) {
     return (this == AWS ? "rtb-FILL-IN-" : "ocid1.routetable.FILL-IN-") + address;
   }

@@ -1,5 +1,7 @@
 package dev.handoff.importer.model;
 
+import dev.handoff.importer.model.ConfiguredConstraint.Location;
+import dev.handoff.importer.model.ConfiguredConstraint.Where;
 import dev.handoff.importer.model.Entry.Node;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
 import dev.handoff.importer.model.Settings.Setting;
@@ -127,8 +129,20 @@ public final class ConfigurationBuilder {
         List.copyOf(resources.values()),
         new Configuration.Defaults(
             of(Section.META), of(Section.OPERATIONS), of(Section.PROPERTIES)),
-        constraints,
+        constraints.stream().map(this::withDeclaredNode).toList(),
         unread);
+  }
+
+  /** Pacemaker compares node names without regard to case. */
+  private ConfiguredConstraint withDeclaredNode(ConfiguredConstraint constraint) {
+    if (constraint instanceof Location l
+        && l.where() instanceof Where.On(String node)
+        && !nodes.containsKey(node)) {
+      String declared =
+          nodes.keySet().stream().filter(node::equalsIgnoreCase).findFirst().orElse(node);
+      return new Location(l.id(), l.line(), l.resource(), new Where.On(declared), l.settings());
+    }
+    return constraint;
   }
 
   private Settings of(Section section) {

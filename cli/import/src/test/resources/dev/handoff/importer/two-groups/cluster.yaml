@@ -55,6 +55,7 @@ groups:
         runs: everywhere
         resource-stickiness: 0
       route:
+        # fill in: route: every node has it on lo, so db cannot reach it from another node: if a service must, remove 'loopback' and let a service of the group add the address
         type: route
         destination: 192.168.1.1/32
         tables: [rtb-0a, rtb-0b]
