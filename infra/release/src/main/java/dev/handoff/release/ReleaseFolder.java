@@ -53,8 +53,6 @@ public final class ReleaseFolder {
           folder.resolve("handoff-command-line.cdx.json"),
           Runtime.version(),
           System.getProperty("java.vendor"));
-      AptRepository.write(build, filesOfType("deb"), folder.resolve("apt"));
-      DnfRepository.write(build, filesOfType("rpm"), folder.resolve("dnf"));
     }
     StringBuilder checksums = new StringBuilder();
     for (Path file : BuildSteps.files(folder)) {

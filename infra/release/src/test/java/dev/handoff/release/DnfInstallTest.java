@@ -29,7 +29,7 @@ class DnfInstallTest extends InstalledCommandCase {
       }
       rpm.build();
     }
-    dnf("install", base.toString(), "handoff").orFail();
+    dnf("install", base.toString(), released("handoff-[0-9]*.rpm").toString()).orFail();
   }
 
   @Override
@@ -45,8 +45,8 @@ class DnfInstallTest extends InstalledCommandCase {
   }
 
   @Test
-  void repositoryHasTheBeaconWithItsDependencies() throws Exception {
-    String output = dnf("install", "handoff-beacon").said();
+  void theBeaconNamesItsDependencies() throws Exception {
+    String output = dnf("install", released("handoff-beacon-*.rpm").toString()).said();
 
     assertTrue(output.contains("nothing provides systemd needed by handoff-beacon"), output);
   }
@@ -57,8 +57,7 @@ class DnfInstallTest extends InstalledCommandCase {
     command.add(
         "mount -t proc proc \"$0/proc\" && LC_ALL=C.UTF-8 exec dnf --installroot \"$0\" \"$@\"");
     command.add(tree.root().toString());
-    command.add("--repofrompath=handoff," + Path.of("target/release/dnf").toAbsolutePath());
-    command.addAll(List.of("--repo=handoff", "--releasever=1", "--nogpgcheck", "--assumeyes"));
+    command.addAll(List.of("--disablerepo=*", "--releasever=1", "--nogpgcheck", "--assumeyes"));
     command.add("--setopt=diskspacecheck=false");
     command.addAll(List.of(arguments));
     return Programs.run(command);

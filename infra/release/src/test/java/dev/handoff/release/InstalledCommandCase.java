@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.packages.DebianTree;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -17,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * Installs the command from the release's repository into a clean tree without Java, and uses it
+ * Installs the command from the release's package into a clean tree without Java, and uses it
  * without privileges. The first test checks the installation, and the last one removes it.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -35,6 +39,13 @@ abstract class InstalledCommandCase {
   abstract String verify() throws Exception;
 
   abstract void remove() throws Exception;
+
+  /** Returns the release's file that matches a pattern. */
+  static Path released(String glob) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("target/release"), glob)) {
+      return files.iterator().next().toAbsolutePath();
+    }
+  }
 
   @BeforeAll
   void installsIntoCleanTree() throws Exception {

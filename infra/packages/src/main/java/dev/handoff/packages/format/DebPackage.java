@@ -1,21 +1,14 @@
 package dev.handoff.packages.format;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
-import org.apache.commons.compress.archivers.ar.ArArchiveInputStream;
 import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Writes a Debian package as deb(5) describes it. It needs no dpkg. */
 public final class DebPackage {
-
-  private static final String CONTROL = "control.tar.gz";
 
   private DebPackage() {}
 
@@ -44,7 +37,7 @@ public final class DebPackage {
       for (Path member :
           List.of(
               Files.writeString(work.resolve("debian-binary"), "2.0\n"),
-              Tarball.write("./", metadata, build.time(), work.resolve(CONTROL)),
+              Tarball.write("./", metadata, build.time(), work.resolve("control.tar.gz")),
               Tarball.write("./", contents, build.time(), work.resolve("data.tar.gz")))) {
         String name = member.getFileName().toString();
         long seconds = build.time().getEpochSecond();
@@ -80,20 +73,5 @@ public final class DebPackage {
       Files.writeString(work.resolve("conffiles"), configuration);
     }
     return new PackageContents().add("", work);
-  }
-
-  /** Reads the control file of a package that {@link #write} wrote. */
-  public static String control(Path deb) throws IOException {
-    try (ArArchiveInputStream ar = new ArArchiveInputStream(Files.newInputStream(deb))) {
-      ar.getNextEntry(); // The format's version comes first, then the control archive.
-      ar.getNextEntry();
-      TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(ar));
-      for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        if (entry.getName().equals("./control")) {
-          return new String(tar.readAllBytes(), UTF_8);
-        }
-      }
-    }
-    throw new IOException(deb + " has no control file");
   }
 }
