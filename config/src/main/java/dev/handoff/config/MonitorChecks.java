@@ -63,13 +63,17 @@ record MonitorChecks(ValueChecks values) {
     for (int i = 0; i < http.status().size(); i++) {
       status(status.element(i, at.what()), http.status().get(i));
     }
-    if (http.body() instanceof String body
-        && values.text(at.key("body"), body, Formats.ANY)
-        && Expressions.validate(body) instanceof String error) {
+    String body = http.body();
+    String error =
+        body != null && values.text(at.key("body"), body, Formats.ANY)
+            ? Expressions.validate(body)
+            : null;
+    if (error != null) {
       values.refuse(at.key("body"), error, Expressions.ALLOWED);
     }
     values.text(at.key("host").orCalled(at.what() + ": the host"), http.host(), Formats.HOST);
-    if (http.tls() instanceof Monitor.Tls tls) {
+    Monitor.Tls tls = http.tls();
+    if (tls != null) {
       Origin ofTls = at.key("tls", "tls of http").orCalled(at.what());
       values.text(ofTls.key("server-name"), tls.serverName(), Formats.SERVER_NAME);
       if (http.url().startsWith("http:")) {

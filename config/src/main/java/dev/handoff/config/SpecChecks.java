@@ -113,7 +113,8 @@ public final class SpecChecks {
         MIN_DURATION,
         Duration.ofMinutes(1));
     values.duration(at.key("timeout").orCalled("beat timeout"), beat.timeout(), MIN_DURATION, HOUR);
-    if (beat.link() instanceof LinkSpec link) {
+    LinkSpec link = beat.link();
+    if (link != null) {
       at = top.key("link", "link");
       values.port(at.key("port"), link.port());
       values.duration(at.key("interval"), link.interval(), MIN_LINK_INTERVAL, HOUR);

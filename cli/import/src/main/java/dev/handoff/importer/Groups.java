@@ -102,7 +102,8 @@ final class Groups {
   void reportOverlayAddresses() {
     Map<Primitive, Named> kept = new LinkedHashMap<>();
     for (Primitive member : layout.entries().stream().flatMap(Entry::primitives).toList()) {
-      if (names.of(member.id()) instanceof Named named) {
+      Named named = names.of(member.id());
+      if (named != null) {
         kept.put(member, named);
       }
     }

@@ -160,8 +160,9 @@ public final class CrmReader {
   /** crm prints the resource of a bundle like any other, but it must not run on the machine. */
   private void leaveOutContent(List<Word> bundle) throws MalformedConfigurationException {
     for (int i = 2; i + 1 < bundle.size(); i++) {
-      if (bundle.get(i).is("primitive")
-          && builder.removeResource(bundle.get(i + 1).text()) instanceof Entry inner) {
+      Entry inner =
+          bundle.get(i).is("primitive") ? builder.removeResource(bundle.get(i + 1).text()) : null;
+      if (inner != null) {
         builder.about("");
         builder.unread(
             inner.line(),

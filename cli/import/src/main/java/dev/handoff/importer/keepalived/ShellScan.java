@@ -191,11 +191,11 @@ final class ShellScan {
     boolean shell = words.size() > 1 && command.program().matches("(ba|da)?sh");
     List<String> call = sources || shell ? words.subList(1, words.size()) : words;
     boolean mayOpen = opened < MAX_SCRIPTS && !command.writesFile();
+    Source script = mayOpen ? script(call.getFirst(), command.file(), sources || shell) : null;
     if (mayOpen && shell && call.size() == 2 && call.getFirst().equals("-c")) {
       opened++;
       scan(command.file(), command.line(), call.getLast(), Scope.of(List.of()));
-    } else if (mayOpen
-        && script(call.getFirst(), command.file(), sources || shell) instanceof Source script) {
+    } else if (script != null) {
       opened++;
       scripts.add(script.name());
       scan(script.name(), 1, script.text(), sources ? scope : Scope.of(call));

@@ -44,6 +44,7 @@ final class ShellText {
   record Line(int number, List<String> words, List<String> outputs) {}
 
   private final String text;
+  private final Matcher token;
   private final List<Line> lines = new ArrayList<>();
   private int at;
   private int line = 1;
@@ -53,6 +54,7 @@ final class ShellText {
 
   ShellText(String text) {
     this.text = text;
+    token = BLANK.matcher(text);
     commands('\0');
     if (at < text.length()) {
       giveUp(line);
@@ -86,12 +88,12 @@ final class ShellText {
     }
     List<Line> pipeline = new ArrayList<>(List.of(emptyLine()));
     while (at < text.length() && text.charAt(at) != end) {
-      if (take(BLANK) != null || take(DESCRIPTOR) != null || take(ARITHMETIC) != null) {
+      if (take(BLANK) || take(DESCRIPTOR) || take(ARITHMETIC)) {
         continue;
       }
-      if (take(SEPARATOR) instanceof Matcher separator) {
+      if (take(SEPARATOR)) {
         finish(pipeline);
-        if (separator.group().equals("\n")) {
+        if (token.group().equals("\n")) {
           skipHereDocument();
         }
       } else if (take('|')) {
@@ -120,20 +122,19 @@ final class ShellText {
       pipeline.add(new Line(line, new ArrayList<>(), pipeline.removeLast().outputs()));
     }
     Line command = pipeline.getLast();
-    if (take(DEFINITION) instanceof Matcher function) {
+    if (take(DEFINITION)) {
       lines.add(
           new Line(
-              line,
-              List.of(FUNCTION, function.group(function.group(1) == null ? 2 : 1)),
-              List.of()));
+              line, List.of(FUNCTION, token.group(token.group(1) == null ? 2 : 1)), List.of()));
       command.words().clear();
-    } else if (take(ARRAY) instanceof Matcher array) {
-      command.words().add(array.group(1) + "=" + UNKNOWN);
-    } else if (take(HERE_DOCUMENT) instanceof Matcher document) {
-      hereDocumentEnd = document.group(1);
-    } else if (take(REDIRECTION) instanceof Matcher redirection) {
+    } else if (take(ARRAY)) {
+      command.words().add(token.group(1) + "=" + UNKNOWN);
+    } else if (take(HERE_DOCUMENT)) {
+      hereDocumentEnd = token.group(1);
+    } else if (take(REDIRECTION)) {
+      boolean output = token.group(1).startsWith(">");
       String target = word(end);
-      if (redirection.group(1).startsWith(">") && !target.isEmpty()) {
+      if (output && !target.isEmpty()) {
         command.outputs().add(target);
       }
     } else {
@@ -150,15 +151,14 @@ final class ShellText {
       if (take('"')) {
         quoted = !quoted;
       } else if (!quoted && text.charAt(at) == '\'') {
-        Matcher literal = take(SINGLE_QUOTED);
-        if (literal == null) {
+        if (!take(SINGLE_QUOTED)) {
           giveUp(opened);
         } else {
-          word.append(literal.group(1));
+          word.append(token.group(1));
         }
-      } else if (take(VARIABLE) instanceof Matcher variable) {
-        word.append("${").append(variable.group(variable.group(1) == null ? 2 : 1)).append('}');
-      } else if (take(ARITHMETIC) != null || take(EXPANSION) != null || substitution()) {
+      } else if (take(VARIABLE)) {
+        word.append("${").append(token.group(token.group(1) == null ? 2 : 1)).append('}');
+      } else if (take(ARITHMETIC) || take(EXPANSION) || substitution()) {
         word.append(UNKNOWN);
       } else {
         word.append(character(quoted));
@@ -228,13 +228,13 @@ final class ShellText {
     return found;
   }
 
-  private @Nullable Matcher take(Pattern pattern) {
-    Matcher matcher = pattern.matcher(text).region(at, text.length());
-    if (!matcher.lookingAt()) {
-      return null;
+  /** Reads on if the text continues with a pattern. {@link #token} then has its groups. */
+  private boolean take(Pattern pattern) {
+    boolean found = token.usePattern(pattern).region(at, text.length()).lookingAt();
+    if (found) {
+      advanceTo(token.end());
     }
-    advanceTo(matcher.end());
-    return matcher;
+    return found;
   }
 
   private void advanceTo(int index) {
