@@ -77,8 +77,8 @@ controller/handover/HandoverStart:
     was: "moves.add(c.now());"
     becomes: ""
   - name: gives a stop no time
-    was: "c.deadline(c.group().stopTime())"
-    becomes: "c.deadline(Duration.ZERO)"
+    was: "c.stopDeadline(now)"
+    becomes: "c.now()"
   - name: counts a return to the former owner as a move
     was: "&& !to.equals(former)"
     becomes: ""
@@ -93,11 +93,11 @@ controller/handover/HandoverStart:
     becomes: ""
 controller/handover/Holders:
   - name: does not notice a restore
-    was: "if (unknown > 0) {"
+    was: "if (unknownEpoch > 0) {"
     becomes: "if (false) {"
   - name: accepts a start order that the record has not given
-    was: "(start && !expected ? 0 : 1)"
-    becomes: "1"
+    was: "&& !given);"
+    becomes: "&& false);"
   - name: ignores a node that runs the group without an order
     was: "unseen && report.runsGroup()"
     becomes: "false"
@@ -105,11 +105,11 @@ controller/handover/Holders:
     was: "rebooted || report.epoch() > holder.epoch()"
     becomes: "rebooted || report.epoch() >= holder.epoch()"
   - name: clears a node whose start order is still stored
-    was: "revoked && !leased"
-    becomes: "!leased"
+    was: "isRevoked(c, node, holder) && "
+    becomes: ""
   - name: link - does not wait for the release
-    was: "revoked && !leased"
-    becomes: "revoked"
+    was: " && !mayStillServe(c, node)"
+    becomes: ""
   - name: trusts a failure under a partial order
     was: " && !holder.partial()"
     becomes: ""
@@ -125,6 +125,28 @@ controller/handover/Holders:
   - name: trusts the group's report although services still run
     was: "onlyUnmanaged) && !runsGroup()"
     becomes: "onlyUnmanaged)"
+  - name: powers a node off on its peers' word
+    was: "silent.isOnlyAccused() ? STOPPED : UNCLEAN"
+    becomes: "UNCLEAN"
+  - name: plans - relies on an isolation that the node has not confirmed
+    was: "&& !record.plansOf(node).isolates();"
+    becomes: "&& false;"
+controller/record/ClusterRecord:
+  - name: plans - judges a node by the times of the newest spec
+    was: "former == null ? spec.beat() : former.slowerOf(spec.beat())"
+    becomes: "spec.beat()"
+controller/decision/PendingProbes:
+  - name: plans - starts a new service while a dropped one may run
+    was: "LivenessVerdict verdict) {\n    return record.node(node).mayRunDropped()"
+    becomes: "LivenessVerdict verdict) {\n    if (true) return false;\n    return record.node(node).mayRunDropped()"
+controller/liveness/ImpossibleEpochs:
+  - name: believes any epoch
+    was: "MAX_LEAD = 1_000_000;"
+    becomes: "MAX_LEAD = Long.MAX_VALUE;"
+controller/decision/LinkPeers:
+  - name: link - a node that has shut down still has to promise
+    was: " && record.node(name).presence() != NodeRecord.Presence.LEFT"
+    becomes: ""
 controller/record/Assignment:
   - name: the epoch does not grow
     was: "Math::max) + 1;"
@@ -193,7 +215,7 @@ controller/liveness/Liveness:
     was: "&& missed.sequence() == accused.sequence();"
     becomes: ";"
   - name: two looks at once are enough to call a node silent
-    was: "&& evidence.sinceFirstLook().compareTo(apart) >= 0;"
+    was: "&& evidence.sinceFirstRead().compareTo(apart) >= 0;"
     becomes: ";"
   - name: two looks a beat apart are enough where no watcher has measured anything
     was: "confirmationTime(spec).plus(delay)"

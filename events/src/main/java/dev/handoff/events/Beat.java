@@ -6,6 +6,7 @@ import dev.handoff.events.spec.SortedCopy;
 import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +76,11 @@ public record Beat(
   /** How many characters a boot id and the name and value of an attribute may have. */
   public static final int MAX_LENGTH = 256;
 
+  private static final Instant MAX_SENT = Instant.parse("9999-01-01T00:00:00Z");
+  private static final Duration MAX_UPTIME = Duration.ofDays(36_500);
+
   /**
-   * Checks the bounds.
+   * Checks the bounds, and clips the times to the years 1970 to 9999, and to a century of uptime.
    *
    * @throws IllegalArgumentException if something is too large
    */
@@ -90,6 +94,9 @@ public record Beat(
       checkSize("characters of an attribute's name", name.length(), MAX_LENGTH);
       checkSize("characters of an attribute's value", value.length(), MAX_LENGTH);
     });
+    // An age of millions of years would overflow where an alert prints it.
+    sent = sent.isBefore(Instant.EPOCH) ? Instant.EPOCH : sent.isAfter(MAX_SENT) ? MAX_SENT : sent;
+    uptime = uptime.isNegative() ? Duration.ZERO : Collections.min(List.of(uptime, MAX_UPTIME));
     cluster = PlainText.line(cluster, MAX_LENGTH);
     node = PlainText.line(node, MAX_LENGTH);
     planVersion = PlainText.line(planVersion, MAX_LENGTH);

@@ -11,7 +11,7 @@ import java.util.List;
  * What a node needs to know of the spec: what it may have to run, how it is watched, and whom to
  * watch. Fetched when its version changes.
  *
- * @param version a digest of the content
+ * @param version changes with the content, and with each spec that is applied
  * @param options the non-default cluster options
  * @param watch up to two peers whose beats this node reads at each beat of its own
  */

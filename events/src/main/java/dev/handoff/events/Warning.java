@@ -33,6 +33,7 @@ public record Warning(
     FAILSAFE,
     LINK_DOWN,
     ADDRESS_CONTESTED,
+    DECISION_LOOP,
     MAINTENANCE,
     MAINTENANCE_ENDING,
     STANDBY,
@@ -59,6 +60,7 @@ public record Warning(
       case LINK_DOWN -> "the peer link is down";
       case GROUP_DOWN -> group + " is still not running";
       case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
+      case DECISION_LOOP -> "the controller does not come to a decision";
       case MAINTENANCE -> "maintenance is still on";
       case MAINTENANCE_ENDING -> "maintenance ends soon";
       case STANDBY -> node + " is still on standby";

@@ -203,6 +203,7 @@ public final class BeaconProcess {
       case Action.RenewLease a -> lifetimes.renewLease(a);
       case Action.SaveLease a -> killTimer.save(a);
       case Action.KillServices a -> killTimer.kill(a);
+      case Action.SavePlan a -> plans.save(a.plan());
       case Action.Remember a -> remember(a);
       case Action.Reboot a -> Background.run(() -> reboot(a));
       case Action.Log a -> log.atLevel(level(a)).log(a.text());

@@ -54,7 +54,6 @@ final class PlanLoader {
       Plan plan = transport.plan(action.version());
       String planError = planError(plan);
       if (planError == null) {
-        keep(plan);
         arrived(plan);
       } else {
         events.accept(new Event.PlanRefused(plan.version(), planError));
@@ -103,7 +102,7 @@ final class PlanLoader {
     }
   }
 
-  private void keep(Plan plan) {
+  void save(Plan plan) {
     try {
       state.savePlan(plan);
     } catch (IOException e) {

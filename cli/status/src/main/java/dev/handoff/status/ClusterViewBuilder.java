@@ -114,6 +114,7 @@ final class ClusterViewBuilder {
           CANNOT_START,
           FAILURE_NOT_HANDLED,
           ADDRESS_CONTESTED,
+          DECISION_LOOP,
           FAILSAFE,
           LINK_DOWN ->
           true;

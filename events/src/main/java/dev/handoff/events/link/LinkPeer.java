@@ -1,5 +1,6 @@
 package dev.handoff.events.link;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,18 @@ import org.jspecify.annotations.Nullable;
  * @param boot the boot that published the endpoint; empty: unknown
  * @param endpoint null: the node has published none
  * @param lost the node's last beat if the controller has declared it lost. It gets no promise then
+ * @param timeout the longest beat timeout that a lost node may follow; null: it is not lost
  */
 public record LinkPeer(
-    String node, String boot, @Nullable LinkEndpoint endpoint, @Nullable BeatId lost) {}
+    String node,
+    String boot,
+    @Nullable LinkEndpoint endpoint,
+    @Nullable BeatId lost,
+    @Nullable Duration timeout) {
+
+  /** Creates a peer that follows the same beat timeout as the node that gets the orders. */
+  public LinkPeer(
+      String node, String boot, @Nullable LinkEndpoint endpoint, @Nullable BeatId lost) {
+    this(node, boot, endpoint, lost, null);
+  }
+}

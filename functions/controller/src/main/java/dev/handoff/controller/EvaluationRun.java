@@ -5,7 +5,6 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.liveness.StaleBeats;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
@@ -13,6 +12,7 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.Fleet.Losses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.warning.Warnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class EvaluationRun {
   private final OutboxFlush flush;
   private final long start;
 
-  private final Map<String, NodeReading> firstLook = new HashMap<>();
+  private final Map<String, NodeReading> firstRead = new HashMap<>();
   private final CloudCalls cloud;
   private final List<String> problems = new ArrayList<>();
 
@@ -82,11 +82,14 @@ final class EvaluationRun {
     }
     lastReadAt = ports.time().nanos();
     Map<String, NodeReading> readings =
-        StaleBeats.asMalformed(record, ports.channel().read(record.spec()));
-    look(record, readings);
+        Evidence.credible(record, ports.channel().read(record.spec()));
+    keepFirstRead(record, readings);
     boolean locatedAll = cloud.locate(record);
     Decision decision = decide(record, readings);
     ClusterRecord next = decision.next().delivered(relay.delivered());
+    if (rounds == MAX_ROUNDS - 1 && decision.progressed()) {
+      next = Warnings.looped(next, decision.steps().toString(), ports.time().now());
+    }
 
     long version = found.version();
     boolean changed = !next.equals(record);
@@ -120,7 +123,7 @@ final class EvaluationRun {
     Snapshot snapshot =
         cloud.snapshot(
             new Evidence(
-                record, readings, firstLook, sinceFirstLook(lastReadAt), ports.time().now()));
+                record, readings, firstRead, sinceFirstRead(lastReadAt), ports.time().now()));
     relay.observe(snapshot);
     Decision decision = Controller.decide(snapshot);
     if (!decision.losesNodes(record)) {
@@ -135,10 +138,10 @@ final class EvaluationRun {
     }
   }
 
-  private void look(ClusterRecord record, Map<String, NodeReading> readings) {
+  private void keepFirstRead(ClusterRecord record, Map<String, NodeReading> readings) {
     if (firstRecord == null || isOutOfDate(firstRecord, record)) {
       firstReadAt = ports.time().nanos();
-      firstLook.putAll(readings);
+      firstRead.putAll(readings);
       firstRecord = record;
     }
   }
@@ -148,14 +151,14 @@ final class EvaluationRun {
    * missing again, that proves no continuous silence: a delayed destroy may have deleted it.
    */
   private boolean isOutOfDate(ClusterRecord then, ClusterRecord record) {
-    return firstLook.entrySet().stream()
+    return firstRead.entrySet().stream()
         .filter(entry -> entry.getValue() instanceof NodeReading.NotHeard)
         .map(Map.Entry::getKey)
         .anyMatch(
             node -> !Objects.equals(record.node(node).lastBeat(), then.node(node).lastBeat()));
   }
 
-  private Duration sinceFirstLook(long nanos) {
+  private Duration sinceFirstRead(long nanos) {
     return Duration.ofNanos(Math.max(0, nanos - firstReadAt));
   }
 
@@ -186,7 +189,7 @@ final class EvaluationRun {
     if (decision.progressed()) {
       return true;
     }
-    Duration wait = decision.lookAgain(sinceFirstLook(ports.time().nanos())).orElse(maxWait);
+    Duration wait = decision.recheckDelay(sinceFirstRead(ports.time().nanos())).orElse(maxWait);
     if (wait.compareTo(maxWait) >= 0 || spent.plus(wait).compareTo(budget) > 0) {
       return false;
     }
@@ -201,7 +204,7 @@ final class EvaluationRun {
    * scheduled one can detect the silence, so it waits as long as the confirmation takes.
    */
   private Duration maxWait(Decision decision) {
-    Duration look = decision.suspectRecheckTime().plus(Duration.ofSeconds(1));
-    return trigger == Trigger.SCHEDULE && look.compareTo(MAX_WAIT) > 0 ? look : MAX_WAIT;
+    Duration recheck = decision.suspectRecheckTime().plus(Duration.ofSeconds(1));
+    return trigger == Trigger.SCHEDULE && recheck.compareTo(MAX_WAIT) > 0 ? recheck : MAX_WAIT;
   }
 }

@@ -112,7 +112,7 @@ public final class Operator {
   /** Returns null if another writer committed first. */
   private @Nullable Reply applyCommand(
       String cluster, Reading.Found found, OperatorCommand command, @Nullable String by) {
-    return switch (Operations.rule(evidence(found.record()), command, by)) {
+    return switch (Operations.decide(evidence(found.record()), command, by)) {
       case OperationResult.Refused refused -> new Reply.Refused(refused.why());
       case OperationResult.Unchanged already ->
           replyToDuplicate(cluster, found.record(), already.message());

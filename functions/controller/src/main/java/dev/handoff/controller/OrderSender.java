@@ -6,6 +6,7 @@ import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.NodeChannel.Sent;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -54,7 +55,9 @@ final class OrderSender {
       List<LinkPeer> peers = LinkPeers.of(record, node.name(), readings, stored);
       if (reading instanceof NodeReading.Heard(Beat beat, _)) {
         String plan = publishPlan(record, node, beat);
-        Orders wanted = NodeOrders.of(record, version, node.name(), beat.boot(), plan);
+        Orders wanted =
+            NodeOrders.withoutDropped(
+                record, beat, NodeOrders.of(record, version, node.name(), beat.boot(), plan));
         replace(
             record.spec(),
             node,
@@ -71,7 +74,8 @@ final class OrderSender {
   /** Returns the plan's version. Each evaluation publishes it until the node reports it. */
   private String publishPlan(ClusterRecord record, NodeSpec node, Beat beat) {
     ClusterSpec seen = NodeOrders.seenBy(record, node.name(), beat.boot());
-    Plan plan = plans.plan(seen, node, peer -> channel.key(seen, peer));
+    Plan content = plans.plan(seen, node, peer -> channel.key(seen, peer));
+    Plan plan = content.versioned(PlanVersions.of(record, content.version()));
     if (!plan.version().equals(beat.planVersion())
         && !plan.version().equals(published.get(node.name()))
         && succeeded(node, channel.publish(record.spec(), node, plan))) {

@@ -50,6 +50,7 @@ class FaultTableTest {
       | a service dies in a forgotten maintenance | warning `failure-not-handled`; it is restarted when maintenance ends | `UnattendedFailuresTest` |
       | something else keeps taking the address | it is moved back each time; warning `address-contested` | `WarningsTest` |
       | a check cannot be made | nothing moves; warning `check-unavailable` | `WarningsTest` |
+      | a node misses or refuses a new spec | it is judged by its former plan, and what the spec drops is waited for | `SpecChangeTest` |
       | the peer link is cut, one-way, lossy, slow, replayed or forged | nothing moves; warning `link-down` if it stays down | `PeerLinkTest` |
       | with a link, the owner dies | the address moves after two link timeouts; with `isolation`, services start after `beat.timeout` | `PeerLinkTest` |
       | with a link, the owner or every node loses the store | the owner keeps serving; warning `failsafe` if the controller can run | `PeerLinkTest` |

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MoveCauseTest {
   @Test
   void aLostGatewayIsNamedWithItsValue() {
-    assertEquals("gateway is 0 on node-a", cause(Mailed.PROBE_AS_CAUSE.cluster()));
+    assertEquals("gateway is 0 on node-a", cause(AlertScenario.PROBE_AS_CAUSE.cluster()));
   }
 
   @Test
@@ -22,7 +22,7 @@ class MoveCauseTest {
         List.of(
             new ClusterEvent.ProbeChanged("node-a", "gateway", null, "0"),
             new ClusterEvent.ProbeChanged("node-a", "gateway", "0", "1000")),
-        Mailed.PROBE_AS_CAUSE.cluster().events(ClusterEvent.ProbeChanged.class));
+        AlertScenario.PROBE_AS_CAUSE.cluster().events(ClusterEvent.ProbeChanged.class));
   }
 
   @Test

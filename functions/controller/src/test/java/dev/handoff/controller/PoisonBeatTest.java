@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
@@ -31,6 +32,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a node writes under its own key, the cluster keeps working and sizes stay bounded. */
 @Sampled
@@ -74,6 +77,28 @@ class PoisonBeatTest {
 
     assertEquals("node-b", cluster.owner());
     assertEquals(List.of(), cluster.record().outbox(), "people were told");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {Long.MAX_VALUE, Long.MAX_VALUE - 1, 1_000_002, -1})
+  void beatWithAnImpossibleEpochChangesNothing(long impossible) {
+    Assignment before = cluster.group();
+    poison(
+        "node-b", beat("node-b", State.STOPPED).replace("\"epoch\":1", "\"epoch\":" + impossible));
+
+    evaluated(Trigger.BEAT);
+
+    assertEquals(before, cluster.group());
+  }
+
+  @Test
+  void alertAboutANodeWithTheEarliestTimestampIsDelivered() {
+    String earliest = "-1000000000-01-01T00:00:00Z";
+    poison("node-a", beat("node-a", State.RUNNING).replace(TestCluster.NOON.toString(), earliest));
+
+    evaluated(Trigger.BEAT);
+
+    assertEquals(List.of(), cluster.record().outbox());
   }
 
   @Test

@@ -186,6 +186,19 @@ class RestoreTest {
     assertEquals(List.of(), testCluster.group().awaitingProbes());
   }
 
+  @Test
+  void specThatARestoreUndoesHasToBeConfirmedLikeANewOne() {
+    testCluster.apply(Specs.twoNodes().fence(Fencing.STOP).spec());
+    testCluster.advance(3);
+    long undone = testCluster.record().specNumber();
+    restore();
+
+    testCluster.evaluate();
+
+    assertTrue(testCluster.record().specNumber() > undone);
+    assertTrue(testCluster.record().node("node-a").mayRunDropped());
+  }
+
   private void restore() {
     String cluster = testCluster.spec.cluster();
     Reading.Found found = (Reading.Found) testCluster.store.read(cluster);

@@ -82,7 +82,7 @@ class ServingTest {
 
   @Test
   void anEvaluationReportsAPartialStartAsDown() {
-    var outcome = (Outcome.Evaluated) Mailed.PARTIAL_START.cluster().evaluate();
+    var outcome = (Outcome.Evaluated) AlertScenario.PARTIAL_START.cluster().evaluate();
     assertEquals(
         1,
         outcome.record().spec().groups().stream()
@@ -94,7 +94,7 @@ class ServingTest {
   @Test
   void aPartialStartResolvesNoIncident() {
     List<String> resolves =
-        Mailed.PARTIAL_START.advance().stream()
+        AlertScenario.PARTIAL_START.advance().stream()
             .map(alert -> alert.attributes().getOrDefault("resolves", ""))
             .distinct()
             .toList();

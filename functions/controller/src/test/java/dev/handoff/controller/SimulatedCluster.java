@@ -19,7 +19,7 @@ public final class SimulatedCluster {
   /** Returns the cluster after the scene of a golden mail, such as {@code partial-start}. */
   public static SimulatedCluster after(String scene) {
     return new SimulatedCluster(
-        Mailed.valueOf(scene.toUpperCase(Locale.ROOT).replace('-', '_')).cluster());
+        AlertScenario.valueOf(scene.toUpperCase(Locale.ROOT).replace('-', '_')).cluster());
   }
 
   /** Names every row of docs/reference/faults.md. */

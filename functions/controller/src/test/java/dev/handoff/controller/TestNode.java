@@ -35,6 +35,7 @@ final class TestNode {
   private final Map<String, String> attributes = new TreeMap<>();
   private final Map<String, ResourceReport> reported = new TreeMap<>();
   private String boot = "boot-1";
+  private String planVersion = "";
   private long sequence;
   private boolean alive = true;
   private boolean startsFail;
@@ -76,7 +77,7 @@ final class TestNode {
             cluster.time.now(),
             urgent,
             leaving,
-            "",
+            planVersion,
             reports(),
             resources(),
             attributes,
@@ -129,6 +130,9 @@ final class TestNode {
     Optional<Orders> orders = cluster.channel.orders(cluster.spec, node);
     if (ignoresOrders || orders.isEmpty() || !orders.get().boot().equals(boot)) {
       return;
+    }
+    if (!knowsNoPlan) {
+      planVersion = orders.get().planVersion();
     }
     for (Order order : orders.get().orders()) {
       aftermaths

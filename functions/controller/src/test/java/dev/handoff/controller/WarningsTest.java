@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
@@ -125,6 +128,40 @@ class WarningsTest {
     cluster.after(Duration.ofMinutes(30));
 
     assertEquals(List.of(Kind.ADDRESS_CONTESTED), cleared());
+  }
+
+  @Test
+  void evaluationThatReachesItsLimitOfRoundsIsReportedOnce() {
+    ClusterRecord stuck =
+        cluster.record().withNode("node-a", cluster.record().node("node-a").withStandby(true));
+    ClusterStore losesHandovers =
+        new MemoryClusterStore() {
+          @Override
+          public Commit commit(String name, long version, ClusterRecord next) {
+            return super.commit(name, version, next.withGroups(stuck.groups()));
+          }
+        };
+    losesHandovers.commit(cluster.spec.cluster(), 0, stuck);
+    Evaluation evaluation =
+        new Evaluation(
+            new Ports(
+                losesHandovers,
+                cluster.channel,
+                cluster.addresses,
+                cluster.journal,
+                cluster.notifier,
+                cluster.fence,
+                cluster.fleet,
+                cluster.time));
+
+    evaluation.run(cluster.spec.cluster(), Trigger.BEAT);
+    evaluation.run(cluster.spec.cluster(), Trigger.BEAT);
+
+    assertEquals(
+        1,
+        cluster.notifier.delivered().stream()
+            .filter(m -> m.alert().subject().contains("does not come to a decision"))
+            .count());
   }
 
   @Test

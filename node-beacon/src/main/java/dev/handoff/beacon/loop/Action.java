@@ -98,6 +98,9 @@ public sealed interface Action {
     }
   }
 
+  /** Save the plan for the next start of the beacon, before the next {@link Publish} starts. */
+  record SavePlan(Plan plan) implements Action {}
+
   /** Reboot the machine at once, without asking anything to stop. */
   record Reboot(String why) implements Action {}
 

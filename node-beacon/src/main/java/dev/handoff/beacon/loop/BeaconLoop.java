@@ -295,6 +295,9 @@ public final class BeaconLoop {
     peers.skipQuiet(link);
     peers.advance(nowNanos, out);
     plans.advance(nowNanos, out);
+    if (!registry.isRetiring()) {
+      plans.save(out);
+    }
     registry.rememberFailures(out);
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet();

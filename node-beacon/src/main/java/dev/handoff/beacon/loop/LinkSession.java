@@ -6,6 +6,7 @@ import dev.handoff.events.link.LinkMessage.Mode;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.link.LinkReport.State;
+import java.time.Duration;
 import java.util.Objects;
 
 /** The link to one peer. All times are this node's own. */
@@ -23,9 +24,6 @@ final class LinkSession {
 
   /** When the newest promise to the peer began. An earlier beacon may have made one just now. */
   private long promiseGivenNanos;
-
-  /** The longest beat timeout since the peer was last quiet. It may not know of a shorter one. */
-  private long promiseLengthNanos;
 
   /** Since when the lost peer's last beat is known to exist. */
   private long lostBeatKnownNanos;
@@ -116,8 +114,9 @@ final class LinkSession {
             : Nanos.after(
                 Math.max(downReportedNanos, Nanos.after(receivedAtNanos, linkTimeoutNanos)),
                 linkTimeoutNanos);
-    promiseLengthNanos =
-        isQuiet() ? beatTimeoutNanos : Math.max(promiseLengthNanos, beatTimeoutNanos);
+    // The lost peer may follow a former plan, and so rely on a longer promise than this node's.
+    Duration theirs = peer.timeout();
+    long promiseLengthNanos = Math.max(beatTimeoutNanos, theirs == null ? 0 : Nanos.of(theirs));
     long releasedAtNanos =
         peer.lost() == null
             ? Nanos.NEVER

@@ -19,6 +19,7 @@ final class PlanKeeper {
   private @Nullable Plan held;
   private @Nullable String wanted;
   private boolean fetching;
+  private boolean unsaved;
   private long nextFetchNanos;
 
   /** Why the newest plan was refused; null: it was not. */
@@ -64,13 +65,27 @@ final class PlanKeeper {
               .formatted(plan.node(), plan.cluster(), self.node(), self.cluster()));
       return false;
     }
-    if (plan.version().equals(version())) {
+    // A slow fetch may bring an earlier plan after the one that the orders name. The controller may
+    // have seen that one confirmed, and judges the node by it.
+    if (plan.version().equals(version()) || version().equals(wanted)) {
       return false;
     }
     held = plan;
+    unsaved = true;
     refusal = null;
     logged = "";
     return true;
+  }
+
+  /**
+   * Saves the plan if it is new. Call this only once the services that it drops are down: a beacon
+   * that restarted with this plan would not know them, and leave them running.
+   */
+  void save(Outbox out) {
+    if (unsaved && held != null) {
+      unsaved = false;
+      out.add(new Action.SavePlan(held));
+    }
   }
 
   /**

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ServiceRegistry {
 
   private static final Group.Desired RETIRING =
-      new Group.Desired(TargetState.DOWN, true, false, List.of());
+      new Group.Desired(TargetState.FORCED_DOWN, true, false, List.of());
 
   private SequencedMap<String, ServiceMachine> machines = new LinkedHashMap<>();
   private final List<Group> groups = new ArrayList<>();
@@ -152,9 +152,15 @@ final class ServiceRegistry {
     }
   }
 
+  /** Returns whether a service of an earlier plan is not down yet. */
+  boolean isRetiring() {
+    return !retired.isEmpty();
+  }
+
+  /** Includes the retired services: the controller starts no new service until they are down. */
   List<ResourceReport> resourceReports() {
-    List<ResourceReport> reports = new ArrayList<>(machines.size());
-    for (ServiceMachine machine : machines.values()) {
+    List<ResourceReport> reports = new ArrayList<>(all.size());
+    for (ServiceMachine machine : all) {
       reports.add(machine.report());
     }
     return reports;

@@ -193,6 +193,7 @@ public final class Meter {
           Action.KillServices _,
           Action.RunProbe _,
           Action.Remember _,
+          Action.SavePlan _,
           Action.Reboot _,
           Action.Log _,
           Action.Exit _ -> {}

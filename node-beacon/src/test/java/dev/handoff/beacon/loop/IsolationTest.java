@@ -232,11 +232,15 @@ class IsolationTest {
   @Test
   void isolatesWhenNewPlanEnablesIt() {
     LoopHarness world = LoopHarness.active(plan(Isolation.Action.IGNORE));
+    Plan stop = plan(Isolation.Action.STOP).versioned("2");
+    world.plan = stop;
+    world.refusal = "not yet";
+    world.order(1, Role.ACTIVE);
+    world.run(Duration.ofSeconds(3));
     world.storeAway = true;
     world.run(Duration.ofSeconds(20));
     world.done.clear();
-    Plan stop = plan(Isolation.Action.STOP);
-    world.feed(new Event.PlanArrived(Plans.of("2", stop.beat(), stop.isolation(), stop.groups())));
+    world.feed(new Event.PlanArrived(stop));
     world.run(stop.isolation().after().plusSeconds(1));
 
     assertEquals("stop web, stop db", world.steps());

@@ -251,7 +251,7 @@ final class LoopHarness {
       case Action.KillServices a ->
           a.services().forEach(s -> service(s.name()).runs &= service(s.name()).immortal);
       case Action.Exit _ -> exited = true;
-      case Action.RenewLease _, Action.Reboot _, Action.Log _ -> {}
+      case Action.SavePlan _, Action.RenewLease _, Action.Reboot _, Action.Log _ -> {}
     }
   }
 

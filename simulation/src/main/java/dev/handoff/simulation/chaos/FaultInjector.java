@@ -99,6 +99,8 @@ final class FaultInjector {
     return switch (kind) {
       case NODE_REBOOT,
           GARBLED_BEAT,
+          EXTREME_BEAT,
+          FALSE_REPORT,
           SERVICE_CRASH,
           SERVICE_HANGS,
           SERVICE_FAILS,
@@ -156,9 +158,13 @@ final class FaultInjector {
         operate(spec, Operators.command(spec, new SeededRandom(fault.choice())));
         yield () -> {};
       }
-      case WRONG_SPEC -> {
-        ClusterSpec wrong = Operators.wrong(spec, new SeededRandom(fault.choice()));
-        operate(spec, new OperatorCommand.Apply(wrong));
+      case WRONG_SPEC, SPEC_CHANGE -> {
+        SeededRandom random = new SeededRandom(fault.choice());
+        ClusterSpec other =
+            fault.kind() == FaultKind.WRONG_SPEC
+                ? Operators.wrong(spec, random)
+                : SpecVariants.draw(spec, random);
+        operate(spec, new OperatorCommand.Apply(other));
         yield () -> operate(spec, new OperatorCommand.Apply(spec));
       }
       case RESTORE -> {

@@ -199,6 +199,9 @@ public final class ScenarioGenerator {
       if (CUTTING_OFF.contains(fault.kind())) {
         faults.addAll(duringLease(fault, kinds, safetyNanos, specs));
       }
+      if (fault.kind() == FaultKind.SPEC_CHANGE && random.chance(0.6)) {
+        faults.add(missing(fault, safetyNanos, specs));
+      }
       atNanos +=
           random.chance(0.2)
               ? random.between(0, 3_000_000_000L)
@@ -229,6 +232,23 @@ public final class ScenarioGenerator {
       }
     }
     return faults;
+  }
+
+  /** Returns a fault by which a node misses a change of the spec, or the change back. */
+  private Fault missing(Fault change, long safetyNanos, List<ClusterSpec> specs) {
+    FaultKind kind =
+        random.pick(List.of(FaultKind.PARTITION, FaultKind.CUT, FaultKind.PLAN_REFUSED));
+    long intervalNanos = specs.get(change.cluster()).beat().interval().toNanos();
+    long appliedNanos = random.chance(0.3) ? change.atNanos() : change.untilNanos();
+    long atNanos =
+        Math.clamp(
+            appliedNanos + random.between(0, 3 * intervalNanos) - 2 * intervalNanos,
+            0,
+            safetyNanos);
+    long lastingNanos =
+        Math.min(random.between(intervalNanos, 30 * intervalNanos), safetyNanos - atNanos);
+    return new Fault(
+        kind, atNanos, lastingNanos, change.cluster(), change.node(), 1, random.next());
   }
 
   private Fault fault(FaultKind kind, long atNanos, long safetyNanos, List<ClusterSpec> specs) {

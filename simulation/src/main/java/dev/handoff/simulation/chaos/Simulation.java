@@ -289,9 +289,12 @@ final class Simulation {
   }
 
   private Duration bound(ClusterSpec spec) {
+    // A lost node is judged by the slowest spec that it has not confirmed.
+    boolean changed =
+        scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.SPEC_CHANGE);
     boolean skewed =
         scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_CLOCK);
-    Duration bound = BOOT.plus(Bounds.convergence(spec));
+    Duration bound = BOOT.plus(Bounds.convergence(changed ? SpecVariants.slowest(spec) : spec));
     return skewed ? bound.plus(MAX_SKEW) : bound;
   }
 

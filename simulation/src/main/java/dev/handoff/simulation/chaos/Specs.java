@@ -92,15 +92,9 @@ final class Specs {
     Duration after = Duration.ofMillis(intervalMillis * random.between(20, 30) / 10);
     Duration timeout = Duration.ofMillis(intervalMillis * random.between(20, 50) / 10);
     Isolation rule = new Isolation(after, isolation);
-    if (isolation != Isolation.Action.IGNORE) {
-      for (GroupSpec group : groups) {
-        Duration min = rule.stoppedAfter(group.stopTime());
-        timeout = timeout.compareTo(min) < 0 ? min : timeout;
-      }
-    }
     return new ClusterSpec(
         cluster,
-        new BeatSpec(Duration.ofMillis(intervalMillis), timeout),
+        new BeatSpec(Duration.ofMillis(intervalMillis), timeoutFor(rule, groups, timeout)),
         rule,
         random.chance(0.25) ? Fencing.STOP : Fencing.NONE,
         new Limits((int) random.between(2, 5), Duration.ofMinutes(random.between(5, 40))),
@@ -108,8 +102,16 @@ final class Specs {
         nodes,
         groups,
         constraints(nodes, groups),
-        probing ? List.of(probe()) : List.of(),
+        probing ? List.of(probe(Duration.ofMillis(intervalMillis))) : List.of(),
         id("arn:aws:sns:eu-central-1:000000000000:", "onstopic", "alerts"));
+  }
+
+  /** Returns the wanted beat timeout, or a longer one if isolation needs that. */
+  static Duration timeoutFor(Isolation isolation, List<GroupSpec> groups, Duration wanted) {
+    return groups.stream()
+        .filter(_ -> isolation.action() != Isolation.Action.IGNORE)
+        .map(group -> isolation.stoppedAfter(group.stopTime()))
+        .reduce(wanted, (one, other) -> one.compareTo(other) < 0 ? other : one);
   }
 
   private String table(String name) {
@@ -230,8 +232,8 @@ final class Specs {
         : new Kind.Systemd(name);
   }
 
-  private Probe probe() {
-    Duration every = Duration.ofMillis(Math.max(intervalMillis, 1_000));
+  static Probe probe(Duration interval) {
+    Duration every = Duration.ofMillis(Math.max(interval.toMillis(), 1_000));
     return new Probe.Ping(
         PING, List.of("192.168.0.1"), 1000, new Probe.Timing(every.multipliedBy(2), every, every));
   }

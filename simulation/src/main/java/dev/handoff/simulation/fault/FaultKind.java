@@ -17,6 +17,9 @@ public enum FaultKind {
   NODE_CLOCK_DRIFT("has a monotonic clock that runs too fast or too slow"),
   GARBLED_BEAT("writes a malformed beat, or one with another node's name"),
 
+  EXTREME_BEAT("writes a well-formed beat with extreme numbers"),
+  FALSE_REPORT("writes a beat that reports its healthy peers as lost"),
+  PLAN_REFUSED("refuses every new plan"),
   // The network of a node.
   CUT("cannot reach the store"),
   REPLIES_LOST("reaches the store, but gets no replies"),
@@ -93,6 +96,7 @@ public enum FaultKind {
   OPERATOR("an operator gives a command"),
   FORGOTTEN("an operator sets maintenance, standby or a ban without an end, and forgets it"),
   WRONG_SPEC("an operator applies a spec that is wrong"),
+  SPEC_CHANGE("an operator changes the spec, and later changes it back"),
   RESTORE("the record is restored from a backup"),
   RECREATE("an operator destroys and recreates the cluster");
 

@@ -65,6 +65,14 @@ final class EligibleTargetOnly implements Invariant {
    * @param address the last resource of the group that matters
    */
   static Optional<String> unfit(ClusterRecord record, String group, String node, String address) {
+    return barred(record, group, node)
+        .or(() -> forbidden(record, group, node))
+        .or(() ->
+            record.spec().group(group).flatMap(spec -> failed(spec, record.node(node), address)));
+  }
+
+  /** Why a node may have nothing of a group: it is offline, on standby or banned. */
+  static Optional<String> barred(ClusterRecord record, String group, String node) {
     NodeRecord known = record.node(node);
     if (known.presence() != NodeRecord.Presence.PRESENT) {
       return Optional.of("it is " + known.presence());
@@ -80,6 +88,10 @@ final class EligibleTargetOnly implements Invariant {
         return Optional.of("it is banned: " + constraint);
       }
     }
+    return Optional.empty();
+  }
+
+  private static Optional<String> forbidden(ClusterRecord record, String group, String node) {
     for (Constraint constraint : record.spec().constraints()) {
       if (constraint instanceof Constraint.OnNode on
           && on.score().isMinusInfinity()
@@ -88,7 +100,7 @@ final class EligibleTargetOnly implements Invariant {
         return Optional.of("the spec forbids it");
       }
     }
-    return record.spec().group(group).flatMap(spec -> failed(spec, known, address));
+    return Optional.empty();
   }
 
   private static Optional<String> failed(GroupSpec spec, NodeRecord known, String last) {

@@ -15,6 +15,8 @@ public enum Excuse {
   STOP_SCRIPT("never-twice"),
   LOST_TRACK("never-twice"),
   UNMANAGED("never-twice"),
+  BEFORE_ISOLATION("never-twice"),
+  FALSE_REPORT("no-move-without-reason"),
   TOPIC_REFUSES("no-alert-lost"),
   RESTORED_RECORD("no-alert-lost"),
   OVERTAKEN_BEAT("no-move-without-reason");

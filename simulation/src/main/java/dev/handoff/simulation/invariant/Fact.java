@@ -133,6 +133,14 @@ public sealed interface Fact {
     }
   }
 
+  /** A call to power a node off reached the cloud. */
+  record PowerOffRequested(String cluster, String node, FunctionView view) implements Fact {
+    @Override
+    public String line() {
+      return "call   by function %d: power off %s".formatted(view.function(), node);
+    }
+  }
+
   /** The cloud changed where an address (or one table of it) points. */
   record Led(String cluster, String slot, String where) implements Fact {
     @Override

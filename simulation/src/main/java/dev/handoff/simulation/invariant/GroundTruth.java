@@ -2,13 +2,19 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Isolation;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The real state of one cluster, and since when the controller could have known it. */
@@ -23,6 +29,11 @@ public final class GroundTruth {
   private final Map<String, Long> strayed = new HashMap<>();
   private long clocksWrongNanos = Long.MIN_VALUE / 2;
   private @Nullable ClusterRecord record;
+  private BeatSpec slowestBeat;
+  private Duration longestStop = Duration.ZERO;
+
+  /** The beat timeout of the spec that was replaced, by the time of that in nanoseconds. */
+  private final NavigableMap<Long, Duration> replaced = new TreeMap<>();
 
   /** When the record last got another start of its grace window, in nanoseconds. */
   private long graceBeganNanos;
@@ -32,6 +43,7 @@ public final class GroundTruth {
 
   public GroundTruth(ClusterSpec spec) {
     this.spec = spec;
+    this.slowestBeat = spec.beat();
   }
 
   /** Returns the initial spec, which operators may have replaced since. */
@@ -54,6 +66,12 @@ public final class GroundTruth {
     if (next != null && !Objects.equals(next.graceSince(), grace)) {
       graceBeganNanos = atNanos;
     }
+    if (next != null && (record == null || !record.spec().equals(next.spec()))) {
+      specChanged(next.spec(), atNanos);
+    }
+    if (next != null && record != null) {
+      writeOff(record, next, atNanos);
+    }
     record = next;
     if (next == null) {
       seen.clear();
@@ -71,6 +89,78 @@ public final class GroundTruth {
             seen.put(name, new Seen(lastBeat, atNanos));
           }
         });
+  }
+
+  private void specChanged(ClusterSpec next, long atNanos) {
+    replaced.put(atNanos, (record == null ? next : record.spec()).beat().timeout());
+    BeatSpec beat = next.beat();
+    slowestBeat =
+        new BeatSpec(
+            Collections.max(List.of(beat.interval(), slowestBeat.interval())),
+            Collections.max(List.of(beat.timeout(), slowestBeat.timeout())),
+            beat.link() == null ? slowestBeat.link() : beat.link());
+    next.groups()
+        .forEach(group -> longestStop = Collections.max(List.of(longestStop, group.stopTime())));
+  }
+
+  /** Returns the longest times of all specs so far; with a link if any has had one. */
+  BeatSpec slowestBeat() {
+    return slowestBeat;
+  }
+
+  /** Returns the longest time to stop a group, of all specs so far. */
+  Duration longestStop() {
+    return longestStop;
+  }
+
+  /** Returns the longest beat timeout under which a node's present lease may have begun. */
+  Duration timeoutOf(String node, long nowNanos) {
+    Duration longest = (record == null ? spec.beat() : record.timingOf(node)).timeout();
+    for (var former : replaced.tailMap(nowNanos - slowestBeat.timeout().toNanos()).entrySet()) {
+      if (nowNanos - former.getKey() <= former.getValue().toNanos()) {
+        longest = Collections.max(List.of(longest, former.getValue()));
+      }
+    }
+    return longest;
+  }
+
+  /** Whether the wall clock of a node, or those of the functions, were wrong since then. */
+  boolean wasAClockWrongSince(String node, long sinceNanos) {
+    return clocksWrongNanos >= sinceNanos || node(node).wallClockWrong().heldSince(sinceNanos);
+  }
+
+  boolean specChangedBetween(long fromNanos, long toNanos) {
+    Long changeNanos = replaced.ceilingKey(fromNanos);
+    return changeNanos != null && changeNanos <= toNanos;
+  }
+
+  /**
+   * Notes the nodes that the record gives up without proof that they have stopped: an operator has
+   * removed them while they were offline, or the spec has no isolation.
+   */
+  private void writeOff(ClusterRecord before, ClusterRecord after, long atNanos) {
+    boolean isolates = after.spec().isolation().action() != Isolation.Action.IGNORE;
+    nodes.forEach((name, node) -> {
+      boolean present = after.node(name).presence() == Presence.PRESENT;
+      if (after.spec().node(name).isEmpty()) {
+        if (before.node(name).isKnownToBeGone()) {
+          node.writeOff(Excuse.LOST_TRACK, atNanos);
+        }
+      } else if (present
+          && node.exclusiveServices().allMatch(service -> holds(after, name, service))) {
+        node.conforms();
+      } else if (!isolates) {
+        node.writeOff(Excuse.BEFORE_ISOLATION, atNanos);
+      }
+    });
+  }
+
+  private static boolean holds(ClusterRecord record, String node, String service) {
+    return record
+        .spec()
+        .groupOf(service)
+        .filter(group -> record.group(group.name()).holders().containsKey(node))
+        .isPresent();
   }
 
   /** The record was restored from a backup. */
@@ -94,7 +184,7 @@ public final class GroundTruth {
       return false;
     }
     long sinceNanos = Math.max(known.atNanos, graceBeganNanos);
-    BeatSpec beat = view.record().spec().beat();
+    BeatSpec beat = view.record().timingOf(node);
     Duration timeout = beat.timeout().plus(beat.quietDelay());
     return view.begunNanos() - sinceNanos > timeout.plus(MARGIN).toNanos();
   }

@@ -28,7 +28,8 @@ public final class Invariants {
         new NoDecisionLoop(),
         new ServedOrReported(),
         new NoFalsePause(),
-        new NoNeedlessReboot());
+        new NoNeedlessReboot(),
+        new HeardOwnerServes());
   }
 
   /** The names of all checkers. */

@@ -3,7 +3,6 @@ package dev.handoff.simulation.invariant;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -13,11 +12,13 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Guarantee 4, checked against what really runs on the machines. A second instance needs an {@link
- * Excuse} when it starts, and at every moment until one of the two has stopped.
+ * Excuse} when it starts, and at every moment until one of the two has stopped. Two instances are
+ * of one service if they have the same name or run the same program, so a rename hides nothing.
  */
 final class NeverTwice implements Invariant {
 
@@ -27,11 +28,14 @@ final class NeverTwice implements Invariant {
   /** The beacon gives up on a kill after 2 s, and repeats the stop 5 s later. */
   private static final Duration STOP_RETRY = Duration.ofSeconds(7);
 
+  /** A service on one node, by the {@linkplain NodeGroundTruth#instance name that it has there}. */
+  private record Instance(String node, String service) {}
+
   /** A service that runs on two nodes. */
-  private record Overlap(String service, String first, String second) {
+  private record Overlap(Instance first, Instance second) {
 
     String describe() {
-      return "%s runs on %s and on %s".formatted(service, first, second);
+      return "%s runs on %s and on %s".formatted(first.service(), first.node(), second.node());
     }
   }
 
@@ -46,7 +50,7 @@ final class NeverTwice implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     ClusterRecord record = truth.record();
-    if (record == null || !promisesToStop(truth.spec()) || !promisesToStop(record.spec())) {
+    if (record == null || !promisesToStop(record.spec())) {
       overlaps.clear();
       return;
     }
@@ -55,67 +59,72 @@ final class NeverTwice implements Invariant {
     }
     if (fact instanceof Fact.ServiceChanged changed
         && changed.running()
-        && isExclusive(truth.spec(), changed.service())) {
+        && truth.node(changed.node()).isExclusive(changed.service())) {
+      Instance second = new Instance(changed.node(), changed.service());
       for (NodeSpec other : truth.spec().nodes()) {
-        if (!other.name().equals(changed.node())
-            && truth.node(other.name()).runs(changed.service())) {
-          began(
-              new Overlap(changed.service(), other.name(), changed.node()),
-              record,
-              truth,
-              violations);
-        }
+        truth
+            .node(other.name())
+            .sameAs(truth.node(second.node()), second.service())
+            .filter(_ -> !other.name().equals(second.node()))
+            .map(service -> new Overlap(new Instance(other.name(), service), second))
+            .ifPresent(overlap -> began(overlap, record, truth, violations));
       }
     }
   }
 
   private void began(
       Overlap overlap, ClusterRecord record, GroundTruth truth, Violations violations) {
-    String service = overlap.service();
-    NodeGroundTruth first = truth.node(overlap.first());
-    NodeGroundTruth second = truth.node(overlap.second());
+    Instance first = overlap.first();
+    Instance second = overlap.second();
     long nowNanos = violations.nowNanos();
-    if (second.isStartedFromOutside(service)
-        || isUnmanaged(record, overlap.first(), first, service)) {
+    if (truth.node(second.node()).isStartedFromOutside(second.service())
+        || isUnmanaged(record, truth, first)) {
       violations.excuse(Excuse.UNMANAGED);
       return;
     }
-    Excuse excuse = whyNotStopped(record.spec(), first, service, nowNanos);
-    if (excuse == null && hasLateClock(record.spec(), second, nowNanos)) {
+    Excuse excuse = whyNotStopped(record, truth, first, nowNanos);
+    if (excuse == null && hasLateClock(record, truth, second.node(), nowNanos)) {
       excuse = Excuse.PAUSED_MACHINE; // It obeys an order from before its pause.
     }
     if (excuse != null) {
       overlaps.add(overlap);
-    } else if (first.isForgotten() || second.isForgotten()) {
-      excuse = Excuse.LOST_TRACK;
     } else {
+      excuse = whyUntracked(truth, overlap);
+    }
+    if (excuse == null) {
       violations.report(overlap.describe());
       return;
     }
     violations.excuse(excuse);
-    first.doubled(service);
-    second.doubled(service);
+    truth.node(first.node()).doubled(first.service());
+    truth.node(second.node()).doubled(second.service());
+  }
+
+  private static @Nullable Excuse whyUntracked(GroundTruth truth, Overlap overlap) {
+    Excuse first = truth.node(overlap.first().node()).untracked(overlap.first().service());
+    return first != null
+        ? first
+        : truth.node(overlap.second().node()).untracked(overlap.second().service());
   }
 
   /** Reports an overlap that has outlasted its excuse. Returns whether it must be checked again. */
   private static boolean isStillExcused(
       Overlap overlap, ClusterRecord record, GroundTruth truth, Violations violations) {
-    String service = overlap.service();
-    List<String> nodes = List.of(overlap.first(), overlap.second());
-    if (!nodes.stream().allMatch(name -> truth.node(name).runs(service))) {
+    List<Instance> both = List.of(overlap.first(), overlap.second());
+    if (!both.stream().allMatch(one -> truth.node(one.node()).runs(one.service()))) {
       return false;
     }
-    for (String name : nodes) {
-      NodeGroundTruth node = truth.node(name);
-      if (node.isForgotten()) {
-        violations.excuse(Excuse.LOST_TRACK);
-        return false;
-      }
-      if (node.isUnmanaged(service) || isUnmanaged(record, name, node, service)) {
+    Excuse untracked = whyUntracked(truth, overlap);
+    if (untracked != null) {
+      violations.excuse(untracked);
+      return false;
+    }
+    for (Instance one : both) {
+      if (truth.node(one.node()).isUnmanaged(one.service()) || isUnmanaged(record, truth, one)) {
         violations.excuse(Excuse.UNMANAGED);
         return false;
       }
-      if (whyNotStopped(record.spec(), node, service, violations.nowNanos()) != null) {
+      if (whyNotStopped(record, truth, one, violations.nowNanos()) != null) {
         return true;
       }
     }
@@ -125,12 +134,15 @@ final class NeverTwice implements Invariant {
 
   /** Returns what keeps a node from stopping a service; null: nothing. Fencing covers all of it. */
   private static @Nullable Excuse whyNotStopped(
-      ClusterSpec spec, NodeGroundTruth node, String service, long nowNanos) {
+      ClusterRecord record, GroundTruth truth, Instance instance, long nowNanos) {
+    ClusterSpec spec = record.spec();
+    NodeGroundTruth node = truth.node(instance.node());
+    String service = instance.service();
     if (spec.fence() != Fencing.NONE) {
       return null;
     }
     if (node.machinePaused().heldSince(nowNanos - SIGNAL_TIME.toNanos())
-        || hasLateClock(spec, node, nowNanos)) {
+        || hasLateClock(record, truth, instance.node(), nowNanos)) {
       return Excuse.PAUSED_MACHINE;
     }
     if (node.isUnkillable(service)) {
@@ -140,7 +152,7 @@ final class NeverTwice implements Invariant {
       return null;
     }
     // Such a service is stopped in its turn, so one that cannot be killed delays it.
-    Duration timeout = spec.beat().timeout();
+    Duration timeout = truth.timeoutOf(instance.node(), nowNanos);
     if (node.anythingUnkillable().heldSince(nowNanos - timeout.plus(STOP_RETRY).toNanos())) {
       return Excuse.UNKILLABLE;
     }
@@ -148,16 +160,22 @@ final class NeverTwice implements Invariant {
   }
 
   /** Whether the node's clock has missed a pause, so that its lease may still seem valid. */
-  private static boolean hasLateClock(ClusterSpec spec, NodeGroundTruth node, long nowNanos) {
-    return spec.fence() == Fencing.NONE
-        && node.clockStopped().heldSince(nowNanos - spec.beat().timeout().toNanos());
+  private static boolean hasLateClock(
+      ClusterRecord record, GroundTruth truth, String node, long nowNanos) {
+    return record.spec().fence() == Fencing.NONE
+        && truth
+            .node(node)
+            .clockStopped()
+            .heldSince(nowNanos - truth.timeoutOf(node, nowNanos).toNanos());
   }
 
   /** Whether neither a signal nor the kernel can end the service. */
   private static boolean needsItsBeacon(ClusterSpec spec, NodeGroundTruth node, String service) {
-    return spec.groupOf(service).stream()
-        .flatMap(group -> group.services().stream())
-        .filter(s -> s.name().equals(service))
+    Stream<Service> named =
+        spec.groupOf(service).stream()
+            .flatMap(group -> group.services().stream())
+            .filter(s -> s.name().equals(service));
+    return node.definition(service).or(named::findFirst).stream()
         .anyMatch(s ->
             switch (s.kind()) {
               case Kind.Supervised _, Kind.Systemd _ -> false;
@@ -171,10 +189,12 @@ final class NeverTwice implements Invariant {
    * spec dropped it while it was unmanaged, or {@code on-fail: block} keeps an instance that
    * another exception has excused.
    */
-  private static boolean isUnmanaged(
-      ClusterRecord record, String name, NodeGroundTruth node, String service) {
+  private static boolean isUnmanaged(ClusterRecord record, GroundTruth truth, Instance instance) {
+    String name = instance.node();
+    String service = instance.service();
+    NodeGroundTruth node = truth.node(name);
     boolean blocked =
-        record.spec().groupOf(service).stream()
+        record.spec().groupOf(node.definition(service).map(Service::name).orElse(service)).stream()
             .flatMap(group -> group.services().stream())
             .filter(s -> s.monitors().stream().anyMatch(m -> m.onFail() == OnFail.BLOCK))
             .anyMatch(s -> record.node(name).failures(s.name()).count() > 0);
@@ -185,13 +205,5 @@ final class NeverTwice implements Invariant {
 
   private static boolean promisesToStop(ClusterSpec spec) {
     return spec.isolation().action() != Isolation.Action.IGNORE;
-  }
-
-  private static boolean isExclusive(ClusterSpec spec, String service) {
-    return spec.groups().stream()
-        .map(GroupSpec::exclusiveServices)
-        .flatMap(List::stream)
-        .map(Service::name)
-        .anyMatch(service::equals);
   }
 }

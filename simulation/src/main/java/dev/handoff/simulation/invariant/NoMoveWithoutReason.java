@@ -2,6 +2,7 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -33,7 +34,26 @@ final class NoMoveWithoutReason implements Invariant {
           lastDisturbanceNanos = violations.nowNanos();
       case Fact.Committed committed when committed.after() != null && !committed.isRestore() ->
           committed.entries().forEach(entry -> check(entry, committed, truth, violations));
+      case Fact.PowerOffRequested call -> checkPowerOff(call, truth, violations);
       default -> {}
+    }
+  }
+
+  /** A false report may cost a node its groups, but never its power. */
+  private static void checkPowerOff(
+      Fact.PowerOffRequested call, GroundTruth truth, Violations violations) {
+    ClusterRecord record = call.view().record();
+    NodeGroundTruth node = truth.node(call.node());
+    long sinceNanos = call.view().begunNanos() - RECENT_NANOS;
+    if (record == null
+        || record.node(call.node()).presence() != NodeRecord.Presence.SILENT
+        || node.wasImpairedSince(sinceNanos)) {
+      return;
+    }
+    if (node.wasAccusedSince(sinceNanos) && truth.wasAClockWrongSince(call.node(), sinceNanos)) {
+      violations.excuse(Excuse.FALSE_REPORT);
+    } else {
+      violations.report(call.line() + ", but that node was healthy");
     }
   }
 
@@ -47,7 +67,7 @@ final class NoMoveWithoutReason implements Invariant {
       wrong.ifPresent(why -> violations.report(entry.details() + ", but " + why));
     }
     if (entry.details() instanceof ClusterEvent.NodeSilent silent
-        && !wasSilent(silent.node(), committed.after(), truth, violations.nowNanos())) {
+        && !wasSilent(silent.node(), committed.after(), truth, violations)) {
       violations.report(silent.node() + " was declared unreachable, but its beats came");
     }
   }
@@ -60,14 +80,15 @@ final class NoMoveWithoutReason implements Invariant {
       Violations violations) {
     long nowNanos = violations.nowNanos();
     return switch (begun.cause()) {
-      case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, nowNanos) ->
+      case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, violations) ->
           Optional.of("its beats came");
       case Cause.NodeLeft c when truth.node(c.node()).leftNanos() < 0 ->
           Optional.of("it never left");
       case Cause.NodeRebooted c
           when !hasRebooted(truth.node(c.node()), begun.group(), committed, violations) ->
           Optional.of("it has not");
-      case Cause.ServiceFailed c when !truth.node(c.node()).wasFaulted(c.resource()) ->
+      case Cause.ServiceFailed c
+          when !truth.node(c.node()).wasFaulted(instance(record, c.resource())) ->
           Optional.of("nothing was wrong with it");
       case Cause.BetterNode _, Cause.NoEligibleNode _, Cause.StartFailed _
           when isQuiet(begun.group(), record, nowNanos) ->
@@ -95,17 +116,37 @@ final class NoMoveWithoutReason implements Invariant {
     return boot == null ? "" : boot;
   }
 
+  private static String instance(ClusterRecord record, String resource) {
+    return record.spec().groupOf(resource).flatMap(group -> group.resource(resource)).orElse(null)
+            instanceof Service service
+        ? NodeGroundTruth.instance(service)
+        : resource;
+  }
+
+  /**
+   * Whether something was really wrong with a node. Long gaps between beats are not enough: it may
+   * have a link, or a former plan with a longer interval. Faults of the link alone are no reason.
+   */
   private static boolean wasSilent(
-      String node, @Nullable ClusterRecord record, GroundTruth truth, long nowNanos) {
+      String name, @Nullable ClusterRecord record, GroundTruth truth, Violations violations) {
     if (record == null) {
       return true;
     }
+    NodeGroundTruth node = truth.node(name);
+    long sinceNanos = violations.nowNanos() - RECENT_NANOS;
     long timeoutNanos = record.spec().beat().timeout().toNanos();
-    if (truth.spec().beat().link() != null) {
-      // Long gaps between beats are normal here. Faults of the link alone are no reason.
-      return truth.node(node).wasImpairedSince(nowNanos - RECENT_NANOS);
+    boolean linked = truth.slowestBeat().link() != null;
+    if (node.wasImpairedSince(sinceNanos)
+        && (linked
+            || node.wasSilentFor(timeoutNanos / 10 * 9, sinceNanos, violations.nowNanos()))) {
+      return true;
     }
-    return truth.node(node).wasSilentFor(timeoutNanos / 10 * 9, nowNanos - RECENT_NANOS, nowNanos);
+    boolean accused =
+        node.wasAccusedSince(sinceNanos) && (linked || truth.wasAClockWrongSince(name, sinceNanos));
+    if (accused) {
+      violations.excuse(Excuse.FALSE_REPORT);
+    }
+    return accused;
   }
 
   /** Whether nothing has happened and nothing has expired. */

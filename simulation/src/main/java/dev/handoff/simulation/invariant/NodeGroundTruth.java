@@ -1,12 +1,17 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The real state of one machine. Times are nanoseconds of virtual time. */
 public final class NodeGroundTruth {
@@ -21,6 +26,8 @@ public final class NodeGroundTruth {
   private final Deque<Silence> silences = new ArrayDeque<>();
   private final Map<String, Integer> faults = new HashMap<>();
   private final Set<String> running = new TreeSet<>();
+  private final Map<String, Service> definitions = new HashMap<>();
+  private final Map<String, Excuse> excused = new HashMap<>();
   private final Set<String> disowned = new HashSet<>();
   private final Set<String> foreign = new HashSet<>();
   private final Set<String> doubled = new HashSet<>();
@@ -32,6 +39,13 @@ public final class NodeGroundTruth {
   private long lastArrivalNanos = -1;
   private long leftNanos = Long.MIN_VALUE;
   private boolean forgotten;
+  private boolean reportLost;
+  private boolean falseFailures;
+  private @Nullable Excuse writtenOff;
+  private long writtenOffNanos;
+  private long lastOrdersNanos;
+  private long accusedNanos = Long.MIN_VALUE / 2;
+  private long beaconSinceNanos = Long.MAX_VALUE;
   private long impairedUntilNanos = Long.MAX_VALUE;
   private final Set<String> unmanaged = new HashSet<>();
   private final Set<String> notSeenDown = new HashSet<>();
@@ -41,6 +55,7 @@ public final class NodeGroundTruth {
   private final Condition machinePaused = new Condition();
   private final Condition clockStopped = new Condition();
   private final Condition beaconPaused = new Condition();
+  private final Condition wallClockWrong = new Condition();
   private final Condition beaconUnable = new Condition();
 
   /** Silences shorter than {@code worthNoting} are not remembered. */
@@ -81,6 +96,7 @@ public final class NodeGroundTruth {
       }
     }
     lastArrivalNanos = atNanos;
+    reportLost = false;
     if (seenBoots.add(ofBoot) && !ofBoot.equals(lastBoot)) {
       overtaken.add(ofBoot);
     }
@@ -123,7 +139,64 @@ public final class NodeGroundTruth {
   }
 
   boolean wasFaulted(String service) {
-    return faults.containsKey(service);
+    return falseFailures || faults.containsKey(service);
+  }
+
+  /** A beat with this node's credentials has reported failures that did not happen. */
+  public void reportsFalseFailures() {
+    falseFailures = true;
+  }
+
+  /** A peer has falsely reported this node as lost. */
+  public void accused(long atNanos) {
+    accusedNanos = atNanos;
+  }
+
+  boolean wasAccusedSince(long sinceNanos) {
+    return accusedNanos >= sinceNanos;
+  }
+
+  /**
+   * Returns the name under which a machine knows a service. systemd knows a unit by its own name,
+   * whatever a spec calls it. Anything else is known by its name in the spec, so after a rename the
+   * beacon does not find what it has started.
+   */
+  public static String instance(Service service) {
+    return service.kind() instanceof Kind.Systemd systemd ? systemd.unit() : service.name();
+  }
+
+  /** Notes what is about to run under a service's {@linkplain #instance name}. */
+  public void starts(Service service) {
+    definitions.put(instance(service), service);
+  }
+
+  /** Returns what runs under this name; empty: a test has left that out. */
+  Optional<Service> definition(String service) {
+    return Optional.ofNullable(definitions.get(service));
+  }
+
+  boolean isExclusive(String service) {
+    Service definition = definitions.get(service);
+    return definition == null || definition.runs() == Service.Runs.ACTIVE;
+  }
+
+  /** Returns what runs here and is the same as a service of another node, by name or by program. */
+  Optional<String> sameAs(NodeGroundTruth other, String service) {
+    Service theirs = other.definitions.get(service);
+    return running.stream()
+        .filter(name -> {
+          Service ours = definitions.get(name);
+          return name.equals(service)
+              || (ours != null && theirs != null && ours.kind().equals(theirs.kind()));
+        })
+        .findFirst();
+  }
+
+  /** Returns the exclusive services that run here, by the names under which they were started. */
+  Stream<String> exclusiveServices() {
+    return running.stream()
+        .filter(this::isExclusive)
+        .map(name -> definitions.containsKey(name) ? definitions.get(name).name() : name);
   }
 
   public void runs(String service, boolean now) {
@@ -135,6 +208,7 @@ public final class NodeGroundTruth {
       doubled.remove(service);
       foreign.remove(service);
       expiring.remove(service);
+      excused.remove(service);
     }
   }
 
@@ -180,20 +254,58 @@ public final class NodeGroundTruth {
   }
 
   /** Notes that the node has orders, and so isolates itself if it loses contact. */
-  public void hasOrders() {
+  public void hasOrders(long atNanos) {
     forgotten = false;
+    lastOrdersNanos = atNanos;
   }
 
-  /**
-   * Notes that the cluster is destroyed or about to be, or that the node's report of running
-   * services is no longer readable. The node changes nothing until it has orders again.
-   */
+  long lastOrdersNanos() {
+    return lastOrdersNanos;
+  }
+
+  /** Notes that the cluster is destroyed. The node changes nothing until it has orders again. */
   public void forget() {
     forgotten = true;
   }
 
-  boolean isForgotten() {
-    return forgotten;
+  /**
+   * Notes that a malformed beat has replaced one which said that nothing will stop the services.
+   */
+  public void loseReport() {
+    reportLost = true;
+  }
+
+  /**
+   * Notes that the record no longer counts this node as a holder, without proof that it stopped.
+   */
+  void writeOff(Excuse why, long atNanos) {
+    writtenOff = why;
+    writtenOffNanos = atNanos;
+  }
+
+  /** Notes that the node runs only what it holds. That counts once it has read its orders. */
+  void conforms() {
+    if (lastOrdersNanos > writtenOffNanos) {
+      writtenOff = null;
+    }
+  }
+
+  /**
+   * Returns why the controller has lost track of a running service; null: it has not. Once a
+   * service has run twice for that reason, the reason holds until it stops.
+   */
+  @Nullable Excuse untracked(String service) {
+    Excuse why = forgotten || reportLost ? Excuse.LOST_TRACK : writtenOff;
+    return why == null ? excused.get(service) : excused.computeIfAbsent(service, _ -> why);
+  }
+
+  /** Notes whether a beacon runs, on a machine that is not paused. */
+  public void beaconRuns(boolean runs, long atNanos) {
+    beaconSinceNanos = runs ? Math.min(beaconSinceNanos, atNanos) : Long.MAX_VALUE;
+  }
+
+  boolean hasRunItsBeaconSince(long sinceNanos) {
+    return beaconSinceNanos <= sinceNanos;
   }
 
   /** Notes the services that the node's plan names, but does not manage. */
@@ -259,6 +371,11 @@ public final class NodeGroundTruth {
   /** The machine is paused, and its clock will not show it. */
   public Condition clockStopped() {
     return clockStopped;
+  }
+
+  /** The beats carry a wrong time. */
+  public Condition wallClockWrong() {
+    return wallClockWrong;
   }
 
   /** The beacon is paused, alone or with its machine. */

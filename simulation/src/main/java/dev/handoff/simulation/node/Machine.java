@@ -82,7 +82,7 @@ public final class Machine {
 
   private final MachineTimer killTimer = new MachineTimer(this, this::leaseEnded);
   private @Nullable Plan keptPlan;
-  private boolean planOnDisk;
+  private @Nullable Plan savedPlan;
   private int diskFaults;
   private long alarmNanos = Long.MAX_VALUE;
 
@@ -130,9 +130,14 @@ public final class Machine {
     return uplink;
   }
 
+  StoreLink link() {
+    return link;
+  }
+
   /** Tells the checkers what is wrong with the machine now. */
   void noteImpairment() {
     long nowNanos = queue.nowNanos();
+    truth.beaconRuns(loop != null && !isBeaconPaused(), nowNanos);
     truth.impaired(
         loop == null || isBeaconPaused() || !uplink.returns() || uplink.isSlow(), nowNanos);
     truth.machinePaused().set(frozen, nowNanos);
@@ -226,7 +231,10 @@ public final class Machine {
               disk,
               lease.lease(),
               clock.uptimeNanos(queue.nowNanos()));
-      Plan plan = planOnDisk ? keptPlan : null;
+      Plan plan = savedPlan;
+      if (plan != null) {
+        keptPlan = plan;
+      }
       beaconHasPlan = false;
       noteImpairment();
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
@@ -248,7 +256,7 @@ public final class Machine {
   void failDisk(int step) {
     diskFaults += step;
     disk = Map.of();
-    planOnDisk = false;
+    savedPlan = null;
   }
 
   void freeze(boolean clockToo) {
@@ -383,6 +391,7 @@ public final class Machine {
       case Action.Abandon a -> host.abandon(a.task());
       case Action.RunMonitor a -> host.monitor(a);
       case Action.RunProbe a -> host.probe(a);
+      case Action.SavePlan a -> savedPlan = diskFaults > 0 ? null : a.plan();
       case Action.Remember a -> disk = diskFaults > 0 ? Map.of() : a.failures();
       case Action.Reboot a -> {
         log("reboots by itself: " + a.why());
@@ -426,7 +435,9 @@ public final class Machine {
   /** Whether a beacon runs here whose plan has this service. */
   boolean observes(Service service) {
     Plan plan = keptPlan;
-    return loop != null && plan != null && named(plan).anyMatch(service.name()::equals);
+    return loop != null
+        && plan != null
+        && named(plan).anyMatch(NodeGroundTruth.instance(service)::equals);
   }
 
   boolean hasNoBeacon() {
@@ -448,7 +459,7 @@ public final class Machine {
     return link.quietForNanos();
   }
 
-  /** Stores the plan, which survives the beacon. */
+  /** Notes the plan that the beacon has fetched. */
   void keep(Plan plan) {
     Plan former = keptPlan;
     if (former != null) {
@@ -457,25 +468,27 @@ public final class Machine {
     named(plan).forEach(truth::owned);
     truth.unmanaged(
         plan.groups().stream()
-            .flatMap(
-                g -> g.services().stream().map(Service::name).filter(s -> !g.options(s).managed()))
+            .flatMap(g -> g.services().stream().filter(s -> !g.options(s.name()).managed()))
+            .map(NodeGroundTruth::instance)
             .collect(Collectors.toSet()));
     keptPlan = plan;
-    planOnDisk = diskFaults == 0;
   }
 
   /** An unmanaged service stays as it is when a plan drops it. */
   private void dropped(GroupSpec group, Plan plan) {
     Set<String> named = named(plan).collect(Collectors.toSet());
     group.services().stream()
-        .map(Service::name)
-        .filter(service -> !group.options(service).managed() && !named.contains(service))
+        .filter(
+            s -> !group.options(s.name()).managed() && !named.contains(NodeGroundTruth.instance(s)))
+        .map(NodeGroundTruth::instance)
         .filter(this::runs)
         .forEach(truth::disowned);
   }
 
   private static Stream<String> named(Plan plan) {
-    return plan.groups().stream().flatMap(group -> group.services().stream()).map(Service::name);
+    return plan.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .map(NodeGroundTruth::instance);
   }
 
   /** The checkers see an instance both when it begins and when it ends. */

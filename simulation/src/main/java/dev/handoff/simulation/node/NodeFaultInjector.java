@@ -1,16 +1,21 @@
 package dev.handoff.simulation.node;
 
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.port.Cloud;
+import dev.handoff.simulation.port.Mailbox;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Injects and ends the faults of one machine. */
@@ -52,18 +57,13 @@ public final class NodeFaultInjector {
       case BEACON_STALLS -> repeat(fault, () -> machine.stall(1), () -> machine.stall(-1));
       case NODE_STALLS -> repeat(fault, () -> machine.freeze(false), machine::resume);
       case NODE_CLOCK_JUMP ->
-          machine
-              .clock()
-              .setWallError((long) ((fault.strength() * 2 - 1) * MAX_CLOCK_ERROR_MILLIS));
+          setWallError((long) ((fault.strength() * 2 - 1) * MAX_CLOCK_ERROR_MILLIS));
       case NODE_CLOCK_DRIFT ->
           machine.clock().rate(1 + (fault.strength() * 2 - 1) * MAX_DRIFT, queue.nowNanos());
-      case GARBLED_BEAT -> {
-        cloud.mailbox(machine.key()).garble();
-        boolean poweredOff = spec.fence() == Fencing.STOP;
-        if (machine.hasUnmanagedGroup() || (machine.hasNoBeacon() && !poweredOff)) {
-          machine.truth().forget(); // The report of unmanaged or unstoppable services is lost.
-        }
-      }
+      case GARBLED_BEAT -> garble();
+      case EXTREME_BEAT -> writeExtremeBeat(fault);
+      case FALSE_REPORT -> accusePeers();
+      case PLAN_REFUSED -> machine.link().refusals++;
       case PARTITION -> {
         machine.uplink().cut++;
         machine.network().fault(fault.kind(), 1);
@@ -95,7 +95,7 @@ public final class NodeFaultInjector {
       case NODE_FREEZE, NODE_PAUSE -> machine.resume();
       case BEACON_CRASH -> machine.startBeacon();
       case BEACON_RESTARTS, BEACON_STALLS, NODE_STALLS -> stopRepeating();
-      case NODE_CLOCK_JUMP -> machine.clock().setWallError(0);
+      case NODE_CLOCK_JUMP -> setWallError(0);
       case NODE_CLOCK_DRIFT -> machine.clock().rate(1, queue.nowNanos());
       case PARTITION -> {
         machine.uplink().cut--;
@@ -112,7 +112,8 @@ public final class NodeFaultInjector {
       case SLOW_CALLS -> machine.uplink().slowCallsNanos.removeLast();
       case GATEWAY_LOST -> machine.host().gatewaysLost--;
       case PROBE_BLIND -> machine.host().probesBlind--;
-      case NODE_REBOOT, GARBLED_BEAT -> {}
+      case PLAN_REFUSED -> machine.link().refusals--;
+      case NODE_REBOOT, GARBLED_BEAT, EXTREME_BEAT, FALSE_REPORT -> {}
       default -> service(fault, -1);
     }
     machine.noteImpairment();
@@ -150,6 +151,55 @@ public final class NodeFaultInjector {
       endRound.run();
       endRound = null;
     }
+  }
+
+  private void setWallError(long millis) {
+    machine.clock().setWallError(millis);
+    machine.truth().wallClockWrong().set(millis != 0, queue.nowNanos());
+  }
+
+  private void garble() {
+    Mailbox mailbox = cloud.mailbox(machine.key());
+    Beat last = mailbox.beat();
+    boolean keepsRunning =
+        last != null
+            && (last.leaving()
+                || last.groups().stream().anyMatch(g -> g.progress() == Progress.UNMANAGED));
+    if (keepsRunning) {
+      machine.truth().loseReport();
+    }
+    mailbox.garble();
+  }
+
+  /** Returns the beat that another process finds; empty: none could write to the store now. */
+  private Optional<Beat> forgeable() {
+    return Optional.ofNullable(cloud.mailbox(machine.key()).beat())
+        .filter(beat -> !machine.hasNoBeacon() && machine.uplink().returns() && !beat.leaving());
+  }
+
+  private void writeExtremeBeat(Fault fault) {
+    forgeable()
+        .ifPresent(real -> {
+          Beat beat = FalseBeats.extreme(real, new SeededRandom(fault.choice()));
+          if (!beat.resources().equals(real.resources())) {
+            machine.truth().reportsFalseFailures();
+          }
+          machine.link().forge(beat);
+        });
+  }
+
+  private void accusePeers() {
+    List<Beat> peers =
+        spec.nodes().stream()
+            .filter(node -> !node.name().equals(machine.name()))
+            .flatMap(node -> Stream.ofNullable(cloud.mailbox(Cloud.key(spec, node)).beat()))
+            .toList();
+    forgeable()
+        .ifPresent(real -> {
+          peers.forEach(peer ->
+              cloud.history().truth(spec.cluster()).node(peer.node()).accused(queue.nowNanos()));
+          machine.link().forge(FalseBeats.accusing(real, peers, LinkReport.State.LOST));
+        });
   }
 
   private void service(Fault fault, int step) {

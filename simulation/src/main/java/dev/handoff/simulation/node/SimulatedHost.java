@@ -8,6 +8,7 @@ import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -46,6 +47,10 @@ final class SimulatedHost {
     return services.computeIfAbsent(name, SimulatedService::new);
   }
 
+  SimulatedService service(Service spec) {
+    return service(NodeGroundTruth.instance(spec));
+  }
+
   boolean runsAnything() {
     return services.values().stream().anyMatch(service -> service.runs);
   }
@@ -81,7 +86,7 @@ final class SimulatedHost {
   }
 
   void inspect(Action.Inspect action) {
-    SimulatedService service = service(action.service().name());
+    SimulatedService service = service(action.service());
     begin(
         action.task(),
         STEP.toNanos(),
@@ -113,10 +118,11 @@ final class SimulatedHost {
   }
 
   void start(Action.Start action) {
-    SimulatedService service = service(action.service().name());
+    SimulatedService service = service(action.service());
     long task = action.task();
     machine.truth().startedFromOutside(service.name, false);
     machine.truth().seenDown(service.name, false);
+    machine.truth().starts(action.service());
     runs(service, true);
     service.instance = task;
     service.starts = true;
@@ -167,7 +173,7 @@ final class SimulatedHost {
   }
 
   void stop(Action.Stop action) {
-    SimulatedService service = service(action.service().name());
+    SimulatedService service = service(action.service());
     long task = action.task();
     Runnable gone =
         () -> {
@@ -194,7 +200,7 @@ final class SimulatedHost {
 
   /** The kernel counts whole seconds, so an address may go a second early or late. */
   void setLifetime(Action.RenewLease action) {
-    SimulatedService address = service(action.service().name());
+    SimulatedService address = service(action.service());
     if (!address.runs) {
       return;
     }
@@ -218,7 +224,7 @@ final class SimulatedHost {
   }
 
   void monitor(Action.RunMonitor action) {
-    SimulatedService service = service(action.service().name());
+    SimulatedService service = service(action.service());
     long task = action.task();
     if (service.runs && service.health == Health.MUTE) {
       tasks.put(task, () -> {});
@@ -273,7 +279,7 @@ final class SimulatedHost {
   /** Sends SIGKILL. A process that is stuck in the kernel dies of it as soon as it can. */
   void killAll(List<Service> specs) {
     for (Service spec : specs) {
-      SimulatedService service = service(spec.name());
+      SimulatedService service = service(spec);
       service.killPending = service.runs ? spec : null;
       deliverKill(service);
     }
@@ -304,7 +310,7 @@ final class SimulatedHost {
   // Faults of services.
 
   void crash(Service spec) {
-    SimulatedService service = service(spec.name());
+    SimulatedService service = service(spec);
     if (service.runs) {
       machine.truth().markFaulted(spec.name());
       die(spec, service);
@@ -325,16 +331,17 @@ final class SimulatedHost {
 
   /** A socket, a package script or a person starts it; nobody can do that to a child process. */
   void startFromOutside(Service spec) {
-    SimulatedService service = service(spec.name());
+    SimulatedService service = service(spec);
     if (!service.runs && !(spec.kind() instanceof Kind.Supervised)) {
-      machine.truth().startedFromOutside(spec.name(), true);
+      machine.truth().startedFromOutside(service.name, true);
+      machine.truth().starts(spec);
       runs(service, true);
     }
   }
 
   /** The systemd driver reports a restart on purpose as a check without a result. */
   void restartFromOutside(Service spec) {
-    SimulatedService service = service(spec.name());
+    SimulatedService service = service(spec);
     if (service.runs && spec.kind() instanceof Kind.Systemd) {
       service.restarting = true;
       service.health = Health.GOOD;
@@ -343,7 +350,7 @@ final class SimulatedHost {
   }
 
   void degrade(Service spec, Health health) {
-    SimulatedService service = service(spec.name());
+    SimulatedService service = service(spec);
     if (service.runs) {
       machine.truth().markFaulted(spec.name());
       service.health = health;

@@ -47,6 +47,9 @@ final class StoreLink {
     this.random = random;
   }
 
+  /** How many active faults make the beacon refuse plans. */
+  int refusals;
+
   /** The newest beacon that has found orders. */
   private long orderedBeacon = -1;
 
@@ -85,11 +88,18 @@ final class StoreLink {
         });
   }
 
+  /** Stores a beat that another process of this machine has written, and calls the function. */
+  void forge(Beat beat) {
+    mailbox.put(beat);
+    machine.truth().arrived(beat.boot(), beat.sequence(), false, queue.nowNanos());
+    controller.urgent(beat);
+  }
+
   private void acknowledge(long generation, long sequence) {
     if (uplink.returns()) {
       Orders orders = mailbox.orders();
       if (orders != null) {
-        machine.truth().hasOrders();
+        machine.truth().hasOrders(queue.nowNanos());
         orderedBeacon = generation;
       } else if (orderedBeacon == generation) {
         machine.truth().forget();
@@ -181,6 +191,8 @@ final class StoreLink {
     Plan plan = mailbox.plan();
     if (!uplink.returns() || plan == null) {
       answer(machine.beacon(), new Event.PlanUnavailable("simulated: no plan"));
+    } else if (refusals > 0) {
+      answer(machine.beacon(), new Event.PlanRefused(plan.version(), "simulated: not understood"));
     } else {
       machine.keep(plan);
       answer(machine.beacon(), new Event.PlanArrived(plan));

@@ -34,6 +34,11 @@ public final class Mailbox {
     garbage = "{\"cluster\":\"nonsense\",\"sequence\":" + ++garbled;
   }
 
+  /** Returns the stored beat; null: there is none, or it is malformed. */
+  public @Nullable Beat beat() {
+    return garbage == null ? beat : null;
+  }
+
   public @Nullable Orders orders() {
     return orders;
   }

@@ -3,6 +3,7 @@ package dev.handoff.simulation.port;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
 
 /** The power switch as a function sees it: off is what the cloud confirms, later. */
@@ -28,6 +29,10 @@ final class SimulatedFence implements Fence {
           ? new Fenced.Refused("simulated: not permitted")
           : new Fenced.NotYet("simulated: no reply");
     }
+    function
+        .cloud()
+        .history()
+        .emit(new Fact.PowerOffRequested(function.cluster(), node.name(), function.view()));
     function.cloud().power().off(function.cluster(), node.name());
     boolean off = function.cloud().power().isOff(function.cluster(), node.name());
     function.leave("power-off", QUICK_NANOS, USUAL_NANOS);

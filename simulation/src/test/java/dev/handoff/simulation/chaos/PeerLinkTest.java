@@ -14,9 +14,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
-import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.testing.Slow;
@@ -292,7 +290,54 @@ class PeerLinkTest extends ScriptedCluster {
     fault("a", FaultKind.CUT);
     SpecResult shorter = SpecReader.read("spec", SPEC);
     functions.operate("c", new OperatorCommand.Apply(((SpecResult.Valid) shorter).spec()), _ -> {});
+    assertServedByAFor(Duration.ofMinutes(2));
+
+    functions.operate("c", new OperatorCommand.Standby("a"), _ -> {});
+
     assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void ownerInFailsafeServesThroughMaintenanceAndAfterIt() {
+    start(SPEC);
+    fault("a", FaultKind.CUT);
+
+    for (boolean on : List.of(true, false)) {
+      functions.operate("c", new OperatorCommand.Maintenance(on), _ -> {});
+      assertServedByAFor(Duration.ofMinutes(3));
+    }
+  }
+
+  @Test
+  void ownerWhoseProbeChangesInFailsafeKeepsServingIfNoOtherNodeMayStart() {
+    start(SPEC + "probes: {gateway: {type: ping, hosts: [192.0.2.1]}}\n");
+    functions.operate("c", new OperatorCommand.Standby("b"), _ -> {});
+    fault("a", FaultKind.CUT);
+
+    begin("a", FaultKind.GATEWAY_LOST);
+
+    assertServedByAFor(Duration.ofMinutes(3));
+  }
+
+  @Test
+  void nodeThatHasShutDownDoesNotKeepTheOwnerFromFailsafe() {
+    start(THREE_NODES);
+    fault("c", FaultKind.NODE_LEAVE);
+
+    begin("a", FaultKind.CUT);
+    begin("b", FaultKind.CUT);
+
+    assertServedByAFor(Duration.ofMinutes(3));
+  }
+
+  @Test
+  void falseReportDoesNotPowerTheOwnerOff() {
+    start(SPEC.replace("a: {}, b: {}", "a: {instance: i-1}, b: {instance: i-2}") + "fence: stop\n");
+
+    begin("b", FaultKind.FALSE_REPORT);
+
+    assertEquals(60_000, millisUntil(() -> !machine("a").isOn()));
+    assertEquals(1, events(ClusterEvent.NodeSilent.class).size());
   }
 
   @Test
@@ -339,13 +384,6 @@ class PeerLinkTest extends ScriptedCluster {
     pass(Duration.ofMinutes(3));
 
     assertEquals(NodeRecord.Presence.SILENT, record().node("a").presence());
-  }
-
-  private Runnable begin(String node, FaultKind kind) {
-    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, 1, 0);
-    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
-    injector(node).begin(fault);
-    return () -> injector(node).end(fault);
   }
 
   /** Returns the sentences of {@code handoff explain web} that contain this text. */

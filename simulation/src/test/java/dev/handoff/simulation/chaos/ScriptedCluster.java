@@ -82,12 +82,17 @@ abstract class ScriptedCluster {
 
   /** Begins a fault of a node or of its httpd, lets it take effect, and returns what ends it. */
   Runnable fault(String node, FaultKind kind) {
-    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, 1, 0);
-    NodeFaultInjector injector = injector(node);
-    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
-    injector.begin(fault);
+    Runnable end = begin(node, kind);
     pass(Duration.ofMinutes(2));
-    return () -> injector.end(fault);
+    return end;
+  }
+
+  /** Begins a fault of a node or of its httpd, and returns what ends it. */
+  Runnable begin(String node, FaultKind kind) {
+    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, 1, 0);
+    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
+    injector(node).begin(fault);
+    return () -> injector(node).end(fault);
   }
 
   /** Returns the nodes that run a service two minutes from now. */

@@ -8,9 +8,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.State;
 import dev.handoff.controller.serving.Serving;
-import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.port.Cloud;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,11 +104,5 @@ class ServedWithLinkTest extends ScriptedCluster {
             Map.of("ip", new Place.AtNode("a")),
             Cloud.BEGINNING.plusNanos(queue.nowNanos()))
         .of(record().spec().groups().getFirst());
-  }
-
-  private void begin(String node, FaultKind kind) {
-    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, 1, 0);
-    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
-    injector(node).begin(fault);
   }
 }

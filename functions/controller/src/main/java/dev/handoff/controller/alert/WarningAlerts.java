@@ -53,8 +53,8 @@ final class WarningAlerts {
                   subject,
 """
 The node keeps its groups while its peers hear it, and restarts services in place.
-It cannot read orders, so a new order or spec, or a service that fails for good,
-fails all its groups over. Check its route to the store and its permissions.\
+It cannot read orders, so a new spec has to wait. If one of its groups has to
+move or stop, all of them fail over. Check its route to the store and its permissions.\
 """,
                   STATUS);
           case LINK_DOWN ->
@@ -82,6 +82,13 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
                   """,
                   new Command("status --all", "lists the other clusters of this installation"),
                   new Command("history --kind drift-found", "lists where it was found"));
+          case DECISION_LOOP ->
+              AlertContent.of(
+                  Severity.CRITICAL,
+                  subject,
+                  "An evaluation was stopped at its limit of rounds, so a failover may not finish. This is a bug in Handoff; please report it.",
+                  new Command("history", "shows what it repeats"),
+                  STATUS);
           case MAINTENANCE ->
               AlertContent.of(
                   Severity.WARNING, subject, "Nothing is restarted, and nothing fails over.", OFF);

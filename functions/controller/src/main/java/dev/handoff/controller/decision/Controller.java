@@ -79,6 +79,9 @@ public final class Controller {
       verdicts.replaceAll((_, verdict) -> unproven(verdict));
     }
     record = update(record, verdicts, snapshot.now());
+    if (record.nodes().values().stream().anyMatch(NodeRecord::mayRunDropped)) {
+      record = DroppedServices.withoutStopped(record, verdicts, snapshot.fences());
+    }
     Decision decision =
         record.maintenance() || unreadable(verdicts)
             ? new Decision(record, verdicts, Map.of())
@@ -184,13 +187,16 @@ public final class Controller {
     if (assignment.epoch() == 0) {
       Optional<Step> first = FirstStart.step(record, group, verdicts, snapshot.now());
       if (first.isPresent()) {
-        return first.get();
+        return first.get() instanceof Step.RequeueAfter(Assignment waiting, _)
+            ? DroppedServices.fence(record, waiting, verdicts, snapshot.fences())
+                .orElse(first.get())
+            : first.get();
       }
     }
     boolean probing = assignment.isRestored() || !assignment.awaitingProbes().isEmpty();
     HandoverContext context =
         new HandoverContext(
-            record.spec(),
+            record,
             group,
             choice,
             verdicts,
@@ -213,11 +219,15 @@ public final class Controller {
     if (again) {
       return new Step.WaitForNode(next.next());
     }
-    return probing
-            && next instanceof Step.NoChange
-            && PendingProbes.isReportExpected(next.next(), verdicts)
-        ? new Step.RequeueAfter(next.next(), record.spec().beat().interval())
-        : next;
+    if (!(next instanceof Step.NoChange(Assignment waiting))
+        || waiting.awaitingProbes().isEmpty()) {
+      return next;
+    }
+    return DroppedServices.fence(record, waiting, verdicts, snapshot.fences())
+        .orElse(
+            PendingProbes.isReportExpected(record, waiting, verdicts)
+                ? new Step.RequeueAfter(waiting, record.spec().beat().interval())
+                : next);
   }
 
   /** Returns each node's stored order. Another evaluation may send what the record has forgiven. */
@@ -268,7 +278,7 @@ public final class Controller {
   }
 
   private static LivenessVerdict unproven(LivenessVerdict verdict) {
-    if (!(verdict instanceof LivenessVerdict.Silent(Beat last, _, _, _))) {
+    if (!(verdict instanceof LivenessVerdict.Silent(Beat last, _, _, _, _))) {
       return verdict;
     }
     return last == null

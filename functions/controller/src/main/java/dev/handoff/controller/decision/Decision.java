@@ -46,9 +46,9 @@ public record Decision(
     /**
      * The deletion must wait.
      *
-     * @param lookAgain the time until the next check
+     * @param recheckDelay the time until the next check
      */
-    record Await(Duration lookAgain) implements DeletionStep {}
+    record Await(Duration recheckDelay) implements DeletionStep {}
 
     /** The cloud refuses. The schedule retries. */
     record Stuck() implements DeletionStep {}
@@ -102,8 +102,8 @@ public record Decision(
     return verdicts.values().stream()
         .flatMap(verdict ->
             switch (verdict) {
-              case LivenessVerdict.Suspect(_, Duration lookAgain) -> Stream.of(lookAgain);
-              case LivenessVerdict.Unreadable(_, Duration lookAgain) -> Stream.of(lookAgain);
+              case LivenessVerdict.Suspect(_, Duration recheckDelay) -> Stream.of(recheckDelay);
+              case LivenessVerdict.Unreadable(_, Duration recheckDelay) -> Stream.of(recheckDelay);
               case LivenessVerdict.Alive _,
                   LivenessVerdict.Silent _,
                   LivenessVerdict.Left _,
@@ -119,7 +119,7 @@ public record Decision(
    * @param elapsed the time since the first read. A suspect node needs only the rest of its wait,
    *     however often groups were checked meanwhile
    */
-  public Optional<Duration> lookAgain(Duration elapsed) {
+  public Optional<Duration> recheckDelay(Duration elapsed) {
     Stream<Duration> suspects =
         suspects().map(need -> need.compareTo(elapsed) > 0 ? need.minus(elapsed) : need);
     Stream<Duration> groups =
@@ -129,8 +129,8 @@ public record Decision(
                     ? Stream.of(wait)
                     : Stream.of());
     Stream<Duration> deletionWaits =
-        deletionStep instanceof DeletionStep.Await(Duration lookAgain)
-            ? Stream.of(lookAgain)
+        deletionStep instanceof DeletionStep.Await(Duration recheckDelay)
+            ? Stream.of(recheckDelay)
             : Stream.of();
     return Stream.of(suspects, groups, deletionWaits)
         .flatMap(each -> each)

@@ -94,7 +94,10 @@ final class FirstStart {
     };
   }
 
-  /** Returns a line for each node that has yet to probe a service. This wait has no time limit. */
+  /**
+   * Returns a line for each node that has yet to probe a service, or to stop a dropped one. This
+   * wait has no time limit.
+   */
   static List<String> missingProbes(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     List<String> lines = new ArrayList<>();
@@ -106,6 +109,18 @@ final class FirstStart {
                 lines.add(
                     "%s has not reported yet whether %s runs there"
                         .formatted(node, service.name()))));
+    if (!group.controlledServices().isEmpty()) {
+      verdicts.forEach((node, verdict) -> {
+        if (PendingProbes.mayRunDropped(record, node, verdict)) {
+          lines.add(
+              node
+                  + " may still run a service that the spec has dropped"
+                  + (verdict.isOffline()
+                      ? "; if that machine is off, remove it from the spec"
+                      : ""));
+        }
+      });
+    }
     return lines;
   }
 

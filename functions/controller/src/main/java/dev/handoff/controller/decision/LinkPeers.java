@@ -10,6 +10,7 @@ import dev.handoff.events.link.BeatId;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,17 +35,23 @@ public final class LinkPeers {
     boolean needed = record.spec().beat().link() != null;
     for (NodeSpec other : record.spec().nodes()) {
       String name = other.name();
-      if (!name.equals(node)) {
+      // An owner without the store needs the promise of each peer. A node that has said goodbye
+      // would never give one, and so stop the owner.
+      if (!name.equals(node) && record.node(name).presence() != NodeRecord.Presence.LEFT) {
         LinkPeer before = find(name, stored);
         BeatId lost = lost(record, before);
+        Duration timeout = lost == null ? null : record.timingOf(name).timeout();
         if (readings.get(name) instanceof NodeReading.Heard(Beat beat, _)) {
           LinkReport link = beat.link();
-          peers.add(new LinkPeer(name, beat.boot(), link == null ? null : link.endpoint(), lost));
+          peers.add(
+              new LinkPeer(
+                  name, beat.boot(), link == null ? null : link.endpoint(), lost, timeout));
           // A lost node does not know that the spec has dropped the link. It still needs a release.
           needed |= lost != null && link != null;
         } else {
-          peers.add(new LinkPeer(name, before.boot(), before.endpoint(), lost));
+          peers.add(new LinkPeer(name, before.boot(), before.endpoint(), lost, timeout));
         }
+        needed |= lost != null && record.timingOf(name).link() != null;
       }
     }
     return needed ? peers : List.of();

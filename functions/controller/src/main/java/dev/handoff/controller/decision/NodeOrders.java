@@ -2,8 +2,12 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.FormerPlans;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -30,6 +34,34 @@ public final class NodeOrders {
             .map(group -> order(record, node, boot, group))
             .toList();
     return new Orders(boot, version, planVersion, orders);
+  }
+
+  /**
+   * Returns orders that keep a node with a former plan from starting a service which the spec has
+   * dropped from its group: it may run elsewhere under another name by now. A service that runs is
+   * left to the new plan, because to stop it by an order would also restart those after it.
+   */
+  public static Orders withoutDropped(ClusterRecord record, Beat beat, Orders wanted) {
+    FormerPlans former = record.node(beat.node()).formerPlans();
+    if (former == null || !former.namesDropped()) {
+      return wanted;
+    }
+    List<Order> orders =
+        wanted.orders().stream()
+            .map(order -> order.role() == Role.ACTIVE ? withoutDropped(record, beat, order) : order)
+            .toList();
+    return new Orders(wanted.boot(), wanted.revision(), wanted.planVersion(), orders);
+  }
+
+  private static Order withoutDropped(ClusterRecord record, Beat beat, Order order) {
+    GroupSpec group = record.spec().group(order.group()).orElseThrow();
+    Stream<String> dropped =
+        beat.resources().stream()
+            .filter(s -> s.state() != State.RUNNING && s.state() != State.STARTING)
+            .map(ResourceReport::resource)
+            .filter(service -> group.resource(service).isEmpty());
+    List<String> stopped = Stream.concat(order.stopped().stream(), dropped).distinct().toList();
+    return new Order(order.group(), order.epoch(), order.role(), order.forgiven(), stopped);
   }
 
   /**

@@ -3,13 +3,13 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.PlanEvidence;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import java.util.List;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Services that are new to their group. They may already run on any node: started by hand, or left
  * there by an earlier spec. Like Pacemaker, the controller has every node probe a service before
- * its first start. The owner's plan omits it until each other node has reported it down.
+ * its first start. The owner's plan omits it until each other node has reported it down, and no
+ * node may run a {@linkplain DroppedServices dropped service}.
  */
 public final class PendingProbes {
 
@@ -61,20 +62,41 @@ public final class PendingProbes {
       // The restored spec may name services that the nodes' plans do not.
       return now.withAwaitingProbes(names(group, pending.or(s -> isUnreported(s, null, verdicts))));
     }
+    if (verdicts.entrySet().stream()
+        .anyMatch(n -> mayRunDropped(record, n.getKey(), n.getValue()))) {
+      return now;
+    }
     Predicate<String> elsewhere =
         service ->
             verdicts.entrySet().stream()
                 .filter(node -> !node.getKey().equals(now.owner()))
                 .anyMatch(node ->
                     isDue(record.node(node.getKey()), node.getValue(), service)
-                        || runs(record.spec(), group, node.getValue(), service));
+                        || runs(record, group, node.getKey(), node.getValue(), service));
     return now.withAwaitingProbes(now.awaitingProbes().stream().filter(elsewhere).toList());
   }
 
-  /** Whether a reachable node will soon report a new service. That beat is not urgent. */
-  static boolean isReportExpected(Assignment now, Map<String, LivenessVerdict> verdicts) {
+  /** The beat counts too: a recreated cluster does not know what the former one has started. */
+  static boolean mayRunDropped(ClusterRecord record, String node, LivenessVerdict verdict) {
+    return record.node(node).mayRunDropped()
+        || verdict
+            .heard()
+            .filter(beat -> PlanEvidence.showsDropped(record.spec(), beat))
+            .isPresent();
+  }
+
+  /**
+   * Whether a reachable node will soon report a new service, or the end of a dropped one. That beat
+   * is not urgent.
+   */
+  static boolean isReportExpected(
+      ClusterRecord record, Assignment now, Map<String, LivenessVerdict> verdicts) {
     return now.awaitingProbes().stream()
-        .anyMatch(service -> isUnreported(service, now.owner(), verdicts));
+            .anyMatch(service -> isUnreported(service, now.owner(), verdicts))
+        || verdicts.entrySet().stream()
+            .anyMatch(n ->
+                n.getValue().heard().isPresent()
+                    && mayRunDropped(record, n.getKey(), n.getValue()));
   }
 
   private static boolean isUnreported(
@@ -96,10 +118,10 @@ public final class PendingProbes {
   }
 
   private static boolean runs(
-      ClusterSpec spec, GroupSpec group, LivenessVerdict verdict, String service) {
+      ClusterRecord record, GroupSpec group, String node, LivenessVerdict verdict, String service) {
     return (!verdict.isOffline()
             || verdict.leaseMayLast()
-            || Holders.keepsRunning(spec, group, verdict))
+            || Holders.keepsRunning(record, group, node, verdict))
         && verdict
             .lastBeat()
             .flatMap(beat -> beat.resource(service).filter(new ReportedState(beat, group)::isUp))

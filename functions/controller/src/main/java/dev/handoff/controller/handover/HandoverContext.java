@@ -6,15 +6,20 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.FormerPlans;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Order;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastChecked when an earlier evaluation last located all addresses
  */
 public record HandoverContext(
-    ClusterSpec cluster,
+    ClusterRecord record,
     GroupSpec group,
     PlacementDecision placement,
     Map<String, LivenessVerdict> verdicts,
@@ -43,6 +48,10 @@ public record HandoverContext(
     Duration lateBound,
     Instant lastChecked,
     Instant now) {
+
+  ClusterSpec cluster() {
+    return record.spec();
+  }
 
   LivenessVerdict verdict(@Nullable String node) {
     LivenessVerdict verdict = node == null ? null : verdicts.get(node);
@@ -60,15 +69,31 @@ public record HandoverContext(
     return order == null ? Map.of() : order.forgiven();
   }
 
-  /** Returns when a node that gets an order now must have reported that it is done. */
-  Instant deadline(Duration work) {
-    return now.plus(cluster.beat().timeToReport(work));
+  /** Returns when an owner that gets its start order now must have reported that it is done. */
+  Instant startDeadline(Assignment assignment) {
+    BeatSpec timing = record.timingOf(Objects.requireNonNull(assignment.owner()));
+    return now.plus(timing.timeToReport(group.startTime()));
+  }
+
+  /**
+   * Returns when holders that get their standby order now must have reported that they are done. A
+   * holder with a former plan may read its orders less often, and may have more to stop.
+   */
+  Instant stopDeadline(Assignment assignment) {
+    Duration longest = cluster().beat().timeToReport(group.stopTime());
+    for (String holder : assignment.holders().keySet()) {
+      if (record.node(holder).formerPlans() != null) {
+        FormerPlans plans = record.plansOf(holder);
+        longest = Collections.max(List.of(longest, plans.beat().timeToReport(plans.stopTime())));
+      }
+    }
+    return now.plus(longest);
   }
 
   /** Returns the step that waits for a node which cannot take groups now. */
   Step waitFor(@Nullable String node, Assignment assignment) {
     return verdict(node) instanceof LivenessVerdict.Suspect suspect
-        ? new Step.RequeueAfter(assignment, suspect.lookAgain())
+        ? new Step.RequeueAfter(assignment, suspect.recheckDelay())
         : new Step.WaitForNode(assignment);
   }
 

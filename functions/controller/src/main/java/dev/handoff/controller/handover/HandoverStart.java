@@ -95,7 +95,8 @@ final class HandoverStart {
     }
     Handover handover = new Handover(from(c, now, former), cause, c.now(), detectionTime(c, now));
     Assignment next =
-        now.handedTo(to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, handover))
+        now.handedTo(
+                to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, now, handover))
             .withMoves(moves)
             .withAwaitingProbes(awaitingProbes(c, now))
             .withInactive(to == null ? List.of() : c.placement().inactive());
@@ -119,8 +120,8 @@ final class HandoverStart {
         .toList();
   }
 
-  static Phase releasing(HandoverContext c, Handover handover) {
-    return new Phase.Releasing(handover, c.deadline(c.group().stopTime()));
+  static Phase releasing(HandoverContext c, Assignment now, Handover handover) {
+    return new Phase.Releasing(handover, c.stopDeadline(now));
   }
 
   /** Returns the node that the journal names: the former owner, or else one that runs the group. */

@@ -75,7 +75,7 @@ public final class Handovers {
       for (String node : now.otherHolders()) {
         Order order = c.orders().get(node);
         if (c.report(node).isPresent() && (order == null || order.epoch() < now.epoch())) {
-          return now.in(HandoverStart.releasing(c, handover));
+          return now.in(HandoverStart.releasing(c, now, handover));
         }
       }
     }
@@ -142,7 +142,7 @@ public final class Handovers {
   private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
     if (!phase.ordersStart() && !Holders.inState(c, now, Clearance.UNCLEAN).isEmpty()) {
       // A holder that counted as stopped is back.
-      return new Step.Advance(now.in(HandoverStart.releasing(c, phase.handover())));
+      return new Step.Advance(now.in(HandoverStart.releasing(c, now, phase.handover())));
     }
     return AddressCheck.pending(c, now, phase)
         .orElseGet(() -> start(c, AddressCheck.answered(c, now), phase));
@@ -154,7 +154,7 @@ public final class Handovers {
     if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {
       return awaitRevocation(now.in(new Phase.Moving(moving.handover(), null, false, moved)));
     }
-    var phase = new Phase.Starting(moving.handover(), moved, c.deadline(c.group().startTime()));
+    var phase = new Phase.Starting(moving.handover(), moved, c.startDeadline(now));
     return isServing(c, now) ? started(c, now, phase) : new Step.Advance(now.in(phase));
   }
 
@@ -172,7 +172,7 @@ public final class Handovers {
       return started(c, now, phase);
     }
     // The owner's time runs only once its order is stored.
-    Instant deadline = sent ? phase.deadline() : c.deadline(c.group().startTime());
+    Instant deadline = sent ? phase.deadline() : c.startDeadline(now);
     Assignment next = now.in(new Phase.Starting(phase.handover(), phase.moved(), deadline));
     return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.WaitForNode(next));
   }

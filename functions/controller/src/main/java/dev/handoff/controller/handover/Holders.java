@@ -6,6 +6,7 @@ import static dev.handoff.controller.handover.Holders.Clearance.STOPPING;
 import static dev.handoff.controller.handover.Holders.Clearance.UNCLEAN;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.PlanEvidence;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
@@ -35,8 +36,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Who may run a group. The {@link Assignment} adds the owner as a holder. This class adds those
- * that the record does not know, and only this class removes one.
+ * Decides which nodes may still run a group. No node is ordered to start a group while another node
+ * holds it, so this class is what keeps a service from running twice.
+ *
+ * <p>A node <em>becomes</em> a holder in the commit that orders it to start ({@link Assignment}),
+ * or when a reading shows something that the record does not know ({@link #observed}). Each
+ * handover has a higher epoch, and orders all nodes but the owner to stand by under it.
+ *
+ * <p>A node <em>ceases</em> to be a holder, and only this class removes one, when both are true:
+ *
+ * <ol>
+ *   <li>It runs nothing of the group. It has reported that under a later epoch than that of its
+ *       start order, or it has been cut off for so long that isolation has stopped it.
+ *   <li>It will not start again: the store shows that its start order is replaced.
+ * </ol>
+ *
+ * A node that the cloud has powered off, or that an operator has removed, needs neither proof.
  */
 public final class Holders {
 
@@ -70,32 +85,48 @@ public final class Holders {
       ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
     Assignment assignment = record.group(group.name());
     Map<String, Holder> holders = new TreeMap<>(assignment.holders());
-    long unknown = 0;
+    long unknownEpoch = 0;
     for (Map.Entry<String, NodeReading> reading : readings.entrySet()) {
       String node = reading.getKey();
       Orders orders = reading.getValue().orders();
       Order order = orders == null ? null : orders.of(group.name()).orElse(null);
-      boolean start = order != null && order.role() == Role.ACTIVE;
-      boolean expected = node.equals(assignment.owner()) && assignment.phase().ordersStart();
-      if (order != null && order.epoch() >= assignment.epoch() + (start && !expected ? 0 : 1)) {
-        unknown = Math.max(unknown, order.epoch());
+      if (order != null && isUnknownTo(assignment, node, order)) {
+        unknownEpoch = Math.max(unknownEpoch, order.epoch());
       }
       if (reading.getValue() instanceof NodeReading.Heard(Beat beat, _)) {
         ReportedState report = new ReportedState(beat, group);
+        // The stored orders do not always show a later epoch: in maintenance they name no group,
+        // and a node remembers the epoch of a group that was dropped and is now added again.
         if (report.epoch() > assignment.epoch()) {
-          unknown = Math.max(unknown, report.epoch());
+          unknownEpoch = Math.max(unknownEpoch, report.epoch());
         }
+        // Somebody has started a service by hand, or a node that was cleared is back and still
+        // runs it. The epoch before the current one makes its present standby order count.
         boolean unseen = assignment.epoch() == 0 || !record.node(node).hasSeen(beat);
         if (!holders.containsKey(node) && unseen && report.runsGroup()) {
           holders.put(node, Holder.inferred(assignment.epoch() - 1));
         }
       }
     }
-    if (unknown > 0) {
-      long highest = holders.values().stream().mapToLong(Holder::epoch).reduce(unknown, Math::max);
+    // The record has missed some handovers, and any node may have got a start order in them. So
+    // each has to report under an epoch above all that are known.
+    if (unknownEpoch > 0) {
+      long highest =
+          holders.values().stream().mapToLong(Holder::epoch).reduce(unknownEpoch, Math::max);
       readings.keySet().forEach(node -> holders.put(node, Holder.inferred(highest)));
     }
     return holders.equals(assignment.holders()) ? assignment : assignment.withHolders(holders);
+  }
+
+  /**
+   * Whether a stored order was derived from a later record than this one. A later epoch shows that.
+   * So does a start order that the record has not given: the backup was made in the middle of the
+   * handover, before the owner was ordered to start under the same epoch.
+   */
+  private static boolean isUnknownTo(Assignment assignment, String node, Order order) {
+    boolean given = node.equals(assignment.owner()) && assignment.phase().ordersStart();
+    return order.epoch() > assignment.epoch()
+        || (order.epoch() == assignment.epoch() && order.role() == Role.ACTIVE && !given);
   }
 
   /** Returns the assignment without the holders that are clear. The owner stays. */
@@ -112,63 +143,99 @@ public final class Holders {
         .toList();
   }
 
+  /** Combines what is known of a holder with the time that it has had, and with its orders. */
   static Clearance clearance(HandoverContext c, Assignment assignment, String node) {
     if (c.cluster().node(node).isEmpty() || c.fences().get(node) instanceof Fenced.Off) {
       return CLEAR;
     }
     Holder holder = Objects.requireNonNull(assignment.holders().get(node));
-    Clearance state = byEvidence(c, c.verdict(node), holder);
-    boolean overdue =
-        assignment.phase() instanceof Phase.Releasing releasing
-            ? !c.now().isBefore(releasing.deadline())
-            : assignment.phase().handoverUnderWay() != null;
-    boolean unreadable = c.verdict(node) instanceof LivenessVerdict.Unreadable;
-    // Without a beat or a known start order, nothing justifies powering a node off.
-    if (state == STOPPING && (!overdue || (unreadable && holder.boot() == null))) {
+    Clearance state = byEvidence(c, node, holder);
+    if (state == STOPPING && mayTakeMoreTime(c, assignment, node, holder)) {
       return STOPPING;
     }
-    boolean mayRunTwice =
-        c.cluster().isolation().action() == Isolation.Action.IGNORE
-            && c.cluster().fence() == Fencing.NONE;
+    // With neither isolation nor fencing, the spec prefers running twice to waiting for a person.
+    boolean mayRunTwice = !promisesIsolation(c.cluster()) && c.cluster().fence() == Fencing.NONE;
     if (state != STOPPED && !mayRunTwice) {
       return UNCLEAN;
     }
-    Order order = c.orders().get(node);
-    boolean revoked =
-        order == null
-            ? !unreadable
-            : order.role() == Role.STANDBY && order.epoch() > holder.epoch();
-    boolean leased = c.verdict(node).leaseMayLast() && !c.group().exclusiveServices().isEmpty();
-    return revoked && !leased ? CLEAR : STOPPED;
+    return isRevoked(c, node, holder) && !mayStillServe(c, node) ? CLEAR : STOPPED;
   }
 
-  private static Clearance byEvidence(HandoverContext c, LivenessVerdict verdict, Holder holder) {
-    Optional<ReportedState> last = verdict.lastBeat().map(b -> new ReportedState(b, c.group()));
-    // A node with an older plan may run a service that the spec has since dropped from this group.
-    boolean runsDropped =
-        last.filter(report ->
-                report.beat().resources().stream()
-                    .anyMatch(s ->
-                        c.cluster().groupOf(s.resource()).isEmpty() && s.state() != State.STOPPED))
-            .isPresent();
-    if (c.group().exclusiveServices().isEmpty() && !runsDropped) {
-      return STOPPED;
+  private static boolean mayTakeMoreTime(
+      HandoverContext c, Assignment assignment, String node, Holder holder) {
+    // After a restore every node is a holder. If the store then fails to show the beat of a mere
+    // standby, nothing at all speaks against that node, and it must not be powered off.
+    if (c.verdict(node) instanceof LivenessVerdict.Unreadable && holder.boot() == null) {
+      return true;
     }
-    boolean up = last.filter(r -> r.runsGroup() || (runsDropped && !r.hasStopped())).isPresent();
-    boolean leftRunning = up && keepsRunning(c.cluster(), c.group(), verdict);
+    // A holder that appears later in a handover has no deadline, so the handover must return to
+    // Releasing. Outside a handover nobody waits for the holder.
+    return assignment.phase() instanceof Phase.Releasing releasing
+        ? c.now().isBefore(releasing.deadline())
+        : assignment.phase().handoverUnderWay() == null;
+  }
+
+  /**
+   * Whether the store shows that the holder's start order is gone. A lost node that returns obeys
+   * what is stored. If the write of its standby order had failed, it would start beside the owner.
+   */
+  private static boolean isRevoked(HandoverContext c, String node, Holder holder) {
+    Order order = c.orders().get(node);
+    return order == null
+        ? !(c.verdict(node) instanceof LivenessVerdict.Unreadable)
+        : order.role() == Role.STANDBY && order.epoch() > holder.epoch();
+  }
+
+  /**
+   * Whether a node that the link has shown to be lost may still serve: no peer has released it, or
+   * it is yet to be powered off.
+   */
+  private static boolean mayStillServe(HandoverContext c, String node) {
+    LivenessVerdict verdict = c.verdict(node);
+    boolean awaitsFence = verdict.isOnlyAccused() && c.cluster().fence() == Fencing.STOP;
+    return (verdict.leaseMayLast() || awaitsFence) && !c.group().exclusiveServices().isEmpty();
+  }
+
+  /** Returns whether the holder runs the group, by its liveness and its last beat alone. */
+  private static Clearance byEvidence(HandoverContext c, String node, Holder holder) {
+    LivenessVerdict verdict = c.verdict(node);
+    // A spec may drop the group's last service while the group moves. Its address still waits.
+    boolean runsDropped =
+        verdict.lastBeat().filter(beat -> PlanEvidence.showsDropped(c.cluster(), beat)).isPresent();
+    if (c.group().exclusiveServices().isEmpty() && !runsDropped) {
+      return STOPPED; // The cloud lets an address point to only one node.
+    }
+    Optional<ReportedState> last = verdict.lastBeat().map(b -> new ReportedState(b, c.group()));
     return switch (verdict) {
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ ->
           byReport(c, last.orElseThrow(), holder);
-      case LivenessVerdict.Silent _ when c.cluster().fence() == Fencing.STOP -> UNCLEAN;
-      case LivenessVerdict.Silent _, LivenessVerdict.Left _ -> leftRunning ? STOPPING : STOPPED;
+      // Any process on a peer can report a healthy node as lost. The addresses may move on its
+      // word, but the power stays on until the node has had time to refute it with a beat.
+      case LivenessVerdict.Silent silent when c.cluster().fence() == Fencing.STOP ->
+          silent.isOnlyAccused() ? STOPPED : UNCLEAN;
+      // Isolation was turned on while this node was cut off, or it refuses that plan. It may have
+      // carried out a start order after its last beat, and nothing stops it.
+      case LivenessVerdict.Silent _
+          when holder.boot() != null && missesIsolation(c.record(), node) ->
+          STOPPING;
+      case LivenessVerdict.Silent _, LivenessVerdict.Left _ -> {
+        boolean leftRunning =
+            last.filter(report -> report.runsGroup() || (runsDropped && !report.hasStopped()))
+                    .isPresent()
+                && keepsRunning(c.record(), c.group(), node, verdict);
+        yield leftRunning ? STOPPING : STOPPED;
+      }
       case LivenessVerdict.NeverHeard _ -> STOPPED;
       case LivenessVerdict.Unreadable _ -> STOPPING;
     };
   }
 
+  /** Returns whether a reachable holder runs the group. */
   private static Clearance byReport(HandoverContext c, ReportedState report, Holder holder) {
+    // "Standby" under the holder's own epoch proves nothing: the node may be about to read its
+    // start order. The report counts once that order can no longer act: the node has applied a
+    // later one, or a reboot has voided it, or it refuses the only plan that names the group.
     boolean rebooted = holder.boot() != null && !holder.boot().equals(report.beat().boot());
-    // A node that refuses the only plan with this group can neither acknowledge nor start it.
     boolean refuses =
         report.beat().attributes().containsKey(Beat.REFUSED_PLAN)
             && report.beat().group(c.group().name()).isEmpty();
@@ -178,7 +245,9 @@ public final class Holders {
       }
       return report.hasStopped() ? STOPPED : STOPPING;
     }
-    // A partial order may leave out the failed service, and then the node starts the rest.
+    // A node that has given the group up stays down under its start order, so the failover need not
+    // wait for another beat. But a partial order may leave out the failed service, and then the
+    // node starts the rest.
     boolean knownOrder =
         holder.boot() != null && !holder.partial() && report.epoch() == holder.epoch();
     return knownOrder && report.hasGivenUp(c.forgiven(report.beat().node())) ? STOPPED : STOPPING;
@@ -186,17 +255,28 @@ public final class Holders {
 
   /**
    * Whether the services that an offline node last reported up are still up. A beacon that has shut
-   * down stops nothing more, and isolation stops only what the node manages.
+   * down stops nothing more. Isolation stops only what the node manages, and only if the node's own
+   * plan has it. Without isolation in the spec, a lost node is taken to be off.
    */
   public static boolean keepsRunning(
-      ClusterSpec cluster, GroupSpec group, LivenessVerdict offline) {
+      ClusterRecord record, GroupSpec group, String node, LivenessVerdict offline) {
     // If the group has been renamed since, any group of the beat may be meant.
     boolean managed =
         offline.lastBeat().stream()
             .flatMap(beat -> beat.group(group.name()).map(List::of).orElse(beat.groups()).stream())
             .noneMatch(report -> report.progress() == Progress.UNMANAGED);
     return offline instanceof LivenessVerdict.Left
-        || (!managed && cluster.isolation().action() != Isolation.Action.IGNORE);
+        || missesIsolation(record, node)
+        || (!managed && promisesIsolation(record.spec()));
+  }
+
+  private static boolean promisesIsolation(ClusterSpec spec) {
+    return spec.isolation().action() != Isolation.Action.IGNORE;
+  }
+
+  /** Whether the spec has isolation, but the node may follow a plan without it. */
+  private static boolean missesIsolation(ClusterRecord record, String node) {
+    return promisesIsolation(record.spec()) && !record.plansOf(node).isolates();
   }
 
   /** The state of one group, as one beat reports it. */

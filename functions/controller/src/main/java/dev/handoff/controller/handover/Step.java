@@ -30,7 +30,7 @@ public sealed interface Step {
   record WaitForNode(Assignment next) implements Step {}
 
   /** The evaluation must check again after a delay, because no event will trigger another. */
-  record RequeueAfter(Assignment next, Duration lookAgain) implements Step {}
+  record RequeueAfter(Assignment next, Duration recheckDelay) implements Step {}
 
   /** Nothing may be done, and the events report why. */
   record Hold(Assignment next, List<ClusterEvent> events) implements Step {}

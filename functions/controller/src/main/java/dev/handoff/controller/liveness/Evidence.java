@@ -10,23 +10,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The input for deciding which nodes are alive. A beat from a boot that is known to have ended is
- * no evidence: see {@link StaleBeats}.
+ * no evidence ({@link StaleBeats}), and neither is one with an impossible epoch.
  *
+ * @param record as it was read; the constructor adds what the readings show about the plans
  * @param readings of every node of the spec, by name
- * @param firstLook this evaluation's earlier readings, if any, by node
- * @param sinceFirstLook how long ago that was, by the evaluation's own monotonic clock
+ * @param firstRead this evaluation's earlier readings, if any, by node
+ * @param sinceFirstRead how long ago that was, by the evaluation's own monotonic clock
  * @param now the controller's wall clock
  */
 public record Evidence(
     ClusterRecord record,
     Map<String, NodeReading> readings,
-    Map<String, NodeReading> firstLook,
-    Duration sinceFirstLook,
+    Map<String, NodeReading> firstRead,
+    Duration sinceFirstRead,
     Instant now) {
 
   public Evidence {
-    readings = StaleBeats.asMalformed(record, readings);
-    firstLook = StaleBeats.asMalformed(record, firstLook);
+    readings = credible(record, readings);
+    firstRead = credible(record, firstRead);
+    record = PlanEvidence.apply(record, readings);
+  }
+
+  /** Returns the readings, with each beat that cannot be true marked as malformed. */
+  public static Map<String, NodeReading> credible(
+      ClusterRecord record, Map<String, NodeReading> readings) {
+    return ImpossibleEpochs.asMalformed(record, StaleBeats.asMalformed(record, readings));
   }
 
   @Nullable Beat beat(String node) {

@@ -5,6 +5,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
@@ -47,53 +48,97 @@ final class LinkEvidence {
     return verdicts;
   }
 
-  private LivenessVerdict refine(String node, LivenessVerdict verdict) {
-    Beat beat = verdict.lastBeat().orElse(null);
+  private LivenessVerdict refine(String node, LivenessVerdict fromStore) {
+    Beat beat = fromStore.lastBeat().orElse(null);
     LinkReport own = beat == null ? null : beat.link();
+    LivenessVerdict verdict = fromStore;
     if (beat != null && own != null && !beat.leaving()) {
+      // Failsafe: the beats have stopped, but only because the node has lost the store.
       Optional<String> witness =
-          verdict.canTakeGroups() ? Optional.empty() : failsafeWitness(node, beat);
+          verdict.canTakeGroups() ? Optional.empty() : failsafeWitness(beat, own);
       if (witness.isPresent()) {
         return new LivenessVerdict.Alive(beat, witness.get());
       }
+      // Fast detection: the beat timeout is not over yet, but the peers know that the node is gone.
       LinkSpec link = record.spec().beat().link();
       if (link != null && !verdict.isOffline() && isLostByAll(beat, own)) {
         verdict = new LivenessVerdict.Silent(beat, link.timeout().multipliedBy(2));
       }
     }
-    boolean linked = beat == null ? record.spec().beat().link() != null : own != null;
+    if (!(verdict instanceof LivenessVerdict.Silent silent)) {
+      return verdict;
+    }
+    // Release: promises postpone isolation, so a silence in the store does not show that the node
+    // has stopped. Its last beat need not show the link: that beat may be malformed, or may have
+    // landed after a later one.
+    boolean linked = own != null || record.timingOf(node).link() != null;
     boolean isolates = record.spec().isolation().action() != Isolation.Action.IGNORE;
-    return linked
-            && isolates
-            && verdict instanceof LivenessVerdict.Silent silent
-            && !isReleased(node, own, silent)
-        ? new LivenessVerdict.Silent(beat, silent.instead(), silent.silentFor(), true)
-        : verdict;
+    return new LivenessVerdict.Silent(
+        beat,
+        silent.instead(),
+        silent.silentFor(),
+        linked && isolates && !isReleased(node, own, silent),
+        beat != null && !Liveness.isOverdue(evidence, beat));
   }
 
   /**
-   * An owner without the store keeps its groups while all live peers hear it. That ends when it has
-   * new orders or still needs an order to start, because it cannot read them.
+   * Returns a peer that hears an owner which has lost the store; empty: the owner is not in
+   * failsafe mode. To declare an owner lost is to stop it, because its peers then stop promising.
+   * So that is done only if it has orders that it cannot read, or if another node may serve better.
    */
-  private Optional<String> failsafeWitness(String node, Beat beat) {
-    NodeReading reading = evidence.readings().get(node);
-    Orders orders = reading == null ? null : reading.orders();
+  private Optional<String> failsafeWitness(Beat beat, LinkReport own) {
+    String node = beat.node();
     List<String> owned =
         record.groups().keySet().stream()
             .filter(group -> node.equals(record.group(group).owner()))
             .toList();
-    boolean settledOwner =
-        record.node(node).presence() == NodeRecord.Presence.PRESENT
-            && orders != null
-            && orders.boot().equals(beat.boot())
-            && orders.planVersion().equals(beat.planVersion())
-            && orders.orders().stream().allMatch(order -> hasCarriedOut(beat, order))
-            && !owned.isEmpty()
-            && owned.stream().allMatch(group -> hasItsStartOrder(beat, group));
-    boolean heardByAll = livePeers(node).allMatch(peer -> report(peer).state(node).isUp());
-    return livePeers(node)
-        .filter(peer -> settledOwner && heardByAll && report(peer).state(node) == State.FAILSAFE)
+    if (owned.isEmpty() || !needsNoOrders(beat, owned)) {
+      return Optional.empty();
+    }
+    // A node that has joined since the owner's last beat cannot hear it, and it needs no promise
+    // from that node.
+    List<String> peers =
+        livePeers(node)
+            .filter(peer -> own.peers().stream().anyMatch(known -> known.node().equals(peer)))
+            .toList();
+    if (!peers.stream().allMatch(peer -> report(peer).state(node).isUp())) {
+      return Optional.empty();
+    }
+    // An owner whose group or probe has changed since its last beat does not claim failsafe mode,
+    // so that it is replaced. That only helps if there is a replacement.
+    boolean replaceable =
+        !record.maintenance()
+            && livePeers(node).anyMatch(peer -> owned.stream().anyMatch(g -> mayTake(peer, g)));
+    return peers.stream()
+        .filter(peer -> !replaceable || report(peer).state(node) == State.FAILSAFE)
         .findFirst();
+  }
+
+  /**
+   * Whether the node has done all that the controller wants of it for the groups that it holds. A
+   * plan that it has not read is no such thing: it is judged by the one that it has.
+   */
+  private boolean needsNoOrders(Beat beat, List<String> owned) {
+    NodeReading reading = evidence.readings().get(beat.node());
+    Orders orders = reading == null ? null : reading.orders();
+    // A node that was declared lost stays lost: its peers may have released it meanwhile.
+    return record.node(beat.node()).presence() == NodeRecord.Presence.PRESENT
+        && orders != null
+        && orders.boot().equals(beat.boot())
+        && owned.stream().allMatch(group -> hasItsStartOrder(beat, group))
+        && orders.orders().stream()
+            .filter(order -> record.group(order.group()).holders().containsKey(beat.node()))
+            .allMatch(order -> hasCarriedOut(beat, order));
+  }
+
+  /** Whether no operator, and no failed start, keeps a group away from a node. */
+  private boolean mayTake(String node, String group) {
+    return !record.node(node).standby()
+        && record.constraints().stream()
+            .filter(constraint -> constraint.group().equals(group))
+            .noneMatch(constraint ->
+                constraint.isFailedStartOn(node)
+                    || (constraint.kind() == OperatorConstraint.Kind.BAN && constraint.isOn(node)));
   }
 
   /** During a handover the stored orders may lag behind the record, so the beat must show it. */
@@ -122,7 +167,13 @@ final class LinkEvidence {
     var lost =
         new LinkReport.Peer(beat.node(), State.LOST, new BeatId(beat.boot(), beat.sequence()));
     List<String> peers = livePeers(beat.node()).toList();
+    // The peers give the node one link timeout to write that beat. While a spec is unconfirmed, the
+    // node may have a longer one than they have, and not even have noticed the loss.
+    boolean sameTiming =
+        Stream.concat(Stream.of(beat.node()), peers.stream())
+            .allMatch(node -> record.node(node).formerPlans() == null);
     return !peers.isEmpty()
+        && sameTiming
         && !Liveness.inGraceWindow(evidence, record.spec().beat())
         && peers.stream()
             .allMatch(peer -> own.state(peer).isUp() && report(peer).peers().contains(lost));
@@ -140,6 +191,7 @@ final class LinkEvidence {
             ? LastBeat.ofMalformed(silent.instead(), evidence.now()).id()
             : new BeatId(beat.boot(), beat.sequence());
     var released = new LinkReport.Peer(node, State.RELEASED, last);
+    // A node that lists no peer uses no promise. Then any node can measure the timeout.
     Stream<String> peers =
         own == null || own.peers().isEmpty()
             ? byStore.keySet().stream()

@@ -18,9 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which nodes are alive. A node is silent only if two things agree: its silence was
- * measured on a monotonic clock (by a watcher, or by this evaluation between two reads), and the
- * controller finds the same beat unchanged. Wall clocks decide nothing. A beat that looks old saves
- * the second read if a watcher has measured; one that looks fresh only costs that read.
+ * measured on a monotonic clock, and the controller finds the same beat unchanged. Either a watcher
+ * has measured it, which is a peer that reads the node's beats, or this evaluation measures it
+ * between two reads.
+ *
+ * <p>A wall clock alone never makes a node silent. It only decides whether a watcher's report is
+ * accepted at once, or after a second read.
+ *
+ * <p>Each node is judged by {@linkplain ClusterRecord#timingOf the slowest timing that it may
+ * follow}. If a spec shortens the timeout from 60 s to 16 s, a node that has not read it still
+ * beats rarely, and still takes up to 60 s to stop its services when it is cut off.
  *
  * <p>Not promised: that a silent node has stopped serving. That is what isolation and fencing are
  * for.
@@ -43,9 +50,11 @@ public final class Liveness {
       verdicts.put(node.name(), judge(evidence, node.name()));
     }
     // A node keeps its link until it reads a plan without one.
-    boolean linked = evidence.record().spec().beat().link() != null;
-    for (LivenessVerdict verdict : verdicts.values()) {
-      linked |= verdict.lastBeat().map(Beat::link).isPresent();
+    boolean linked = false;
+    for (Map.Entry<String, LivenessVerdict> node : verdicts.entrySet()) {
+      linked |=
+          evidence.record().timingOf(node.getKey()).link() != null
+              || node.getValue().lastBeat().map(Beat::link).isPresent();
     }
     return linked ? LinkEvidence.refine(evidence, verdicts) : verdicts;
   }
@@ -55,6 +64,8 @@ public final class Liveness {
       case null -> new LivenessVerdict.Unreadable("not read");
       case NodeReading.Unreadable unreadable -> new LivenessVerdict.Unreadable(unreadable.detail());
       case NodeReading.Malformed malformed -> judgeMalformed(evidence, node, malformed);
+      // Somebody deleted the beat of a node that may run a group. "Never heard" would count as
+      // stopped.
       case NodeReading.NotHeard _ when isExpectedToBeat(evidence.record().node(node)) ->
           judgeMalformed(evidence, node, GONE);
       case NodeReading.NotHeard _ -> new LivenessVerdict.NeverHeard();
@@ -72,9 +83,10 @@ public final class Liveness {
    */
   private static LivenessVerdict judgeMalformed(
       Evidence evidence, String node, NodeReading.Malformed malformed) {
-    BeatSpec spec = evidence.record().spec().beat();
+    BeatSpec spec = evidence.record().timingOf(node);
     NodeRecord known = evidence.record().node(node);
     LastBeat last = known.lastBeat();
+    // An earlier evaluation has seen this text stay for a timeout. That need not be measured again.
     if (known.presence() == Presence.SILENT && last != null && last.isMalformed(malformed.text())) {
       return new LivenessVerdict.Silent(
           null, malformed.text(), since(last.since(), evidence.now()));
@@ -82,9 +94,9 @@ public final class Liveness {
     if (inGraceWindow(evidence, spec)) {
       return new LivenessVerdict.Unreadable(malformed.detail());
     }
-    Duration lookAgain = confirmationTime(spec).plus(spec.quietDelay());
-    if (asMalformed(evidence.firstLook().get(node)) instanceof NodeReading.Malformed before
-        && evidence.sinceFirstLook().compareTo(lookAgain) >= 0) {
+    Duration recheckDelay = confirmationTime(spec).plus(spec.quietDelay());
+    if (asMalformed(evidence.firstRead().get(node)) instanceof NodeReading.Malformed before
+        && evidence.sinceFirstRead().compareTo(recheckDelay) >= 0) {
       if (before.text().equals(malformed.text())) {
         return new LivenessVerdict.Silent(null, malformed.text(), spec.timeout());
       }
@@ -92,7 +104,7 @@ public final class Liveness {
         return new LivenessVerdict.Alive(malformed.late());
       }
     }
-    return new LivenessVerdict.Unreadable(malformed.detail(), lookAgain);
+    return new LivenessVerdict.Unreadable(malformed.detail(), recheckDelay);
   }
 
   /** Whether the node has been seen, and has not announced a shutdown since. */
@@ -108,48 +120,68 @@ public final class Liveness {
   }
 
   private static LivenessVerdict judgeBeat(Evidence evidence, Beat beat) {
-    BeatSpec spec = evidence.record().spec().beat();
+    BeatSpec spec = evidence.record().timingOf(beat.node());
     NodeRecord known = evidence.record().node(beat.node());
     Instant now = evidence.now();
 
+    // The node was declared lost with this very beat. Only a new beat brings it back.
     Duration unmoved = unchangedFor(known.lastBeat(), beat, now);
     if (known.presence() == Presence.SILENT && !unmoved.isNegative()) {
       return new LivenessVerdict.Silent(beat, unmoved);
     }
-    Optional<Duration> peerReport = peerReport(evidence, beat);
+    Optional<Duration> peerReport = peerReport(evidence, beat, spec.timeout());
     Duration delay = beat.quietDelay(spec);
     boolean stale = unmoved.compareTo(spec.timeout().plus(delay)) >= 0;
     if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {
       return new LivenessVerdict.Alive(beat);
     }
-    // A node that a peer still hears may be about to retry, as at the end of a store outage.
-    boolean heard =
-        evidence.readings().keySet().stream()
-            .map(evidence::beat)
-            .anyMatch(peer ->
-                peer != null
-                    && peer.link() != null
-                    && peer.link().state(beat.node()) == LinkReport.State.UP
-                    && peer.missed().stream().anyMatch(missed -> isAbout(missed, beat)));
-    Duration lookAgain =
-        peerReport.isPresent()
-            ? spec.interval().multipliedBy(heard ? 2 : 1)
-            : confirmationTime(spec).plus(delay);
-    if (unchangedBetweenReads(evidence, beat, lookAgain)) {
-      return new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()));
-    }
+    // The usual failover: a watcher has measured a timeout, and the node's own timestamp agrees.
+    // A node that the watcher still hears over the link may be about to retry, as at the end of an
+    // outage of the store, so it gets the second read.
     boolean looksOld = since(beat.sent(), now).compareTo(spec.timeout()) >= 0;
-    return peerReport.isPresent() && looksOld && !heard
-        ? new LivenessVerdict.Silent(beat, peerReport.get())
-        : new LivenessVerdict.Suspect(beat, lookAgain);
+    if (peerReport.isPresent() && looksOld && !isHeardByWatcher(evidence, beat)) {
+      return new LivenessVerdict.Silent(beat, peerReport.get());
+    }
+    // A report about a beat that looks fresh means a wrong clock, or a false report. Within two
+    // intervals a healthy node refutes it; after only one, its next beat may still be in flight.
+    // Without a report, the record's wall clock has raised the doubt, and all is still to measure.
+    Duration recheckDelay =
+        peerReport.isPresent()
+            ? spec.interval().multipliedBy(2)
+            : confirmationTime(spec).plus(delay);
+    return unchangedBetweenReads(evidence, beat, recheckDelay)
+        ? new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()))
+        : new LivenessVerdict.Suspect(beat, recheckDelay);
+  }
+
+  /** Whether a peer that misses the next beat has a working link to the node. */
+  private static boolean isHeardByWatcher(Evidence evidence, Beat beat) {
+    return evidence.readings().keySet().stream()
+        .map(evidence::beat)
+        .anyMatch(peer ->
+            peer != null
+                && peer.link() != null
+                && peer.link().state(beat.node()) == LinkReport.State.UP
+                && peer.missed().stream().anyMatch(missed -> isAbout(missed, beat)));
+  }
+
+  /**
+   * Whether a healthy node would have replaced this beat an interval ago. The node's own timestamp
+   * shows that, or the time since the controller first saw the beat. No peer can forge either.
+   */
+  static boolean isOverdue(Evidence evidence, Beat beat) {
+    BeatSpec spec = evidence.record().timingOf(beat.node());
+    Duration limit = spec.interval().multipliedBy(2).plus(beat.quietDelay(spec));
+    LastBeat known = evidence.record().node(beat.node()).lastBeat();
+    return since(beat.sent(), evidence.now()).compareTo(limit) >= 0
+        || unchangedFor(known, beat, evidence.now()).compareTo(limit) >= 0;
   }
 
   /**
    * Returns the longest silence that a peer has measured for the beat that is still the newest. Any
    * peer's report counts, however old, because the beat has not changed since.
    */
-  private static Optional<Duration> peerReport(Evidence evidence, Beat accused) {
-    Duration timeout = evidence.record().spec().beat().timeout();
+  private static Optional<Duration> peerReport(Evidence evidence, Beat accused, Duration timeout) {
     Duration longest = Duration.ZERO;
     for (Map.Entry<String, NodeReading> peer : evidence.readings().entrySet()) {
       if (!peer.getKey().equals(accused.node())
@@ -181,10 +213,10 @@ public final class Liveness {
   }
 
   private static boolean unchangedBetweenReads(Evidence evidence, Beat beat, Duration apart) {
-    return evidence.firstLook().get(beat.node()) instanceof NodeReading.Heard(Beat before, _)
+    return evidence.firstRead().get(beat.node()) instanceof NodeReading.Heard(Beat before, _)
         && before.boot().equals(beat.boot())
         && before.sequence() == beat.sequence()
-        && evidence.sinceFirstLook().compareTo(apart) >= 0;
+        && evidence.sinceFirstRead().compareTo(apart) >= 0;
   }
 
   /**

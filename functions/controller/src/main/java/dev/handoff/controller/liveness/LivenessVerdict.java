@@ -23,9 +23,9 @@ public sealed interface LivenessVerdict {
    * The node may have failed, but its beat looks fresh: clocks are skewed, or a peer's report is
    * old. It neither loses nor gets a group before a second read.
    *
-   * @param lookAgain the time until that read
+   * @param recheckDelay the time until that read
    */
-  record Suspect(Beat beat, Duration lookAgain) implements LivenessVerdict {}
+  record Suspect(Beat beat, Duration recheckDelay) implements LivenessVerdict {}
 
   /**
    * The node's beats have stopped, and the controller has confirmed that.
@@ -35,11 +35,17 @@ public sealed interface LivenessVerdict {
    * @param silentFor the duration of the silence, as far as it is known
    * @param leaseMayLast its isolation may not have stopped its services yet; see {@link
    *     LinkEvidence}
+   * @param isOnlyAccused its next beat is not overdue yet, so the verdict rests on its peers' word
    */
-  record Silent(@Nullable Beat beat, String instead, Duration silentFor, boolean leaseMayLast)
+  record Silent(
+      @Nullable Beat beat,
+      String instead,
+      Duration silentFor,
+      boolean leaseMayLast,
+      boolean isOnlyAccused)
       implements LivenessVerdict {
     public Silent(@Nullable Beat beat, String instead, Duration silentFor) {
-      this(beat, instead, silentFor, false);
+      this(beat, instead, silentFor, false, false);
     }
 
     public Silent(Beat beat, Duration silentFor) {
@@ -56,10 +62,10 @@ public sealed interface LivenessVerdict {
   /**
    * Its beat could not be read: nothing may be concluded.
    *
-   * @param lookAgain the time after which an unchanged malformed beat allows a verdict; zero: the
-   *     store did not answer, and no wait is known to help
+   * @param recheckDelay the time after which an unchanged malformed beat allows a verdict; zero:
+   *     the store did not answer, and no wait is known to help
    */
-  record Unreadable(String detail, Duration lookAgain) implements LivenessVerdict {
+  record Unreadable(String detail, Duration recheckDelay) implements LivenessVerdict {
 
     public Unreadable(String detail) {
       this(detail, Duration.ZERO);
@@ -96,6 +102,11 @@ public sealed interface LivenessVerdict {
 
   /** Whether the node is lost, but may still run its groups until a peer has released it. */
   default boolean leaseMayLast() {
+    return false;
+  }
+
+  /** Whether the node is lost by its peers' word alone. That is no reason to power it off. */
+  default boolean isOnlyAccused() {
     return false;
   }
 }

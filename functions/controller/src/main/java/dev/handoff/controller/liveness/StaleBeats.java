@@ -17,12 +17,12 @@ import java.util.TreeMap;
  * short boot arrives after those of the next, the live boot seems to have ended. It is recognised
  * because it {@linkplain #goesOn keeps beating}.
  */
-public final class StaleBeats {
+final class StaleBeats {
 
   private StaleBeats() {}
 
   /** Returns the readings, with each beat of an ended boot marked as malformed. */
-  public static Map<String, NodeReading> asMalformed(
+  static Map<String, NodeReading> asMalformed(
       ClusterRecord record, Map<String, NodeReading> readings) {
     Map<String, NodeReading> sorted = null;
     for (Map.Entry<String, NodeReading> reading : readings.entrySet()) {

@@ -1,5 +1,6 @@
 package dev.handoff.controller.operation;
 
+import dev.handoff.controller.decision.DroppedServices;
 import dev.handoff.controller.decision.PendingProbes;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.OperationResult.Granted;
@@ -46,9 +47,9 @@ public final class Operations {
    * @param evidence the record, and the current readings of its nodes
    * @param by the caller, if known
    */
-  public static OperationResult rule(
+  public static OperationResult decide(
       Evidence evidence, OperatorCommand command, @Nullable String by) {
-    return new Operations(new Request(evidence, command, by)).rule();
+    return new Operations(new Request(evidence, command, by)).decide();
   }
 
   /**
@@ -62,10 +63,14 @@ public final class Operations {
     ClusterRecord empty =
         new ClusterRecord(
             spec, Map.of(), Map.of(), List.of(), false, null, now, nextEntry, List.of());
-    return empty.withEvent(now, ClusterEvent.SpecApplied.creation(by));
+    // The nodes of a recreated cluster still have plans. Each of their specs has a journal entry,
+    // so they have lower numbers than this one.
+    return empty
+        .withSpec(spec, nextEntry - 1)
+        .withEvent(now, ClusterEvent.SpecApplied.creation(by));
   }
 
-  private OperationResult rule() {
+  private OperationResult decide() {
     OperatorCommand command = request.command();
     if (record.deletion() != null && !DeleteCluster.allows(command)) {
       return new Refused(
@@ -115,10 +120,10 @@ public final class Operations {
     ClusterRecord wanted = DeleteCluster.cancelled(record);
     ClusterRecord next =
         wanted
-            .withSpec(spec)
+            .withSpec(spec, record.specNumber() + 1)
             .withEachGroup(group -> PendingProbes.afterApply(record, group))
             .firstStartSince(request.now())
-            .withNodes(kept(wanted.nodes(), nodes))
+            .withNodes(unconfirmed(spec))
             .withConstraints(
                 wanted.constraints().stream()
                     .filter(constraint ->
@@ -145,9 +150,12 @@ public final class Operations {
         || (alive && before.isPresent() && after.isPresent() && !before.equals(after));
   }
 
-  private static <V> Map<String, V> kept(Map<String, V> all, Set<String> names) {
-    Map<String, V> kept = new TreeMap<>(all);
-    kept.keySet().retainAll(names);
+  /** Returns the known nodes that the next spec keeps. None has confirmed that spec. */
+  private Map<String, NodeRecord> unconfirmed(ClusterSpec next) {
+    Map<String, NodeRecord> kept = new TreeMap<>(record.nodes());
+    kept.keySet().removeIf(name -> next.node(name).isEmpty());
+    kept.replaceAll(
+        (name, node) -> node.withFormerPlans(DroppedServices.afterApply(record, next, name)));
     return kept;
   }
 
@@ -199,10 +207,8 @@ public final class Operations {
     if (record.node(node).standby() == wanted) {
       return new Unchanged(node + (wanted ? " is already on standby" : " is already online"));
     }
-    Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
-    nodes.put(node, record.node(node).withStandby(wanted));
     return request.granted(
-        record.withNodes(nodes),
+        record.withNode(node, record.node(node).withStandby(wanted)),
         wanted ? node + " is on standby and will run no groups" : node + " may run groups again");
   }
 

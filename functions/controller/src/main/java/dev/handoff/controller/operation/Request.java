@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A command with its evidence, and the messages that all rulings share. */
+/** A command with its evidence, and the messages that all decisions share. */
 final class Request {
 
   private final Evidence evidence;

@@ -4,6 +4,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.SortedCopy;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings the conditions that wait for a person
  * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
  * @param addressesCheckedAt when the cloud last showed where all addresses point; null: never
+ * @param specNumber grows with each spec that is applied; see {@link PlanVersions}
  */
 public record ClusterRecord(
     ClusterSpec spec,
@@ -55,7 +57,8 @@ public record ClusterRecord(
     List<Incident> incidents,
     List<ActiveWarning> warnings,
     @Nullable Instant maintenanceUntil,
-    @Nullable Instant addressesCheckedAt) {
+    @Nullable Instant addressesCheckedAt,
+    long specNumber) {
 
   /** Creates the record of a cluster that is not being deleted. */
   public ClusterRecord(
@@ -83,7 +86,8 @@ public record ClusterRecord(
         List.of(),
         List.of(),
         null,
-        null);
+        null,
+        0);
   }
 
   public ClusterRecord {
@@ -101,6 +105,24 @@ public record ClusterRecord(
 
   public Assignment group(String name) {
     return groups.getOrDefault(name, Assignment.NONE);
+  }
+
+  /** Returns the worst case of the plans that a node may follow, including the current one. */
+  public FormerPlans plansOf(String node) {
+    FormerPlans former = node(node).formerPlans();
+    return former == null ? FormerPlans.of(spec) : former.or(FormerPlans.of(spec));
+  }
+
+  /** Returns the timing by which a node is judged: the slowest that it may follow. */
+  public BeatSpec timingOf(String node) {
+    FormerPlans former = node(node).formerPlans();
+    return former == null ? spec.beat() : former.slowerOf(spec.beat());
+  }
+
+  public ClusterRecord withNode(String name, NodeRecord node) {
+    Map<String, NodeRecord> next = new TreeMap<>(nodes);
+    next.put(name, node);
+    return withNodes(next);
   }
 
   public ClusterRecord withNodes(Map<String, NodeRecord> next) {
@@ -124,6 +146,14 @@ public record ClusterRecord(
 
   public ClusterRecord withSpec(ClusterSpec next) {
     return copyWith(draft -> draft.spec = next);
+  }
+
+  /** Returns a copy with a spec that each node has to confirm, under this number. */
+  public ClusterRecord withSpec(ClusterSpec next, long number) {
+    return copyWith(draft -> {
+      draft.spec = next;
+      draft.specNumber = number;
+    });
   }
 
   public ClusterRecord withMaintenance(boolean on, @Nullable Instant until) {
@@ -228,6 +258,7 @@ public record ClusterRecord(
     private List<ActiveWarning> warnings;
     private @Nullable Instant maintenanceUntil;
     private @Nullable Instant addressesCheckedAt;
+    private long specNumber;
 
     Draft(ClusterRecord from) {
       spec = from.spec;
@@ -245,6 +276,7 @@ public record ClusterRecord(
       warnings = from.warnings;
       maintenanceUntil = from.maintenanceUntil;
       addressesCheckedAt = from.addressesCheckedAt;
+      specNumber = from.specNumber;
     }
 
     ClusterRecord record() {
@@ -263,7 +295,8 @@ public record ClusterRecord(
           incidents,
           warnings,
           maintenanceUntil,
-          addressesCheckedAt);
+          addressesCheckedAt,
+          specNumber);
     }
   }
 }

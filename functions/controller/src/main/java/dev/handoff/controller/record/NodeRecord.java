@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param endedBoots the boots before that of the last beat, newest first, at most {@value
  *     #MAX_ENDED_BOOTS}. An ended boot never returns
  * @param probes the last journaled values of probes, by name
+ * @param formerPlans null: the node has confirmed the current spec
  */
 public record NodeRecord(
     Presence presence,
@@ -31,12 +32,14 @@ public record NodeRecord(
     @Nullable LastBeat lastBeat,
     Map<String, Failures> failures,
     List<String> endedBoots,
-    Map<String, String> probes) {
+    Map<String, String> probes,
+    @Nullable FormerPlans formerPlans) {
 
   /** A beat is assumed to be at most two reboots late. */
   public static final int MAX_ENDED_BOOTS = 2;
 
-  public static final NodeRecord UNSEEN = new NodeRecord(Presence.UNSEEN, false, null, Map.of());
+  public static final NodeRecord UNSEEN =
+      new NodeRecord(Presence.UNSEEN, false, null, Map.of()).withFormerPlans(FormerPlans.UNKNOWN);
 
   public NodeRecord {
     failures = SortedCopy.of(failures);
@@ -44,13 +47,13 @@ public record NodeRecord(
     probes = SortedCopy.of(probes);
   }
 
-  /** Creates the record of a node with no known earlier boots. */
+  /** Creates the record of a node that has confirmed the spec, and has no known earlier boots. */
   public NodeRecord(
       Presence presence,
       boolean standby,
       @Nullable LastBeat lastBeat,
       Map<String, Failures> failures) {
-    this(presence, standby, lastBeat, failures, List.of(), Map.of());
+    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null);
   }
 
   public Failures failures(String resource) {
@@ -75,7 +78,7 @@ public record NodeRecord(
   }
 
   public NodeRecord present(Presence now) {
-    return new NodeRecord(now, standby, lastBeat, failures, endedBoots, probes);
+    return new NodeRecord(now, standby, lastBeat, failures, endedBoots, probes, formerPlans);
   }
 
   /**
@@ -83,7 +86,8 @@ public record NodeRecord(
    * boot no longer counts as ended.
    */
   public NodeRecord withLastBeat(@Nullable LastBeat newest) {
-    return new NodeRecord(presence, standby, newest, failures, endedBy(newest), probes);
+    return new NodeRecord(
+        presence, standby, newest, failures, endedBy(newest), probes, formerPlans);
   }
 
   private List<String> endedBy(@Nullable LastBeat newest) {
@@ -101,15 +105,24 @@ public record NodeRecord(
   }
 
   public NodeRecord withProbes(Map<String, String> values) {
-    return new NodeRecord(presence, standby, lastBeat, failures, endedBoots, values);
+    return new NodeRecord(presence, standby, lastBeat, failures, endedBoots, values, formerPlans);
+  }
+
+  public NodeRecord withFormerPlans(@Nullable FormerPlans plans) {
+    return new NodeRecord(presence, standby, lastBeat, failures, endedBoots, probes, plans);
+  }
+
+  /** Whether the node may run a service that the spec has dropped from its group. */
+  public boolean mayRunDropped() {
+    return formerPlans != null && formerPlans.mayRunDropped();
   }
 
   public NodeRecord withStandby(boolean wanted) {
-    return new NodeRecord(presence, wanted, lastBeat, failures, endedBoots, probes);
+    return new NodeRecord(presence, wanted, lastBeat, failures, endedBoots, probes, formerPlans);
   }
 
   public NodeRecord withFailures(Map<String, Failures> newer) {
-    return new NodeRecord(presence, standby, lastBeat, newer, endedBoots, probes);
+    return new NodeRecord(presence, standby, lastBeat, newer, endedBoots, probes, formerPlans);
   }
 
   /**

@@ -43,8 +43,8 @@ record NodeService(
                   .formatted(node(), witness))
           .from(beat.sent());
     }
-    BeatAge age = BeatAge.of(beat, record.node(node()), record.spec().beat(), now);
-    Duration silence = age.reported().minus(beat.quietDelay(record.spec().beat()));
+    BeatAge age = BeatAge.of(beat, record.node(node()), record.timingOf(node()), now);
+    Duration silence = age.reported().minus(beat.quietDelay(record.timingOf(node())));
     boolean mayBeIsolated = isolates() && silence.compareTo(record.spec().isolation().after()) > 0;
     return age.overdue() || mayBeIsolated ? unheard(age, reported) : reported;
   }
@@ -104,7 +104,7 @@ record NodeService(
             : " it stops serving";
     String outlook = isolates() ? rule + stops : "; it may still serve";
     boolean doubtful =
-        age.reported().minus(age.certain()).compareTo(record.spec().beat().timeout()) >= 0
+        age.reported().minus(age.certain()).compareTo(record.timingOf(node()).timeout()) >= 0
             && !record.node(node()).hasSeen(beat);
     return ServiceStatus.unknown(
             node(), silence + (doubtful ? ", or its clock is behind" : outlook))

@@ -25,7 +25,7 @@ record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Inst
                 && !beat.leaving()
                 && beat.link() != null
                 && beat.link().state(node) == LinkReport.State.FAILSAFE
-                && !BeatAge.of(beat, record.node(peer), record.spec().beat(), now).overdue())
+                && !BeatAge.of(beat, record.node(peer), record.timingOf(peer), now).overdue())
         .findFirst();
   }
 

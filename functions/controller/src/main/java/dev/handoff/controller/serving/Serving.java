@@ -1,6 +1,6 @@
 package dev.handoff.controller.serving;
 
-import dev.handoff.controller.liveness.StaleBeats;
+import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -52,7 +52,7 @@ public final class Serving {
       Map<String, Place> places,
       Instant now) {
     this.record = record;
-    this.readings = StaleBeats.asMalformed(record, readings);
+    this.readings = Evidence.credible(record, readings);
     this.places = Map.copyOf(places);
     this.now = now;
   }
@@ -74,7 +74,7 @@ public final class Serving {
   public boolean isOverdue(String node) {
     return record.node(node).presence() == NodeRecord.Presence.PRESENT
         && (!(readings.get(node) instanceof NodeReading.Heard(Beat beat, _))
-            || BeatAge.of(beat, record.node(node), record.spec().beat(), now).overdue());
+            || BeatAge.of(beat, record.node(node), record.timingOf(node), now).overdue());
   }
 
   /** Returns the judgement of one group of the spec. */

@@ -114,6 +114,30 @@ public final class Warnings {
     return record.withWarnings(all);
   }
 
+  /**
+   * Returns the record of an evaluation that has reached its limit of rounds. The warning is raised
+   * at once, because a later evaluation may be caught in the same loop.
+   *
+   * @param steps what the last round decided
+   */
+  public static ClusterRecord looped(ClusterRecord record, String steps, Instant now) {
+    Warning warning = new Warning(Kind.DECISION_LOOP, null, null, null, steps);
+    List<ActiveWarning> all = new ArrayList<>(record.warnings());
+    Optional<ActiveWarning> before =
+        all.stream().filter(active -> active.warning().kind() == Kind.DECISION_LOOP).findFirst();
+    before.ifPresent(all::remove);
+    all.add(
+        new ActiveWarning(
+            warning,
+            before.map(ActiveWarning::since).orElse(now),
+            before.map(ActiveWarning::raised).orElse(now),
+            List.of(now)));
+    ClusterRecord next = record.withWarnings(all);
+    return before.isPresent()
+        ? next
+        : next.withEvent(now, new ClusterEvent.WarningRaised(warning, Duration.ZERO));
+  }
+
   private static boolean isDue(ActiveWarning active, ClusterSpec spec, Instant now) {
     if (active.raised() != null) {
       return !now.isBefore(active.raised().plus(REMINDER));
@@ -126,7 +150,7 @@ public final class Warnings {
             .orElse(Duration.ZERO);
     Predicate<Duration> lasted = time -> !now.isBefore(active.since().plus(time));
     return switch (active.warning().kind()) {
-      case FAILURE_NOT_HANDLED, MAINTENANCE_ENDING, FAILSAFE -> true;
+      case FAILURE_NOT_HANDLED, MAINTENANCE_ENDING, FAILSAFE, DECISION_LOOP -> true;
       case LINK_DOWN -> lasted.test(Duration.ofMinutes(5));
       case ADDRESS_CONTESTED -> active.occurrences().size() >= CONTESTED_AFTER;
       case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START -> lasted.test(restart.plusSeconds(30));

@@ -138,7 +138,7 @@ class FirstStartTest {
     ClusterRecord oneNode = RECORD.withSpec(spec.with(spec.nodes().subList(0, 1), List.of()));
     Evidence evidence = new Evidence(oneNode, Map.of(), Map.of(), Duration.ZERO, later);
 
-    OperationResult result = Operations.rule(evidence, new OperatorCommand.Apply(spec), null);
+    OperationResult result = Operations.decide(evidence, new OperatorCommand.Apply(spec), null);
 
     ClusterRecord applied = assertInstanceOf(OperationResult.Granted.class, result).next();
     assertEquals(

@@ -234,7 +234,7 @@ class ClearanceTest {
   void lostNodeIsNotClearBeforeAPeerHasReleasedIt() {
     Beat last = Scene.word("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
     scenario.verdicts.put(
-        "node-a", new LivenessVerdict.Silent(last, "", Duration.ofSeconds(2), true));
+        "node-a", new LivenessVerdict.Silent(last, "", Duration.ofSeconds(2), true, false));
 
     assertEquals(Clearance.STOPPED, clearance());
   }

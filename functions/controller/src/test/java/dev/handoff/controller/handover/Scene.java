@@ -7,7 +7,10 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.FormerPlans;
 import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Beat;
@@ -77,6 +80,7 @@ final class Scene {
   /** Nodes that still report although they were removed from the spec. */
   final Set<String> outOfTheSpec = new HashSet<>();
 
+  final Map<String, FormerPlans> formerPlans = new HashMap<>();
   final Map<String, Order> reported = new HashMap<>();
 
   final Map<String, Place> places = new HashMap<>();
@@ -234,8 +238,12 @@ final class Scene {
             List.of(),
             options,
             null);
+    Map<String, NodeRecord> nodes = new TreeMap<>();
+    verdicts
+        .keySet()
+        .forEach(node -> nodes.put(node, NodeRecord.UNSEEN.withFormerPlans(formerPlans.get(node))));
     return new HandoverContext(
-        spec,
+        new ClusterRecord(spec, nodes, Map.of(), List.of(), false, null, null, 1, List.of()),
         group,
         choice,
         verdicts,

@@ -35,8 +35,8 @@ class LivenessTest {
   private boolean deleted;
   private List<MissedBeat> peerReports = List.of();
   private List<MissedBeat> ownReports = List.of();
-  private final Map<String, NodeReading> firstLook = new HashMap<>();
-  private Duration sinceFirstLook = Duration.ZERO;
+  private final Map<String, NodeReading> firstRead = new HashMap<>();
+  private Duration sinceFirstRead = Duration.ZERO;
 
   @Test
   void aNodeWhoseSequenceMovedIsAlive() {
@@ -71,8 +71,8 @@ class LivenessTest {
   void unchangedStaleBeatMakesANodeSilent() {
     known = new LastBeat("boot-2", 3, NOON);
     ended = List.of("boot");
-    firstLook.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstLook = TIMEOUT;
+    firstRead.put("n1", new NodeReading.Heard(beat(), null));
+    sinceFirstRead = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Silent.class, judge());
   }
@@ -105,14 +105,23 @@ class LivenessTest {
   void reportWithAFreshTimestampNeedsASecondRead() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
 
-    assertEquals(new LivenessVerdict.Suspect(beat(), Duration.ofSeconds(2)), judge());
+    assertEquals(new LivenessVerdict.Suspect(beat(), Duration.ofSeconds(4)), judge());
+  }
+
+  @Test
+  void reportAboutAFreshBeatIsNotBelievedAfterOneInterval() {
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    firstRead.put("n1", new NodeReading.Heard(beat(), null));
+    sinceFirstRead = Duration.ofSeconds(2);
+
+    assertInstanceOf(LivenessVerdict.Suspect.class, judge());
   }
 
   @Test
   void beatUnchangedBetweenTwoReadsMakesANodeSilent() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
-    firstLook.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstLook = Duration.ofSeconds(2);
+    firstRead.put("n1", new NodeReading.Heard(beat(), null));
+    sinceFirstRead = Duration.ofSeconds(4);
 
     assertInstanceOf(LivenessVerdict.Silent.class, judge());
   }
@@ -120,8 +129,8 @@ class LivenessTest {
   @Test
   void twoReadsWithinABeatIntervalProveNothing() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
-    firstLook.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstLook = Duration.ofMillis(1999);
+    firstRead.put("n1", new NodeReading.Heard(beat(), null));
+    sinceFirstRead = Duration.ofMillis(1999);
 
     assertInstanceOf(LivenessVerdict.Suspect.class, judge());
   }
@@ -137,8 +146,8 @@ class LivenessTest {
   @Test
   void withoutAWatcherTwoReadsWithinATimeoutProveNothing() {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
-    firstLook.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstLook = TIMEOUT.minusMillis(1);
+    firstRead.put("n1", new NodeReading.Heard(beat(), null));
+    sinceFirstRead = TIMEOUT.minusMillis(1);
 
     assertEquals(new LivenessVerdict.Suspect(beat(), TIMEOUT), judge());
   }
@@ -146,8 +155,8 @@ class LivenessTest {
   @Test
   void withoutAWatcherABeatUnchangedForATimeoutMakesANodeSilent() {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
-    firstLook.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstLook = TIMEOUT;
+    firstRead.put("n1", new NodeReading.Heard(beat(), null));
+    sinceFirstRead = TIMEOUT;
 
     assertEquals(new LivenessVerdict.Silent(beat(), TIMEOUT), judge());
   }
@@ -177,8 +186,8 @@ class LivenessTest {
   @Test
   void malformedBeatUnchangedForATimeoutMakesANodeSilent() {
     malformed = "{";
-    firstLook.put("n1", malformed("{"));
-    sinceFirstLook = TIMEOUT;
+    firstRead.put("n1", malformed("{"));
+    sinceFirstRead = TIMEOUT;
 
     assertEquals(new LivenessVerdict.Silent(null, "{", TIMEOUT), judge());
   }
@@ -186,8 +195,8 @@ class LivenessTest {
   @Test
   void malformedBeatUnchangedForLessThanATimeoutProvesNothing() {
     malformed = "{";
-    firstLook.put("n1", malformed("{"));
-    sinceFirstLook = TIMEOUT.minusMillis(1);
+    firstRead.put("n1", malformed("{"));
+    sinceFirstRead = TIMEOUT.minusMillis(1);
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
@@ -195,8 +204,8 @@ class LivenessTest {
   @Test
   void changingMalformedBeatsDoNotMakeANodeSilent() {
     malformed = "{2";
-    firstLook.put("n1", malformed("{1"));
-    sinceFirstLook = TIMEOUT;
+    firstRead.put("n1", malformed("{1"));
+    sinceFirstRead = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
@@ -204,8 +213,8 @@ class LivenessTest {
   @Test
   void malformedBeatAfterAValidOneDoesNotMakeANodeSilent() {
     malformed = "{";
-    firstLook.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstLook = TIMEOUT;
+    firstRead.put("n1", new NodeReading.Heard(beat(), null));
+    sinceFirstRead = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
@@ -230,45 +239,45 @@ class LivenessTest {
   @Test
   void seeminglyEndedBootThatBeatsForATimeoutIsAlive() {
     Beat later = beat(8, false);
-    firstLook.put("n1", late(beat()));
+    firstRead.put("n1", late(beat()));
     late = later;
-    sinceFirstLook = TIMEOUT;
+    sinceFirstRead = TIMEOUT;
 
     assertEquals(new LivenessVerdict.Alive(later), judge());
   }
 
   @Test
   void staleBeatsWithinATimeoutStayStale() {
-    firstLook.put("n1", late(beat()));
+    firstRead.put("n1", late(beat()));
     late = beat(8, false);
-    sinceFirstLook = TIMEOUT.minusNanos(1);
+    sinceFirstRead = TIMEOUT.minusNanos(1);
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
   void staleBeatAfterAMalformedOneDoesNotProveLiveness() {
-    firstLook.put("n1", malformed("{"));
+    firstRead.put("n1", malformed("{"));
     late = beat();
-    sinceFirstLook = TIMEOUT;
+    sinceFirstRead = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
   void staleBeatOlderThanThePreviousDoesNotProveLiveness() {
-    firstLook.put("n1", late(beat(8, false)));
+    firstRead.put("n1", late(beat(8, false)));
     late = beat();
-    sinceFirstLook = TIMEOUT;
+    sinceFirstRead = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
   void staleShutdownBeatDoesNotProveLiveness() {
-    firstLook.put("n1", late(beat()));
+    firstRead.put("n1", late(beat()));
     late = beat(8, true);
-    sinceFirstLook = TIMEOUT;
+    sinceFirstRead = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
@@ -283,8 +292,8 @@ class LivenessTest {
   @Test
   void aNodeWhoseBeatWasDeletedAndDoesNotComeAgainIsSilent() {
     deleted = true;
-    firstLook.put("n1", new NodeReading.NotHeard());
-    sinceFirstLook = TIMEOUT;
+    firstRead.put("n1", new NodeReading.NotHeard());
+    sinceFirstRead = TIMEOUT;
 
     assertEquals(new LivenessVerdict.Silent(null, "", TIMEOUT), judge());
   }
@@ -317,8 +326,8 @@ class LivenessTest {
   @Test
   void gracePeriodAlsoCoversMalformedBeats() {
     malformed = "{";
-    firstLook.put("n1", malformed("{"));
-    sinceFirstLook = TIMEOUT;
+    firstRead.put("n1", malformed("{"));
+    sinceFirstRead = TIMEOUT;
     graceSince = NOON;
 
     assertEquals(new LivenessVerdict.Unreadable("no beat"), judge());
@@ -415,7 +424,7 @@ class LivenessTest {
     ClusterRecord record =
         new ClusterRecord(
             Samples.spec("c", 2),
-            Map.of("n1", new NodeRecord(presence, false, known, Map.of(), ended, Map.of())),
+            Map.of("n1", new NodeRecord(presence, false, known, Map.of(), ended, Map.of(), null)),
             Map.of(),
             List.of(),
             false,
@@ -426,7 +435,7 @@ class LivenessTest {
     Map<String, NodeReading> readings =
         Map.of("n1", reading(), "n2", new NodeReading.Heard(watcher, null));
     LivenessVerdict verdict =
-        Liveness.judge(new Evidence(record, readings, firstLook, sinceFirstLook, NOON)).get("n1");
+        Liveness.judge(new Evidence(record, readings, firstRead, sinceFirstRead, NOON)).get("n1");
     return verdict == null ? new LivenessVerdict.NeverHeard() : verdict;
   }
 }

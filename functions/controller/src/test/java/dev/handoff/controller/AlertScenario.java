@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 
 /** A scenario for each kind of alert. */
 @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
-enum Mailed {
+enum AlertScenario {
   FIRST_START("a cluster that starts for the first time", Specs.twoNodes(), cluster -> {}),
   FAILOVER(
       "a service that fails for good, and moves",
@@ -296,12 +296,12 @@ enum Mailed {
   private final Consumer<TestCluster> setting;
   private final Consumer<TestCluster> scene;
 
-  Mailed(String text, Specs specs, Consumer<TestCluster> scene) {
+  AlertScenario(String text, Specs specs, Consumer<TestCluster> scene) {
     this(text, specs, cluster -> {}, scene);
   }
 
   /** A scenario with a setup, whose alerts are ignored. */
-  Mailed(String text, Specs specs, Consumer<TestCluster> setting, Consumer<TestCluster> scene) {
+  AlertScenario(String text, Specs specs, Consumer<TestCluster> setting, Consumer<TestCluster> scene) {
     this.text = text;
     this.specs = specs;
     this.setting = setting;

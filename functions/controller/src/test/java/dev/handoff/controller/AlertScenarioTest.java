@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares every mail with its golden file. {@code -Dhandoff.golden=write} regenerates the files;
  * review the changes as the person on call would read them.
  */
-class MailedTest {
+class AlertScenarioTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/dev/handoff/controller/mails");
 
@@ -37,7 +37,7 @@ class MailedTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyMailReadsAsItsFileTells(Mailed scene) throws IOException {
+  void everyAlertMatchesItsGoldenFile(AlertScenario scene) throws IOException {
     StringBuilder mails = new StringBuilder("# " + scene.text() + "\n");
     for (Alert alert : scene.advance()) {
       mails.append("\n────────── Subject: ").append(alert.subject()).append("\n");
@@ -88,7 +88,7 @@ class MailedTest {
 
   @ParameterizedTest
   @EnumSource
-  void resolvingAlertNamesTheIncidentThatWasAlerted(Mailed scene) {
+  void resolvingAlertNamesTheIncidentThatWasAlerted(AlertScenario scene) {
     Map<String, Boolean> open = new HashMap<>();
     for (Alert alert : scene.advance()) {
       String incident = alert.attributes().get("incident");
@@ -102,6 +102,6 @@ class MailedTest {
   }
 
   private static Stream<Alert> all() {
-    return Arrays.stream(Mailed.values()).map(Mailed::advance).flatMap(List::stream);
+    return Arrays.stream(AlertScenario.values()).map(AlertScenario::advance).flatMap(List::stream);
   }
 }

@@ -1,0 +1,103 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.handover.Handovers;
+import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.PlanEvidence;
+import dev.handoff.controller.port.Fence.Fenced;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.FormerPlans;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Isolation;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Services that a spec has dropped from their group. To the controller a rename is one dropped and
+ * one new service, and so is a move to another group. It cannot tell which two are the same
+ * program. So <em>no new service starts while any node may run a dropped one</em>. The other
+ * services start and fail over as usual.
+ *
+ * <p>A node stops counting when it {@linkplain PlanEvidence confirms} the spec, or when it is
+ * offline and has surely stopped. {@link FirstStart} and {@link PendingProbes} do the waiting.
+ */
+public final class DroppedServices {
+
+  private DroppedServices() {}
+
+  /** Returns what a node may follow and run once the next spec has replaced that of the record. */
+  public static FormerPlans afterApply(ClusterRecord before, ClusterSpec next, String node) {
+    FormerPlans plans = before.plansOf(node);
+    for (GroupSpec group : before.spec().groups()) {
+      boolean drops =
+          group.controlledServices().stream()
+              .anyMatch(s -> next.group(group.name()).flatMap(g -> g.resource(s.name())).isEmpty());
+      if (drops) {
+        boolean holder = before.group(group.name()).holders().containsKey(node);
+        plans = plans.withDropped(holder || plans.mayRunDropped());
+      }
+    }
+    return plans;
+  }
+
+  /** Returns the record in which offline nodes that have surely stopped no longer count. */
+  static ClusterRecord withoutStopped(
+      ClusterRecord read, Map<String, LivenessVerdict> verdicts, Map<String, Fenced> fences) {
+    ClusterRecord record = read;
+    for (Map.Entry<String, LivenessVerdict> verdict : verdicts.entrySet()) {
+      String name = verdict.getKey();
+      NodeRecord node = read.node(name);
+      if (node.mayRunDropped()
+          && (fences.get(name) instanceof Fenced.Off
+              || hasStopped(read, name, verdict.getValue()))) {
+        record = record.withNode(name, node.withFormerPlans(read.plansOf(name).withDropped(false)));
+      }
+    }
+    return record;
+  }
+
+  /** The same evidence that clears a holder; see {@code Holders}. */
+  private static boolean hasStopped(ClusterRecord record, String node, LivenessVerdict verdict) {
+    ClusterSpec spec = record.spec();
+    if (verdict instanceof LivenessVerdict.Left left
+        && !PlanEvidence.showsDropped(spec, left.beat())) {
+      return true;
+    }
+    if (!verdict.isOffline() || spec.fence() == Fencing.STOP) {
+      return false;
+    }
+    boolean mayRunTwice = spec.isolation().action() == Isolation.Action.IGNORE;
+    return mayRunTwice
+        || (verdict instanceof LivenessVerdict.Silent silent
+            && record.plansOf(node).isolates()
+            && !silent.leaseMayLast());
+  }
+
+  /**
+   * Returns the step that powers off a node for which a new service waits; empty: there is none. No
+   * handover would do that if the spec has dropped the node's whole group.
+   */
+  static Optional<Step> fence(
+      ClusterRecord record,
+      Assignment waiting,
+      Map<String, LivenessVerdict> verdicts,
+      Map<String, Fenced> fences) {
+    if (record.spec().fence() != Fencing.STOP) {
+      return Optional.empty();
+    }
+    return verdicts.entrySet().stream()
+        .filter(node -> node.getValue().isOffline() && !node.getValue().isOnlyAccused())
+        .map(Map.Entry::getKey)
+        .filter(node -> record.node(node).mayRunDropped())
+        .filter(node -> !(fences.get(node) instanceof Fenced.Refused))
+        .findFirst()
+        .map(node ->
+            fences.containsKey(node)
+                ? new Step.RequeueAfter(waiting, Handovers.POLL_INTERVAL)
+                : new Step.PowerOff(waiting, node));
+  }
+}

@@ -1,0 +1,92 @@
+package dev.handoff.controller.liveness;
+
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.FormerPlans;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.PlanVersions;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Finds out which plan each node follows. A node has <em>confirmed</em> the spec when its beat
+ * names a plan of that spec, and shows that all services which the spec has dropped are stopped.
+ * Until then it is judged by its {@link FormerPlans}.
+ */
+public final class PlanEvidence {
+
+  private PlanEvidence() {}
+
+  /** Returns the record with what the readings show about the plans. */
+  static ClusterRecord apply(ClusterRecord read, Map<String, NodeReading> readings) {
+    long ordered = 0;
+    for (NodeReading reading : readings.values()) {
+      Orders orders = reading.orders();
+      if (orders != null) {
+        ordered = Math.max(ordered, PlanVersions.specNumber(orders.planVersion()));
+      }
+    }
+    // Only the controller writes orders. If they name a later spec, the record was restored.
+    ClusterRecord record = ordered > read.specNumber() ? restored(read, readings, ordered) : read;
+    for (NodeReading reading : readings.values()) {
+      if (reading instanceof NodeReading.Heard(Beat beat, _)
+          && record.node(beat.node()).formerPlans() != null
+          && PlanVersions.specNumber(beat.planVersion()) == record.specNumber()
+          && !showsDropped(record.spec(), beat)) {
+        record = record.withNode(beat.node(), record.node(beat.node()).withFormerPlans(null));
+      }
+    }
+    return record;
+  }
+
+  /** Whether a beat shows a service that is not in the spec, and is not known to be stopped. */
+  public static boolean showsDropped(ClusterSpec spec, Beat beat) {
+    return beat.resources().stream()
+        .anyMatch(s -> s.state() != State.STOPPED && spec.groupOf(s.resource()).isEmpty());
+  }
+
+  /**
+   * A restore has undone a spec. That is a change of the spec like any other, except that nothing
+   * is known of the former one: any service may be new, and any owner may run a dropped one.
+   */
+  private static ClusterRecord restored(
+      ClusterRecord record, Map<String, NodeReading> readings, long ordered) {
+    Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
+    readings.forEach((name, reading) -> {
+      Orders orders = reading.orders();
+      boolean owner =
+          orders != null && orders.orders().stream().anyMatch(o -> o.role() == Role.ACTIVE);
+      FormerPlans unknown = FormerPlans.UNKNOWN.withDropped(owner);
+      nodes.put(name, record.node(name).withFormerPlans(record.plansOf(name).or(unknown)));
+    });
+    return record
+        .withSpec(record.spec(), ordered + 1)
+        .withNodes(nodes)
+        .withEachGroup(group -> probingWhatIsDown(record.group(group.name()), group, readings));
+  }
+
+  private static Assignment probingWhatIsDown(
+      Assignment assignment, GroupSpec group, Map<String, NodeReading> readings) {
+    if (assignment.epoch() == 0) {
+      return assignment; // FirstStart waits for the probes of a new group.
+    }
+    NodeReading owner = assignment.owner() == null ? null : readings.get(assignment.owner());
+    List<String> down =
+        group.controlledServices().stream()
+            .map(Service::name)
+            .filter(service ->
+                !(owner instanceof NodeReading.Heard(Beat beat, _)
+                    && beat.resource(service).filter(s -> s.state() == State.RUNNING).isPresent()))
+            .toList();
+    return assignment.withAwaitingProbes(down);
+  }
+}

@@ -1,0 +1,95 @@
+package dev.handoff.simulation.node;
+
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.MissedBeat;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.BeatId;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.simulation.world.SeededRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Well-formed beats that another process writes with a node's credentials. */
+final class FalseBeats {
+
+  private static final List<Long> EXTREMES =
+      List.of(Long.MAX_VALUE, Long.MAX_VALUE - 1, Long.MIN_VALUE, -1L, 1L << 31, 1L << 53, 5_000L);
+
+  private FalseBeats() {}
+
+  /** Returns a real beat with extreme numbers in some of its fields. */
+  static Beat extreme(Beat real, SeededRandom random) {
+    long number = random.pick(EXTREMES);
+    List<GroupReport> groups =
+        random.chance(0.5)
+            ? real.groups()
+            : real.groups().stream()
+                .map(g -> new GroupReport(g.group(), number, g.progress()))
+                .toList();
+    List<ResourceReport> resources =
+        random.chance(0.7)
+            ? real.resources()
+            : real.resources().stream()
+                .map(r -> new ResourceReport(r.resource(), r.state(), number, null))
+                .toList();
+    return new Beat(
+        real.cluster(),
+        real.node(),
+        real.boot(),
+        random.chance(0.5) ? real.sequence() : random.pick(EXTREMES),
+        random.chance(0.7) ? real.uptime() : Duration.ofSeconds(number),
+        random.chance(0.7) ? real.sent() : random.pick(List.of(Instant.MIN, Instant.MAX)),
+        true,
+        false,
+        random.chance(0.7) ? real.planVersion() : number + "-0",
+        groups,
+        resources,
+        real.attributes(),
+        real.missed(),
+        real.link());
+  }
+
+  /**
+   * Returns a real beat that reports the newest beats of its peers as their last ones.
+   *
+   * @param state what it says of its links to them, if it has any
+   */
+  static Beat accusing(Beat real, List<Beat> peers, LinkReport.State state) {
+    List<MissedBeat> missed =
+        peers.stream()
+            .map(peer ->
+                new MissedBeat(peer.node(), peer.boot(), peer.sequence(), Duration.ofHours(1)))
+            .toList();
+    return new Beat(
+        real.cluster(),
+        real.node(),
+        real.boot(),
+        real.sequence(),
+        real.uptime(),
+        real.sent(),
+        true,
+        false,
+        real.planVersion(),
+        real.groups(),
+        real.resources(),
+        real.attributes(),
+        missed,
+        accusing(real.link(), peers, state));
+  }
+
+  private static @Nullable LinkReport accusing(
+      @Nullable LinkReport real, List<Beat> peers, LinkReport.State state) {
+    return real == null
+        ? null
+        : new LinkReport(
+            real.endpoint(),
+            peers.stream()
+                .map(peer ->
+                    new LinkReport.Peer(
+                        peer.node(), state, new BeatId(peer.boot(), peer.sequence())))
+                .toList());
+  }
+}

@@ -1,0 +1,167 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.Hold;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.simulation.fault.FaultKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A spec changes while a node misses it. The checkers see to it that nothing runs twice. */
+class SpecChangeTest extends ScriptedCluster {
+
+  private static final String FAST =
+      """
+      cluster: c
+      beat: {interval: 2s, timeout: 30s}
+      isolation: {after: 6s, do: stop}
+      defaults: {resource-stickiness: INFINITY}
+      nodes: {a: {instance: i-1}, b: {instance: i-2}}
+      groups:
+        web:
+          resources:
+            httpd: {type: process, command: [/bin/httpd], stop-timeout: 20s}
+      constraints:
+        - {type: location, group: web, node: a, score: 100}
+      """;
+
+  private static final String SLOW =
+      FAST.replace("2s, timeout: 30s", "40s, timeout: 2m").replace("after: 6s", "after: 80s");
+
+  private static final String RENAMED =
+      FAST.replace("web", "shop").replace("httpd:", "apache:").replace("node: a", "node: b");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "link: {}\n"})
+  void ownerThatMissesShorterTimesIsWaitedForByItsOwn(String link) {
+    start(SLOW + link);
+    begin("a", FaultKind.PARTITION);
+
+    apply(FAST + link);
+
+    pass(Duration.ofMinutes(2));
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void ownerThatRefusesShorterTimesKeepsItsGroup() {
+    start(SLOW);
+    begin("a", FaultKind.PLAN_REFUSED);
+
+    apply(FAST);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(1, record().group("web").epoch());
+  }
+
+  @Test
+  void ownerThatHasConfirmedShorterTimesIsReplacedByThem() {
+    start(SLOW);
+    apply(FAST);
+    pass(Duration.ofMinutes(2));
+
+    begin("a", FaultKind.NODE_CRASH);
+
+    pass(Duration.ofSeconds(40));
+    assertEquals("b", record().group("web").owner());
+  }
+
+  @Test
+  void ownerThatMissesTheStartOfIsolationIsNotTakenForStopped() {
+    start(FAST.replace("do: stop", "do: ignore"));
+    begin("a", FaultKind.CUT);
+
+    apply(FAST);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(new Hold.StopFailed("a"), record().group("web").hold());
+  }
+
+  @Test
+  void renamedServiceWaitsForTheSlowStopOfItsFormerSelf() {
+    start(FAST);
+    begin("a", FaultKind.STOP_HANGS);
+
+    apply(RENAMED);
+
+    assertEquals(List.of("b"), running("apache"));
+  }
+
+  @Test
+  void beaconThatRestartsWhileADroppedServiceStopsStillStopsIt() {
+    start(FAST);
+    begin("a", FaultKind.STOP_HANGS);
+    apply(RENAMED);
+    pass(Duration.ofSeconds(8));
+
+    begin("a", FaultKind.BEACON_CRASH).run();
+
+    assertEquals(List.of(), running("httpd"));
+    assertEquals(List.of("b"), running("apache"));
+  }
+
+  @Test
+  void renamedServiceStartsOnceItsLostNodeHasBeenReleased() {
+    start(FAST + "link: {}\n");
+    begin("a", FaultKind.PARTITION);
+
+    apply(RENAMED + "link: {}\n");
+
+    assertEquals(List.of("b"), running("apache"));
+  }
+
+  @Test
+  void pausedNodeIsFencedBeforeItsRenamedServiceStarts() {
+    start(FAST + "fence: stop\n");
+    begin("a", FaultKind.NODE_PAUSE);
+
+    apply(RENAMED + "fence: stop\n");
+
+    assertEquals(List.of("b"), running("apache"));
+  }
+
+  @Test
+  void lostNodeThatReturnsAndRefusesThePlanDoesNotResumeTheDroppedGroup() {
+    start(FAST);
+    begin("a", FaultKind.PLAN_REFUSED);
+    Runnable reconnect = begin("a", FaultKind.CUT);
+    apply(RENAMED);
+    assertEquals(List.of("b"), running("apache"));
+
+    reconnect.run();
+
+    assertEquals(List.of(), running("httpd"));
+  }
+
+  @Test
+  void standbyWithAFormerPlanDoesNotStartADroppedService() {
+    String two =
+        FAST.replace(
+            "constraints:",
+            "      old: {type: process, command: [/bin/old], stop-timeout: 1s}\nconstraints:");
+    start(two);
+    begin("b", FaultKind.PLAN_REFUSED);
+    apply(FAST);
+    pass(Duration.ofMinutes(1));
+
+    begin("a", FaultKind.NODE_CRASH);
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertFalse(Objects.requireNonNull(machines.get("b")).runs("old"));
+  }
+
+  private void apply(String yaml) {
+    SpecResult read = SpecReader.read("spec", yaml);
+    var valid = assertInstanceOf(SpecResult.Valid.class, read, read::toString);
+    functions.operate("c", new OperatorCommand.Apply(valid.spec()), _ -> {});
+  }
+}
