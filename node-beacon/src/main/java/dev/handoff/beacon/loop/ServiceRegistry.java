@@ -67,11 +67,22 @@ final class ServiceRegistry {
   private void retire(List<Group> remaining) {
     retired = remaining;
     all.clear();
-    all.addAll(machines.values());
+    machines.values().stream().filter(machine -> !awaitsFormerSelf(machine)).forEach(all::add);
     retired.forEach(group -> all.addAll(group.members()));
     exclusive.clear();
     Stream.concat(groups.stream(), retired.stream())
         .forEach(group -> exclusive.addAll(group.controlled()));
+  }
+
+  /**
+   * Whether a new service is a retired one under another name. It is not even inspected until that
+   * is down: the stop of the one would end the start of the other, and count as its failure.
+   */
+  private boolean awaitsFormerSelf(ServiceMachine machine) {
+    return !machine.phase().isInspected()
+        && retired.stream()
+            .flatMap(group -> group.members().stream())
+            .anyMatch(former -> former.spec().kind().equals(machine.spec().kind()));
   }
 
   /** Takes all steps that are possible now. */

@@ -11,6 +11,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,20 @@ class SpecChangeTest extends ScriptedCluster {
     apply(RENAMED);
 
     assertEquals(List.of("b"), running("apache"));
+  }
+
+  @Test
+  void renamedUnitThatRunsEverywhereIsRestartedWithoutAFailure() {
+    String unit =
+        FAST.replace(
+            "constraints:",
+            "  proxies: {resources: {proxy: {type: systemd, unit: haproxy, runs: everywhere}}}\nconstraints:");
+    start(unit);
+
+    apply(unit.replace("proxy: {", "balancer: {"));
+
+    assertEquals(List.of("a", "b"), running("haproxy"));
+    assertEquals(Map.of(), record().node("a").failures());
   }
 
   @Test
