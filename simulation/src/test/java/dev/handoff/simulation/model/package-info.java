@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.simulation.model;
+
+import org.jspecify.annotations.NullMarked;
