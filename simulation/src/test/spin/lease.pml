@@ -184,7 +184,7 @@ proctype peer() {
   /* LinkSession.send: it answers the owner's datagram with a promise, unless the owner is lost. */
   WHEN(lost == 0) promiseInFlight = 0; promiseAge = 0 END
 
-  /* It sees the owner's beat in the store. */
+  /* It sees the owner's beat in the store, or hears that the store has acknowledged it. */
   WHEN(lost == 0) watch(storedBeat) END
 #ifdef WRONG_TRUST_ANNOUNCEMENT
   WHEN(lost == 0) watch(lastBeat) END /* or only hears that the beat was sent */

@@ -8,10 +8,11 @@ package dev.handoff.events.link;
  * @param echo the newest {@code sentAt} that the sender has received from the recipient; zero: none
  * @param promise the sender will not release the recipient until a beat timeout after {@code echo}
  * @param beat the sequence of the sender's newest beat
+ * @param stored the store has acknowledged that beat
  * @param nudges counts the sender's urgent beats. When it grows, new orders are likely
  */
 public record LinkMessage(
-    long sentAt, long echo, boolean promise, long beat, long nudges, Mode mode) {
+    long sentAt, long echo, boolean promise, long beat, boolean stored, long nudges, Mode mode) {
 
   /** How the sender uses the store. The wire format uses the ordinal, so only append. */
   public enum Mode {

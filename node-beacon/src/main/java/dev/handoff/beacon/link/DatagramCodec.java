@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * version (1 byte), length of the sender's name (1), name,
- * sentAt (8), echo (8), promise (1), beat (8), nudges (8), mode (1),
+ * sentAt (8), echo (8), promise (1), beat (8), stored (1), nudges (8), mode (1),
  * fields of later releases (ignored), HMAC-SHA256 of all that (32)
  * </pre>
  */
@@ -27,7 +27,7 @@ public final class DatagramCodec {
 
   private static final byte VERSION = 1;
   private static final int HEADER = 2;
-  private static final int FIELDS = 34;
+  private static final int FIELDS = 35;
   private static final int TAG = 32;
   private static final List<LinkMessage.Mode> MODES = List.of(LinkMessage.Mode.values());
 
@@ -66,7 +66,8 @@ public final class DatagramCodec {
     ByteBuffer out = ByteBuffer.allocate(HEADER + sender.length + FIELDS + TAG);
     out.put(VERSION).put((byte) sender.length).put(sender);
     out.putLong(message.sentAt()).putLong(message.echo()).put((byte) (message.promise() ? 1 : 0));
-    out.putLong(message.beat()).putLong(message.nudges()).put((byte) MODES.indexOf(message.mode()));
+    out.putLong(message.beat()).put((byte) (message.stored() ? 1 : 0));
+    out.putLong(message.nudges()).put((byte) MODES.indexOf(message.mode()));
     mac.update(out.array(), 0, out.position());
     return out.put(mac.doFinal()).array();
   }
@@ -83,7 +84,13 @@ public final class DatagramCodec {
     }
     ByteBuffer in = ByteBuffer.wrap(datagram, start, FIELDS);
     return new LinkMessage(
-        in.getLong(), in.getLong(), in.get() == 1, in.getLong(), in.getLong(), mode(in.get()));
+        in.getLong(),
+        in.getLong(),
+        in.get() == 1,
+        in.getLong(),
+        in.get() == 1,
+        in.getLong(),
+        mode(in.get()));
   }
 
   private static LinkMessage.Mode mode(int code) {

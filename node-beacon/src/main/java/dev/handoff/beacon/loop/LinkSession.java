@@ -12,7 +12,7 @@ import java.util.Objects;
 /** The link to one peer. All times are this node's own. */
 final class LinkSession {
 
-  private static final LinkMessage NOTHING = new LinkMessage(0, 0, false, 0, 0, Mode.NORMAL);
+  private static final LinkMessage NOTHING = new LinkMessage(0, 0, false, 0, false, 0, Mode.NORMAL);
 
   private LinkPeer peer;
   private LinkMessage newest = NOTHING;
@@ -25,7 +25,7 @@ final class LinkSession {
   /** When the newest promise to the peer began. An earlier beacon may have made one just now. */
   private long promiseGivenNanos;
 
-  /** Since when the lost peer's last beat is known to exist. */
+  /** Since when the lost peer's last beat is known to have been stored. */
   private long lostBeatKnownNanos;
 
   /** When the link went down without an explanation; never: it has not. */
@@ -57,9 +57,11 @@ final class LinkSession {
     }
     BeatId lost = next.lost();
     if (lost != null && !lost.equals(peer.lost())) {
+      // The write of an announced beat hangs, a newer beat renews the peer's lease, and then the
+      // old write lands. So a beat counts only from when it is known to have been in the store.
       lostBeatKnownNanos =
           Math.min(
-              lost.equals(announced()) ? receivedAtNanos : nowNanos,
+              lost.equals(announced()) && newest.stored() ? receivedAtNanos : nowNanos,
               watch.firstSeenNanos(next.node(), lost));
     }
     peer = next;
@@ -81,12 +83,12 @@ final class LinkSession {
   }
 
   /** Returns the next datagram. It carries a promise unless the peer was declared lost. */
-  LinkMessage send(long beat, long nudges, Mode mode, long nowNanos) {
+  LinkMessage send(long beat, boolean stored, long nudges, Mode mode, long nowNanos) {
     boolean promise = peer.lost() == null;
     if (promise) {
       promiseGivenNanos = Math.max(promiseGivenNanos, receivedAtNanos);
     }
-    return new LinkMessage(nowNanos, newest.sentAt(), promise, beat, nudges, mode);
+    return new LinkMessage(nowNanos, newest.sentAt(), promise, beat, stored, nudges, mode);
   }
 
   void explainSilence() {

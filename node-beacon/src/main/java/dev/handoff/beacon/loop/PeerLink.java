@@ -26,6 +26,7 @@ final class PeerLink {
   private @Nullable LinkEndpoint endpoint;
 
   private long beat;
+  private boolean stored;
   private long nudges;
   private Mode mode = Mode.NORMAL;
 
@@ -108,10 +109,12 @@ final class PeerLink {
   /** Announces a beat at once, so that peers know the last one if this node dies. */
   void beatSent(long sequence) {
     beat = sequence;
+    stored = false;
     nextSendNanos = 0;
   }
 
-  void beatAcknowledged(long sentAtNanos, long nowNanos) {
+  void beatAcknowledged(long sequence, long sentAtNanos, long nowNanos) {
+    stored |= sequence == beat;
     sessions.values().forEach(session -> session.beatAcknowledged(sentAtNanos, nowNanos));
   }
 
@@ -159,7 +162,8 @@ final class PeerLink {
     for (LinkSession session : sessions.values()) {
       LinkPeer peer = session.peer();
       if (peer.endpoint() != null) {
-        out.add(new Action.SendToPeer(peer.node(), session.send(beat, nudges, mode, nowNanos)));
+        out.add(
+            new Action.SendToPeer(peer.node(), session.send(beat, stored, nudges, mode, nowNanos)));
       }
     }
   }

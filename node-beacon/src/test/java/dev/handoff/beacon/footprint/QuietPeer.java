@@ -81,7 +81,7 @@ public final class QuietPeer implements AutoCloseable {
         }
         socket.send(
             new Action.SendToPeer(
-                "a", new LinkMessage(time, echo, true, 1, 0, LinkMessage.Mode.QUIET)));
+                "a", new LinkMessage(time, echo, true, 1, true, 0, LinkMessage.Mode.QUIET)));
         LockSupport.parkNanos(LinkSpec.DEFAULT.interval().toNanos());
       }
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DatagramCodecTest {
 
   private static final LinkMessage MESSAGE =
-      new LinkMessage(1, 2, true, 3, 4, LinkMessage.Mode.CLOSING);
+      new LinkMessage(1, 2, true, 3, true, 4, LinkMessage.Mode.CLOSING);
 
   private final byte[] key = new byte[32];
   private final DatagramCodec codec = new DatagramCodec("a", key);
@@ -20,7 +20,7 @@ class DatagramCodecTest {
   @Test
   void wireFormatIsStable() {
     assertEquals(
-        "010161 0000000000000001 0000000000000002 01 0000000000000003 0000000000000004 03"
+        "010161 0000000000000001 0000000000000002 01 0000000000000003 01 0000000000000004 03"
             .replace(" ", ""),
         HexFormat.of().formatHex(datagram, 0, datagram.length - 32));
   }

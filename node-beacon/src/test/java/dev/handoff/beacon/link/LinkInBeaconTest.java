@@ -125,7 +125,7 @@ class LinkInBeaconTest {
 
   @Test
   void metricsShowTheLink() throws Exception {
-    var echo = new LinkMessage(1, receive().sentAt(), true, 1, 0, LinkMessage.Mode.NORMAL);
+    var echo = new LinkMessage(1, receive().sentAt(), true, 1, true, 0, LinkMessage.Mode.NORMAL);
     InetSocketAddress target = LinkConfig.parse(endpoint.address());
     peer.send(ByteBuffer.allocate(1), target);
     peer.send(ByteBuffer.wrap(codecs.outgoing().encode(echo)), target);
@@ -143,7 +143,7 @@ class LinkInBeaconTest {
 
   @Test
   void metricsShowAPeerInFailsafe() throws Exception {
-    var echo = new LinkMessage(1, receive().sentAt(), true, 1, 0, LinkMessage.Mode.FAILSAFE);
+    var echo = new LinkMessage(1, receive().sentAt(), true, 1, true, 0, LinkMessage.Mode.FAILSAFE);
 
     peer.send(
         ByteBuffer.wrap(codecs.outgoing().encode(echo)), LinkConfig.parse(endpoint.address()));

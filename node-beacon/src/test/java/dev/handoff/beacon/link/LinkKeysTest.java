@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinkKeysTest {
 
   private static final LinkMessage MESSAGE =
-      new LinkMessage(1, 2, true, 3, 4, LinkMessage.Mode.QUIET);
+      new LinkMessage(1, 2, true, 3, true, 4, LinkMessage.Mode.QUIET);
 
   private final LinkKeys a = keys("web", "a");
   private final LinkKeys b = keys("web", "b");

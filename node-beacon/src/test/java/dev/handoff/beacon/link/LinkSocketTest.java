@@ -169,7 +169,7 @@ class LinkSocketTest {
     inject(new byte[1]);
     awaitRejected(1);
     assertNull(events.poll());
-    inject(codec.encode(new LinkMessage(3, 0, true, 1, 1, LinkMessage.Mode.NORMAL)));
+    inject(codec.encode(new LinkMessage(3, 0, true, 1, true, 1, LinkMessage.Mode.NORMAL)));
     assertEquals(new Event.Tick(), events.take());
   }
 
@@ -212,6 +212,6 @@ class LinkSocketTest {
   }
 
   private static LinkMessage message(long sentAtNanos) {
-    return new LinkMessage(sentAtNanos, 0, true, 1, 0, LinkMessage.Mode.NORMAL);
+    return new LinkMessage(sentAtNanos, 0, true, 1, true, 0, LinkMessage.Mode.NORMAL);
   }
 }

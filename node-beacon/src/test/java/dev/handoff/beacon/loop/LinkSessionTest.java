@@ -75,7 +75,7 @@ class LinkSessionTest {
   @Test
   void peerThatAnnouncedItsExitIsNotLost() {
     goDown();
-    session.receive(new LinkMessage(2, 199, true, 7, 0, Mode.CLOSING), 210);
+    session.receive(new LinkMessage(2, 199, true, 7, true, 0, Mode.CLOSING), 210);
     session.beatAcknowledged(210, 211);
     assertEquals(State.DOWN, stateAt(1_000));
   }
@@ -83,14 +83,14 @@ class LinkSessionTest {
   @Test
   void lostPeerGetsNoPromise() {
     declareLost(LAST, 200);
-    assertFalse(session.send(1, 0, Mode.NORMAL, 200).promise());
+    assertFalse(session.send(1, true, 0, Mode.NORMAL, 200).promise());
   }
 
   @Test
   void releaseWaitsForTheLastPromiseAlthoughTheBeatIsOld() {
     PeerWatch watch = watchThatSawTheLastBeatAt(110);
     session.receive(message(1, 299, true), 300);
-    session.send(1, 0, Mode.NORMAL, 301);
+    session.send(1, true, 0, Mode.NORMAL, 301);
     session.follow(new LinkPeer("b", "boot", ENDPOINT, LAST), watch, 302);
     assertReleasedAt(380);
   }
@@ -106,6 +106,13 @@ class LinkSessionTest {
     goDown();
     declareLost(LAST, 230);
     assertReleasedAt(280);
+  }
+
+  @Test
+  void releaseCountsFromTheOrdersIfTheAnnouncedBeatMayHaveLandedLate() {
+    session.receive(new LinkMessage(1, 199, true, 7, false, 0, Mode.NORMAL), 200);
+    declareLost(LAST, 230);
+    assertReleasedAt(310);
   }
 
   @Test
@@ -144,6 +151,6 @@ class LinkSessionTest {
   }
 
   private static LinkMessage message(long sentAtNanos, long echo, boolean promise) {
-    return new LinkMessage(sentAtNanos, echo, promise, 7, 0, Mode.NORMAL);
+    return new LinkMessage(sentAtNanos, echo, promise, 7, true, 0, Mode.NORMAL);
   }
 }

@@ -112,6 +112,7 @@ final class PeerNetwork {
             other.machine.clock().uptimeNanos(queue.nowNanos()),
             true,
             seen.message().beat(),
+            seen.message().stored(),
             0,
             LinkMessage.Mode.FAILSAFE);
     byte[] datagram = codec("guess").encode(promise);

@@ -68,7 +68,7 @@ final class LinkRelaysTest {
   private String send(String from) throws IOException {
     byte[] datagram =
         new DatagramCodec(from, new byte[32])
-            .encode(new LinkMessage(1, 0, true, 1, 0, LinkMessage.Mode.NORMAL));
+            .encode(new LinkMessage(1, 0, true, 1, true, 0, LinkMessage.Mode.NORMAL));
     beacon.send(new DatagramPacket(datagram, datagram.length, route.advertise()));
     return HexFormat.of().formatHex(datagram);
   }

@@ -1,0 +1,61 @@
+package dev.handoff.beacon.loop;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.Orders;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkMessage;
+import dev.handoff.events.link.LinkPeer;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.LinkSpec;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A datagram says whether its beat is stored, because a peer counts its release from then. */
+class BeatAnnouncementTest {
+
+  private final PeerLink link = new PeerLink();
+  private final Outbox out = new Outbox();
+
+  @BeforeEach
+  void sendsBeat7() {
+    Duration second = Duration.ofSeconds(1);
+    var endpoint = new LinkEndpoint("192.0.2.2:7447", "key");
+    var peer = new LinkPeer("b", "boot", endpoint, null);
+    link.follow(new BeatSpec(second, second, new LinkSpec(7447, second, second)), out);
+    link.follow(new Orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
+    link.opened(endpoint);
+    link.beatSent(7);
+  }
+
+  @Test
+  void acknowledgedBeatIsStored() {
+    link.beatAcknowledged(7, 1, 2);
+
+    assertTrue(nextDatagram().stored());
+  }
+
+  @Test
+  void beatInFlightIsNotStored() {
+    link.beatAcknowledged(7, 1, 2);
+    link.beatSent(8);
+
+    assertFalse(nextDatagram().stored());
+  }
+
+  @Test
+  void lateReplyToAnEarlierBeatDoesNotCount() {
+    link.beatSent(8);
+    link.beatAcknowledged(7, 1, 2);
+
+    assertFalse(nextDatagram().stored());
+  }
+
+  private LinkMessage nextDatagram() {
+    link.send(3, out);
+    return ((Action.SendToPeer) out.take().getLast()).message();
+  }
+}
