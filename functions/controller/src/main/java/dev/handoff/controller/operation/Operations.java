@@ -115,6 +115,10 @@ public final class Operations {
         }
       }
     }
+    Optional<String> renamed = RenamedPrograms.refusal(record, spec);
+    if (renamed.isPresent()) {
+      return new Refused(renamed.get());
+    }
     Set<String> groups = spec.groups().stream().map(GroupSpec::name).collect(Collectors.toSet());
     Set<String> nodes = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
     ClusterRecord wanted = DeleteCluster.cancelled(record);
