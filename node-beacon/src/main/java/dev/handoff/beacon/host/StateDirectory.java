@@ -133,8 +133,21 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
+  /**
+   * Saves the plan for the next beacon.
+   *
+   * @throws IOException if it cannot be written. The former plan is then removed, if possible
+   */
   public void savePlan(Plan plan) throws IOException {
-    write(root.resolve("plan.json"), Json.write(plan));
+    Path file = root.resolve("plan.json");
+    try {
+      write(file, Json.write(plan));
+    } catch (IOException e) {
+      // The disk is full, and the node confirms a plan with a shorter timeout. A beacon that began
+      // with the former plan would take too long a lease. One without a plan keeps the saved lease.
+      Files.deleteIfExists(file);
+      throw e;
+    }
   }
 
   /** Returns whether to leave services running, and clears the flag. */

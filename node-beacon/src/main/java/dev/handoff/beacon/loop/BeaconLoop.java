@@ -223,9 +223,9 @@ public final class BeaconLoop {
     shutdown.acknowledged(sequence);
     isolation.acknowledged(sentAtNanos);
     leases.acknowledged(sentAtNanos);
+    link.beatAcknowledged(sequence, sentAtNanos, nowNanos);
     // This beat will cause a handover. Without a nudge, the next owner would read its order only
     // with its next beat.
-    link.beatAcknowledged(sequence, sentAtNanos, nowNanos);
     if (scheduler.reported().expectsOrdersAfter(earlier) && link.nudge()) {
       poller.nudge(nowNanos);
     }

@@ -205,9 +205,13 @@ final class IsolationGuard {
   /** Until a restarted beacon has inspected a service, the saved lease tells whether it may run. */
   private List<ServiceMachine> mayRun() {
     List<ServiceMachine> found = new ArrayList<>();
-    for (ServiceMachine machine : registry.exclusive()) {
+    for (ServiceMachine machine : registry.all()) {
       boolean listed = saved != null && saved.running().contains(machine.spec().name());
-      if (machine.phase().isInspected() ? !machine.isDown() : listed) {
+      // The node reads the plan of a maintenance, and is cut off before it can report that. When
+      // the maintenance ends, the controller still believes that the lease ends the service.
+      boolean leased =
+          registry.exclusive().contains(machine) || (listed && !lease.isPlanReported());
+      if (leased && (machine.phase().isInspected() ? !machine.isDown() : listed)) {
         found.add(machine);
       }
     }

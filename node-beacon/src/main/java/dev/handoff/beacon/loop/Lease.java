@@ -50,6 +50,10 @@ final class Lease {
   private @Nullable Terms planned;
 
   private long plannedAtNanos;
+
+  /** Whether a beat that names the newest plan has been acknowledged. */
+  private boolean planReported;
+
   private long renewedAtNanos;
   private long stopAtNanos = Nanos.NEVER;
   private long endNanos = Nanos.NEVER;
@@ -73,6 +77,7 @@ final class Lease {
     boolean first = planned == null;
     planned = Terms.of(plan);
     plannedAtNanos = nowNanos;
+    planReported = false;
     // The node reads a plan with a longer timeout, and is cut off before it can report that. The
     // cluster may still judge it by the old one. With a shorter timeout, the report may arrive
     // although its reply is lost. So the stricter plan counts until a report is acknowledged.
@@ -95,6 +100,7 @@ final class Lease {
   void acknowledged(long sentAtNanos) {
     if (planned != null && sentAtNanos >= plannedAtNanos) {
       terms = planned;
+      planReported = true;
     }
     renew(sentAtNanos);
   }
@@ -124,6 +130,10 @@ final class Lease {
   /** Returns what the node does at {@link #stopAtNanos}. Without a plan, that is nothing. */
   Isolation.Action action() {
     return terms.action;
+  }
+
+  boolean isPlanReported() {
+    return planReported;
   }
 
   boolean hasPlan() {

@@ -133,6 +133,11 @@ final class ServiceRegistry {
     return exclusive;
   }
 
+  /** Returns every service, including retired ones. */
+  List<ServiceMachine> all() {
+    return all;
+  }
+
   List<Group> groups() {
     return groups;
   }

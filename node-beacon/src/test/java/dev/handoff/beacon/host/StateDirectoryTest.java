@@ -45,6 +45,16 @@ class StateDirectoryTest {
   }
 
   @Test
+  void planThatCannotBeSavedLeavesNoOlderOneBehind() throws IOException {
+    state.savePlan(Plans.of("1"));
+    Files.createDirectory(root.resolve("plan.json.next"));
+
+    assertThrows(IOException.class, () -> state.savePlan(Plans.of("2")));
+
+    assertEquals(Optional.empty(), state.plan());
+  }
+
+  @Test
   void serviceNameCannotEscapeFolder() throws Exception {
     try (StateDirectory state = StateDirectory.open(folder.resolve("named"))) {
       assertThrows(IllegalArgumentException.class, () -> state.log("../../escaped"));

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lease whose stop begins after 4 s, and that ends after 10 s. Beats are a second apart. */
 class LeaseTest {
@@ -26,6 +28,8 @@ class LeaseTest {
       process("web", List.of("web"), Plans.monitor(new Monitor.Check.Own()));
   private static final Plan PLAN = plan("1", 11, Isolation.Action.STOP);
   private static final Plan REBOOTING = plan("1", 11, Isolation.Action.REBOOT);
+  private static final Plan MAINTENANCE =
+      Plans.of("2", PLAN.beat(), PLAN.isolation(), List.of(PLAN.groups().getFirst().unmanaged()));
 
   @Test
   void namesAServiceBeforeItStarts() {
@@ -184,6 +188,41 @@ class LeaseTest {
     node.storeAway = false;
     node.run(Duration.ofSeconds(1));
     assertTrue(lease(node).endNanos() > endNanos + Duration.ofSeconds(80).toNanos());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void maintenanceThatTheStoreHasNoReportOfDoesNotEndTheLease(boolean restarts) {
+    LoopHarness node = serving(PLAN);
+    node.onAction = action -> node.storeAway |= action instanceof Action.SavePlan;
+
+    beginMaintenance(node);
+    if (restarts) {
+      restart(node, MAINTENANCE);
+    }
+    node.run(Duration.ofSeconds(11));
+
+    assertTrue(node.storeAway);
+    assertEquals(1, node.actions(Action.KillServices.class).size());
+  }
+
+  @Test
+  void maintenanceThatTheStoreHasAReportOfKillsNothing() {
+    LoopHarness node = serving(PLAN);
+    beginMaintenance(node);
+
+    node.storeAway = true;
+    restart(node, MAINTENANCE);
+    node.run(Duration.ofMinutes(1));
+
+    assertEquals(List.of(), node.actions(Action.KillServices.class));
+    assertTrue(node.service("web").runs);
+  }
+
+  private static void beginMaintenance(LoopHarness node) {
+    node.plan = MAINTENANCE;
+    node.orders = new Orders(LoopHarness.BOOT, 99, MAINTENANCE.version(), List.of());
+    node.run(Duration.ofSeconds(3));
   }
 
   @Test
