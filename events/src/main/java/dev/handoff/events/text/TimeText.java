@@ -38,7 +38,10 @@ public final class TimeText {
     return count + " " + unit + (count < 10 && rest > 0 ? " " + rest + " " + smallerUnit : "");
   }
 
-  /** Returns the first whole unit of a {@link #span}, for a time that changes while it is being read. */
+  /**
+   * Returns the first whole unit of a {@link #span}, for a time that changes while it is being
+   * read.
+   */
   public static String age(Duration time) {
     String[] words = span(time.truncatedTo(ChronoUnit.SECONDS)).split(" ", -1);
     return words[0] + " " + words[1];

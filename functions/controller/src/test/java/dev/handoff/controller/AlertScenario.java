@@ -301,7 +301,8 @@ enum AlertScenario {
   }
 
   /** A scenario with a setup, whose alerts are ignored. */
-  AlertScenario(String text, Specs specs, Consumer<TestCluster> setting, Consumer<TestCluster> scene) {
+  AlertScenario(
+      String text, Specs specs, Consumer<TestCluster> setting, Consumer<TestCluster> scene) {
     this.text = text;
     this.specs = specs;
     this.setting = setting;
