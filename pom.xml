@@ -584,7 +584,8 @@
 
     <plugins>
       <plugin>
-        <!-- Compiles and tests with JDK 25, even if Maven runs on an older JDK. -->
+        <!-- Compiles and tests with JDK 25, even if Maven runs on an older JDK. It is not marked as thread-safe,
+             but first runs alone, for this file. So .mvn/jvm.config turns that warning off. -->
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
         <executions>

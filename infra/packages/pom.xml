@@ -158,9 +158,20 @@
             <!-- Selects JDK 25 even if Maven runs on it, because only the toolchain starts
                  programs. -->
             <artifactId>maven-toolchains-plugin</artifactId>
-            <configuration>
-              <useJdk>Never</useJdk>
-            </configuration>
+            <executions>
+              <execution>
+                <!-- After compiling: Error Prone runs only in Maven's own JVM. -->
+                <id>for-programs</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,26)</version>
+                  <useJdk>Never</useJdk>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <artifactId>maven-dependency-plugin</artifactId>

@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * Identifies a process until the next reboot.
  *
- * @param started {@link ProcessStat#started}; zero if unknown, and then only the pid is compared
+ * @param started {@link ProcessStat#startedTicks}; zero if unknown, and then only the pid is
+ *     compared
  */
 record SupervisedPid(long pid, long started) {
 

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Requires({Tool.ROOT, Tool.RESOURCE_AGENTS, Tool.NGINX, Tool.APACHE, Tool.CURL, Tool.IPROUTE2})
 class UpstreamAgentsTest {
 
-  private static final Path AGENTS = Allowed.AGENT_ROOT.resolve("resource.d/heartbeat");
   private static final Duration LONG = Duration.ofSeconds(20);
 
   @TempDir Path folder;

@@ -103,6 +103,7 @@ final class SigningKey {
     }
 
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // Only the SDK calls it.
     @Override
     public @Nullable String getPassPhrase() {
       return null;
