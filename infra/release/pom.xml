@@ -95,7 +95,6 @@
               <executable>java</executable>
               <arguments>
                 <argument>-Drelease.url=${release.url}</argument>
-                <argument>-Drelease.strict=true</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.handoff.release.ReleaseFolder</argument>

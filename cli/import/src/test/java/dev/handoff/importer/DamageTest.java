@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.importer.draft.ImportResult.Refused;
+import dev.handoff.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -134,6 +135,7 @@ final class DamageTest {
   }
 
   @Test
+  @Slow
   void readsMegabytesOfOneKindInBoundedTime() {
     for (String piece :
         List.of(

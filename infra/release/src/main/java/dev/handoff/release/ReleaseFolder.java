@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * <p>Arguments: the root of the repository, the project version, and the timestamp of all packaged
  * files (ISO-8601). The system property {@code release.url} is the address at which the folder will
- * be published. With {@code release.strict}, a missing file is an error instead of a warning.
+ * be published.
  */
 public final class ReleaseFolder {
 
@@ -73,14 +73,11 @@ public final class ReleaseFolder {
             "%s_%s_%s.deb".formatted(beacon, build.version(), build.debArchitecture()),
             "%s-%s.%s.rpm".formatted(beacon, build.version(), build.rpmArchitecture()))) {
       Path file = tree.resolve(path);
-      String problem = path + " is missing. Build all modules, on Linux and without --offline.";
-      if (Files.exists(file)) {
-        BuildSteps.copy(file, folder.resolve(file.getFileName()));
-      } else if (Boolean.getBoolean("release.strict")) {
-        throw new IOException(problem);
-      } else {
-        System.out.println("[WARNING] " + problem);
+      if (!Files.exists(file)) {
+        throw new IOException(
+            path + " is missing. Build all modules, on Linux and without --offline.");
       }
+      BuildSteps.copy(file, folder.resolve(file.getFileName()));
     }
   }
 

@@ -227,7 +227,12 @@ class LeaseTest {
 
   @Test
   void shorterTimeoutAppliesAtOnce() {
-    LoopHarness node = cutOff(plan("0", 110, Isolation.Action.STOP));
+    LoopHarness node = serving(plan("0", 110, Isolation.Action.STOP));
+    node.plan = PLAN;
+    node.order(1, Role.ACTIVE);
+    node.plan = null; // The orders name the plan, and its fetch fails.
+    node.run(Duration.ofSeconds(2));
+    node.storeAway = true;
 
     node.feed(new Event.PlanArrived(PLAN));
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.handoff.events.testing.Golden;
+import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * process. Compares the output with the {@code status.txt} next to each scenario. {@code
  * -Dhandoff.golden=write} regenerates these files.
  */
+@Slow
 final class ExamplesTest {
 
   private static final Path EXAMPLES = Path.of("..", "..", "infra", "examples");
