@@ -350,7 +350,6 @@ Resources:
             Action:
               - dynamodb:GetItem
               - dynamodb:PutItem
-              - dynamodb:UpdateItem
               - dynamodb:DeleteItem
               - dynamodb:Query
             Resource:

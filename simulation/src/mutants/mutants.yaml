@@ -239,9 +239,6 @@ controller/decision/Controller:
   - name: moves when every node is silent
     was: "if (allSilent(verdicts)) {"
     becomes: "if (false) {"
-  - name: moves when too many clusters lose nodes at once
-    was: "if (snapshot.losses() != null && snapshot.losses().exceedSelfPreservation()) {"
-    becomes: "if (false) {"
   - name: moves in spite of maintenance
     was: "record.maintenance() || unreadable(verdicts)"
     becomes: "unreadable(verdicts)"

@@ -10,9 +10,6 @@ public sealed interface Hold {
   /** Every node is unreachable, so the fault is more likely on the controller's side. */
   record AllSilent() implements Hold {}
 
-  /** Too many clusters lose nodes at once, so the fault is more likely the controller's. */
-  record SelfPreservation(int losing, int clusters) implements Hold {}
-
   /** The group has used up its moves for the window. It moves only if its node cannot serve. */
   record MoveLimitReached(int moves, Instant until) implements Hold {}
 
@@ -40,11 +37,6 @@ public sealed interface Hold {
   default String describe() {
     return switch (this) {
       case AllSilent h -> "every node is unreachable, so nothing is moved until one reports again";
-      case SelfPreservation h ->
-          h.losing
-              + " of "
-              + h.clusters
-              + " clusters lost a node at once, so nothing is moved until fewer do";
       case MoveLimitReached h ->
           "moved "
               + (h.moves == 1 ? "once" : h.moves + " times")

@@ -3,7 +3,6 @@ package dev.handoff.aws;
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
-import dev.handoff.aws.dynamodb.DynamoDbFleet;
 import dev.handoff.aws.dynamodb.DynamoDbJournal;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.dynamodb.Tables;
@@ -104,7 +103,6 @@ final class AwsWiring {
         // The first alert creates the SNS client: most evaluations send none.
         (topic, alert) -> new SnsNotifier(sns.get()).send(topic, alert),
         new Ec2Fence(ec2, channel::beatAge),
-        new DynamoDbFleet(db, tables, store),
         time);
   }
 

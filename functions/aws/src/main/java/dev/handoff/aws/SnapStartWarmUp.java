@@ -86,7 +86,6 @@ final class SnapStartWarmUp implements Resource {
             Map.of(),
             Set.of(),
             Map.of(),
-            null,
             Map.of(),
             ports.addresses().lateBound()));
   }

@@ -11,7 +11,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore;
@@ -45,7 +44,6 @@ class LambdaResponderTest {
                   new FaultyJournal(),
                   notifier,
                   new MemoryFence(),
-                  new MemoryFleet(() -> 2),
                   time),
               spec -> List.of()));
   private final List<String> lines = Collections.synchronizedList(new ArrayList<>());

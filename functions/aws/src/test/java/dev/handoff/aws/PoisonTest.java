@@ -13,7 +13,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -62,7 +61,6 @@ class PoisonTest {
                     new FaultyJournal(),
                     new MemoryNotifier(),
                     new MemoryFence(),
-                    new MemoryFleet(() -> 2),
                     new VirtualTime(Samples.NOON)),
                 spec -> List.of()));
 

@@ -9,7 +9,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.Samples;
@@ -35,7 +34,6 @@ class SnapStartWarmUpTest {
               journal,
               notifier,
               new MemoryFence(),
-              new MemoryFleet(() -> 2),
               new VirtualTime(Samples.NOON)),
           new EventLog(lines::add, "checkpoint"));
 

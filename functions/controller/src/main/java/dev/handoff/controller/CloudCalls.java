@@ -94,7 +94,7 @@ final class CloudCalls {
     Set<String> own = new HashSet<>(claims.keySet());
     own.removeIf(group -> !isOwnMove(group, evidence.record().group(group)));
     return new Snapshot(
-        evidence, places, results, own, fences, null, releases, ports.addresses().lateBound());
+        evidence, places, results, own, fences, releases, ports.addresses().lateBound());
   }
 
   private boolean isOwnMove(String group, Assignment assignment) {

@@ -5,11 +5,9 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
-import dev.handoff.controller.port.Fleet.Losses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.warning.Warnings;
@@ -118,24 +116,13 @@ final class EvaluationRun {
     return needsAnotherRound(current, decision) ? null : flush.finish(current, version, decision);
   }
 
-  /** Accepts a node loss only if not too many other clusters have one at the same time. */
   private Decision decide(ClusterRecord record, Map<String, NodeReading> readings) {
     Snapshot snapshot =
         cloud.snapshot(
             new Evidence(
                 record, readings, firstRead, sinceFirstRead(lastReadAt), ports.time().now()));
     relay.observe(snapshot);
-    Decision decision = Controller.decide(snapshot);
-    if (!decision.losesNodes(record)) {
-      return decision;
-    }
-    try {
-      Losses losses = ports.fleet().noteLoss(cluster, ports.time().now(), Controller.LOSS_WINDOW);
-      return Controller.decide(snapshot.with(losses));
-    } catch (CloudUnavailableException e) {
-      problems.add("cannot check node losses in other clusters: " + e.getMessage());
-      return decision;
-    }
+    return Controller.decide(snapshot);
   }
 
   private void keepFirstRead(ClusterRecord record, Map<String, NodeReading> readings) {

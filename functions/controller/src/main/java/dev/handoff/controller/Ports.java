@@ -3,7 +3,6 @@ package dev.handoff.controller;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Fence;
-import dev.handoff.controller.port.Fleet;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Notifier;
@@ -17,21 +16,20 @@ public record Ports(
     Journal journal,
     Notifier notifier,
     Fence fence,
-    Fleet fleet,
     Time time) {
 
   /** Returns a copy with another journal. */
   public Ports with(Journal other) {
-    return new Ports(store, channel, addresses, other, notifier, fence, fleet, time);
+    return new Ports(store, channel, addresses, other, notifier, fence, time);
   }
 
   /** Returns a copy with another node channel. */
   public Ports with(NodeChannel other) {
-    return new Ports(store, other, addresses, journal, notifier, fence, fleet, time);
+    return new Ports(store, other, addresses, journal, notifier, fence, time);
   }
 
   /** Returns a copy with another address port. */
   public Ports with(Addresses other) {
-    return new Ports(store, channel, other, journal, notifier, fence, fleet, time);
+    return new Ports(store, channel, other, journal, notifier, fence, time);
   }
 }

@@ -226,15 +226,6 @@ enum AlertScenario {
         cluster.node("node-b").resume();
         cluster.advance(3);
       }),
-  SELF_PRESERVATION(
-      "many clusters lose a node at once",
-      Specs.twoNodes(),
-      cluster -> {
-        for (String other : List.of("c2", "c3", "c4")) {
-          cluster.fleet.noteLoss(other, cluster.clock.now(), Duration.ofMinutes(5));
-        }
-        lost(cluster, "node-a");
-      }),
   PARKED(
       "a group that flaps is parked, and let go by an operator",
       Specs.twoNodes().preferring("node-a", 5000).limits(new Limits(1, Duration.ofHours(1))),

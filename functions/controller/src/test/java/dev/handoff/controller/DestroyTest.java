@@ -258,7 +258,6 @@ class DestroyTest {
             cluster.journal,
             meanwhile,
             cluster.fence,
-            cluster.fleet,
             cluster.time);
     Reply reply =
         new Operator(ports)

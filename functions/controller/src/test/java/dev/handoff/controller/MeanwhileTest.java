@@ -109,7 +109,6 @@ class MeanwhileTest {
         ports.journal(),
         ports.notifier(),
         ports.fence(),
-        ports.fleet(),
         time);
   }
 

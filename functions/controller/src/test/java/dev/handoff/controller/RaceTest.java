@@ -56,7 +56,6 @@ class RaceTest {
                 real.journal(),
                 real.notifier(),
                 real.fence(),
-                real.fleet(),
                 real.time()))
         .run(testCluster.spec.cluster(), Trigger.BEAT);
   }

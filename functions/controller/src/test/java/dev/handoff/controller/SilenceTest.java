@@ -132,39 +132,6 @@ class SilenceTest {
   }
 
   @Test
-  void holdsWhenTooManyClustersLoseANodeAtOnce() {
-    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    for (String other : List.of("c2", "c3", "c4")) {
-      cluster.fleet.noteLoss(other, cluster.clock.now(), Duration.ofMinutes(5));
-    }
-    cluster.node("node-a").die();
-    cluster.advance(5);
-    cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
-    cluster.advance(2);
-
-    assertEquals("node-a", cluster.owner());
-    assertEquals(
-        List.of(new ClusterEvent.Held(null, new Hold.SelfPreservation(4, 10))),
-        cluster.events(ClusterEvent.Held.class));
-  }
-
-  @Test
-  void failsOverOnceSelfPreservationEnds() {
-    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    for (String other : List.of("c2", "c3", "c4")) {
-      cluster.fleet.noteLoss(other, cluster.clock.now(), Duration.ofMinutes(5));
-    }
-    cluster.node("node-a").die();
-    for (int minute = 0; minute < 7; minute++) {
-      cluster.schedule();
-      cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
-    }
-    cluster.advance(6);
-
-    assertEquals("node-b", cluster.owner());
-  }
-
-  @Test
   void doesNothingWhileBeatsCannotBeRead() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     long commits = cluster.store.commits();

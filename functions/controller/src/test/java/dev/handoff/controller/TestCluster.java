@@ -8,7 +8,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -41,8 +40,7 @@ final class TestCluster {
   final FaultyJournal journal = new FaultyJournal();
   final MemoryNotifier notifier = new MemoryNotifier();
   final MemoryFence fence = new MemoryFence();
-  final MemoryFleet fleet = new MemoryFleet(() -> 10);
-  final Ports ports = new Ports(store, channel, addresses, journal, notifier, fence, fleet, time);
+  final Ports ports = new Ports(store, channel, addresses, journal, notifier, fence, time);
   final Map<String, TestNode> actors = new TreeMap<>();
 
   TestCluster(ClusterSpec spec) {

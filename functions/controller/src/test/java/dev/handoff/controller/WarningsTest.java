@@ -151,7 +151,6 @@ class WarningsTest {
                 cluster.journal,
                 cluster.notifier,
                 cluster.fence,
-                cluster.fleet,
                 cluster.time));
 
     evaluation.run(cluster.spec.cluster(), Trigger.BEAT);

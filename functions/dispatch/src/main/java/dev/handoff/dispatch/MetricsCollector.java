@@ -25,7 +25,6 @@ final class MetricsCollector {
         new WatchedJournal(ports.journal()),
         ports.notifier(),
         ports.fence(),
-        ports.fleet(),
         ports.time());
   }
 

@@ -14,7 +14,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.CloudUnavailableException;
@@ -45,7 +44,6 @@ class DispatcherTest {
               new FaultyJournal(),
               notifier,
               new MemoryFence(),
-              new MemoryFleet(() -> 2),
               time),
           spec ->
               List.of(new Permission("AssociateAddress", spec.cluster(), Decision.REFUSED, "no")));

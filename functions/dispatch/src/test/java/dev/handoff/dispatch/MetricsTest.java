@@ -11,7 +11,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.CloudUnavailableException;
@@ -53,7 +52,6 @@ class MetricsTest {
           journal,
           new MemoryNotifier(),
           new MemoryFence(),
-          new MemoryFleet(() -> 2),
           time);
   private final Dispatcher dispatcher = new Dispatcher(ports, _ -> List.of(), reported::add);
 

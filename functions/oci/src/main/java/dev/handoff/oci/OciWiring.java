@@ -18,7 +18,6 @@ import dev.handoff.oci.notifications.OciNotifier;
 import dev.handoff.oci.objectstorage.Bucket;
 import dev.handoff.oci.objectstorage.NodeObjects;
 import dev.handoff.oci.objectstorage.ObjectStorageClusterStore;
-import dev.handoff.oci.objectstorage.ObjectStorageFleet;
 import dev.handoff.oci.objectstorage.ObjectStorageJournal;
 import dev.handoff.oci.streaming.StreamingNodeChannel;
 import io.micronaut.context.annotation.Bean;
@@ -70,7 +69,6 @@ final class OciWiring {
         new ObjectStorageJournal(bucket),
         (topic, alert) -> new OciNotifier(clients.notifications()).send(topic, alert),
         node -> new OciFence(clients.compute(), OciTimeouts.DEFAULT, time).powerOff(node),
-        new ObjectStorageFleet(bucket, store),
         time);
   }
 

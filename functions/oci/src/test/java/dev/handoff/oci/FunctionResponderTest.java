@@ -13,7 +13,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -45,7 +44,6 @@ class FunctionResponderTest {
               new FaultyJournal(),
               new MemoryNotifier(),
               new MemoryFence(),
-              new MemoryFleet(() -> 2),
               new VirtualTime(Samples.NOON)),
           spec -> List.of());
   private final FunctionResponder responder =

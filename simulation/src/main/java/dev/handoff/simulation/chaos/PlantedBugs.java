@@ -55,7 +55,6 @@ final class PlantedBugs {
             ports.journal(),
             has(PlantedBug.MUTE_NOTIFIER) ? new MuteNotifier() : ports.notifier(),
             ports.fence(),
-            ports.fleet(),
             ports.time());
   }
 

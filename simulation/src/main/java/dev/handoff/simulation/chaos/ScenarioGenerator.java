@@ -153,13 +153,10 @@ public final class ScenarioGenerator {
     return new ChaosScenario(seed, provider, specs, faults, safetyNanos, lost(specs), repaired);
   }
 
-  /** Below the threshold of self-preservation. */
-  private static final int LOSING_CLUSTERS = 3;
-
-  /** Some nodes may stay lost permanently, but never a whole cluster, nor in many clusters. */
+  /** Some nodes may stay lost permanently, but never a whole cluster. */
   private Set<String> lost(List<ClusterSpec> specs) {
     Set<String> lost = new TreeSet<>();
-    for (ClusterSpec spec : specs.stream().limit(LOSING_CLUSTERS).toList()) {
+    for (ClusterSpec spec : specs) {
       List<NodeSpec> nodes = spec.nodes();
       if (nodes.size() > 1 && random.chance(0.4)) {
         int spared = random.below(nodes.size());

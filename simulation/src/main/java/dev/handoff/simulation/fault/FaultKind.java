@@ -89,7 +89,6 @@ public enum FaultKind {
   // Other dependencies of the controller.
   NOTIFIER_FAILS("alerts cannot be sent"),
   JOURNAL_DOWN("the journal does not answer"),
-  FLEET_DOWN("the node losses of other clusters cannot be read"),
   FENCE_FAILS("the cloud fails to power machines off"),
 
   // Operators.

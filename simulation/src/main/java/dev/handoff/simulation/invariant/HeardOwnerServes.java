@@ -38,7 +38,6 @@ final class HeardOwnerServes implements Invariant {
           FaultKind.NODE_CLOCK_JUMP,
           FaultKind.NOTIFIER_FAILS,
           FaultKind.JOURNAL_DOWN,
-          FaultKind.FLEET_DOWN,
           FaultKind.FENCE_FAILS,
           FaultKind.OPERATOR,
           FaultKind.FORGOTTEN,

@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The state behind all ports, and the active faults. */
@@ -34,7 +33,6 @@ public final class Cloud {
   private final Power power;
   private final Map<String, Mailbox> mailboxes = new HashMap<>();
   private final Map<String, NavigableSet<JournalEntry>> journal = new HashMap<>();
-  private final Map<String, Instant> losses = new TreeMap<>();
 
   /** Switches machines. */
   public interface Power {
@@ -94,10 +92,6 @@ public final class Cloud {
 
   Power power() {
     return power;
-  }
-
-  Map<String, Instant> losses() {
-    return losses;
   }
 
   /** The key of a node's items. */

@@ -65,7 +65,6 @@ public final class Invocation {
         new SimulatedJournal(this),
         new SimulatedNotifier(this),
         new SimulatedFence(this),
-        new SimulatedFleet(this),
         new SimulatedTime(this));
   }
 

@@ -255,8 +255,7 @@ final class HistoryReader {
 
   private void held(Hold hold) {
     switch (hold) {
-      case Hold.SelfPreservation _, Hold.FenceRefused _, Hold.StopFailed _, Hold.RecordTooLarge _ ->
-          gaps.heldBy(hold);
+      case Hold.FenceRefused _, Hold.StopFailed _, Hold.RecordTooLarge _ -> gaps.heldBy(hold);
       case Hold.AllSilent _, Hold.MoveLimitReached _ -> {}
     }
   }

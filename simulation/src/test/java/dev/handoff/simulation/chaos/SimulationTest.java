@@ -94,7 +94,6 @@ class SimulationTest {
         ports.journal(),
         ports.notifier(),
         ports.fence(),
-        ports.fleet(),
         ports.time());
   }
 

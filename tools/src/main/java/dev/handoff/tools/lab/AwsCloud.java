@@ -4,7 +4,6 @@ import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
-import dev.handoff.aws.dynamodb.DynamoDbFleet;
 import dev.handoff.aws.dynamodb.DynamoDbJournal;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.dynamodb.Tables;
@@ -163,7 +162,6 @@ public final class AwsCloud implements LabCloud {
         new DynamoDbJournal(dynamoDb, tables),
         notifier(),
         killing(new Ec2Fence(calls, channel::beatAge)),
-        new DynamoDbFleet(dynamoDb, tables, store),
         time);
   }
 

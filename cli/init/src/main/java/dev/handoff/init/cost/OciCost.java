@@ -29,7 +29,7 @@ final class OciCost {
 
   private static final double GIGABYTES_OF_MEMORY = 1;
 
-  /** Per call: the record and other clusters' losses. Per node: its orders and plan. */
+  /** Per call: the record, at most twice. Per node: its orders and plan. */
   private static final double REQUESTS_PER_CALL = 2;
 
   private static final double REQUESTS_PER_NODE = 2;

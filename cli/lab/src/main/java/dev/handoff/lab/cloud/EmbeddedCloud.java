@@ -3,7 +3,6 @@ package dev.handoff.lab.cloud;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.memory.MemoryAddresses;
 import dev.handoff.controller.memory.MemoryClusterStore;
-import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryJournal;
 import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.port.Notifier;
@@ -60,7 +59,6 @@ public final class EmbeddedCloud implements LabCloud {
             new MemoryJournal(),
             notifier,
             new EmbeddedFence(machines),
-            new MemoryFleet(() -> store.clusters().size()),
             new SystemTime());
   }
 

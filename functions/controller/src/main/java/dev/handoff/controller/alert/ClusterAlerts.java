@@ -107,8 +107,6 @@ final class ClusterAlerts {
   private static String summarize(Hold hold) {
     return switch (hold) {
       case Hold.AllSilent _ -> "every node is unreachable";
-      case Hold.SelfPreservation h ->
-          h.losing() + " of " + h.clusters() + " clusters lost a node at once";
       case Hold.MoveLimitReached h ->
           "parked after %d %s until %s"
               .formatted(h.moves(), h.moves() == 1 ? "move" : "moves", Phrases.moment(h.until()));
@@ -121,7 +119,7 @@ final class ClusterAlerts {
   private static Command[] commands(@Nullable String group, Hold hold) {
     String named = group == null ? "GROUP" : group;
     return switch (hold) {
-      case Hold.AllSilent _, Hold.SelfPreservation _ ->
+      case Hold.AllSilent _ ->
           new Command[] {
             new Command("doctor", "checks whether beats can arrive at all"),
             new Command("status --watch", "shows when a node is reachable again")

@@ -27,7 +27,6 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +40,9 @@ import java.util.TreeMap;
  * runs in the functions, in the lab and in the simulation.
  *
  * <p>Static stability: if every node is silent, the fault is more likely on the controller's side.
- * So nothing moves and no node is declared lost until one reports again. The same applies while too
- * many clusters lose nodes at once.
+ * So nothing moves and no node is declared lost until one reports again.
  */
 public final class Controller {
-
-  /** Node losses within this time of each other count as simultaneous. */
-  public static final Duration LOSS_WINDOW = Duration.ofMinutes(5);
 
   private Controller() {}
 
@@ -64,11 +59,6 @@ public final class Controller {
     }
     if (allSilent(verdicts)) {
       return new Decision(hold(record, snapshot.now(), new Hold.AllSilent()), verdicts, Map.of());
-    }
-    if (snapshot.losses() != null && snapshot.losses().exceedSelfPreservation()) {
-      var ours =
-          new Hold.SelfPreservation(snapshot.losses().losing(), snapshot.losses().clusters());
-      return new Decision(hold(record, snapshot.now(), ours), verdicts, Map.of());
     }
     Hold hold = record.hold();
     if (hold != null) {

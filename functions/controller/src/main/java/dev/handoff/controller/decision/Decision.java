@@ -3,7 +3,6 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,14 +70,6 @@ public record Decision(
         .flatMap(step -> step instanceof Step.PowerOff off ? Stream.of(off.node()) : Stream.of())
         .distinct()
         .toList();
-  }
-
-  /** Whether this decision declares a node silent that was not silent before. */
-  public boolean losesNodes(ClusterRecord before) {
-    return verdicts.entrySet().stream()
-        .anyMatch(verdict ->
-            verdict.getValue() instanceof LivenessVerdict.Silent
-                && before.node(verdict.getKey()).presence() != NodeRecord.Presence.SILENT);
   }
 
   /** Whether another round of the same evaluation can go on at once. */

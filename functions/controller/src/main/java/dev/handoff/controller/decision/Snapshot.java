@@ -4,13 +4,11 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
-import dev.handoff.controller.port.Fleet.Losses;
 import dev.handoff.controller.record.ClusterRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All that one evaluation has read.
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param results the results of this evaluation's move calls, by address name
  * @param ownMoves the groups whose addresses this evaluation is moving
  * @param fences the results of power-off calls, by node
- * @param losses how many clusters are losing nodes; null: this one is not
  * @param releases the results of this evaluation's release calls, by address name; empty: it has
  *     made none
  * @param lateBound the longest time after which a call that was given up may still take effect
@@ -31,7 +28,6 @@ public record Snapshot(
     Map<String, Moved> results,
     Set<String> ownMoves,
     Map<String, Fenced> fences,
-    @Nullable Losses losses,
     Map<String, Moved> releases,
     Duration lateBound) {
 
@@ -41,10 +37,5 @@ public record Snapshot(
 
   Instant now() {
     return evidence.now();
-  }
-
-  /** Returns a copy with the node losses of all clusters. */
-  public Snapshot with(Losses all) {
-    return new Snapshot(evidence, places, results, ownMoves, fences, all, releases, lateBound);
   }
 }

@@ -90,7 +90,6 @@ class ForgivenTest {
             Map.of(),
             Set.of(),
             Map.of(),
-            null,
             Map.of(),
             Duration.ofMinutes(1));
     Cause cause = new Cause.ServiceFailed("httpd", "n1", 1, 1);

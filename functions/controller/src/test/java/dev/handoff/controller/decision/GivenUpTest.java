@@ -71,7 +71,6 @@ class GivenUpTest {
             Map.of(),
             Set.of(),
             Map.of(),
-            null,
             Map.of(),
             Duration.ofMinutes(1));
     PlacementDecision held =

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * clusters/{cluster}/record           version, writer, record
  * journal/{cluster}/{newest first}    an entry; the bucket's lifecycle rule removes old ones
- * fleet/losses/{cluster}              modified at each node loss
  * nodes/{cluster}/{node}/orders|plan  written by the controller for a node
  * nodes/{cluster}/{node}/heard        last beat of a node with no recent beats
  * </pre>

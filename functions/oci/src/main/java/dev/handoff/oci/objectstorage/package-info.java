@@ -1,4 +1,4 @@
-/** The controller's state in one bucket: records, journal, losses, orders and plans. */
+/** The controller's state in one bucket: records, journal, orders and plans. */
 @NullMarked
 package dev.handoff.oci.objectstorage;
 
