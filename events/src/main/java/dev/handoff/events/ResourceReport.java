@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param aftermath the on-fail action of a failure that still counts; null: at most a restart
  * @param obstacle why this stopped service could not be started here, for example a missing unit;
  *     null: none is known
+ * @param unchecked why the standby check of this stopped service was not made; null: it was, or
+ *     there is none
  */
 public record ResourceReport(
     String resource,
@@ -23,7 +25,18 @@ public record ResourceReport(
     long failures,
     @Nullable String detail,
     @Nullable OnFailAction aftermath,
-    @Nullable String obstacle) {
+    @Nullable String obstacle,
+    @Nullable String unchecked) {
+  /** Creates the report of a service whose standby check, if it has one, was made. */
+  public ResourceReport(
+      String resource,
+      State state,
+      long failures,
+      @Nullable String detail,
+      @Nullable OnFailAction aftermath,
+      @Nullable String obstacle) {
+    this(resource, state, failures, detail, aftermath, obstacle, null);
+  }
 
   /** Creates the report of a service without a known obstacle. */
   public ResourceReport(
@@ -46,6 +59,7 @@ public record ResourceReport(
   public ResourceReport {
     failures = Math.max(0, failures);
     obstacle = obstacle == null ? null : PlainText.line(obstacle, MAX_DETAIL_LENGTH);
+    unchecked = unchecked == null ? null : PlainText.line(unchecked, MAX_DETAIL_LENGTH);
     detail = detail == null ? null : PlainText.line(detail, MAX_DETAIL_LENGTH);
   }
 

@@ -251,4 +251,24 @@ class WarningsTest {
         .map(event -> event.warning().kind())
         .toList();
   }
+
+  @Test
+  void standbyCheckThatIsNotAllowedWarnsAndTheNodeStillTakesOver() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster
+        .node("node-b")
+        .reports(
+            new ResourceReport(
+                "httpd", ResourceReport.State.STOPPED, 0, null, null, null, "not allowed"));
+    cluster.schedule();
+    cluster.schedule();
+
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+
+    assertEquals("node-b", cluster.owner());
+    assertEquals(
+        "httpd cannot be checked on node-b: its standby-check is skipped: not allowed",
+        cluster.events(ClusterEvent.WarningRaised.class).getFirst().warning().describe());
+  }
 }

@@ -125,7 +125,8 @@ public final class Host {
     InspectionResult finding =
         action.recheck() ? driver.recheck(service, task) : driver.inspect(service, task);
     return finding instanceof InspectionResult.IsStopped
-        ? new InspectionResult.IsStopped(standby.obstacle(service, driver, System.nanoTime()))
+        ? new InspectionResult.IsStopped(
+            standby.obstacle(service, driver, System.nanoTime()), standby.unchecked(service))
         : finding;
   }
 

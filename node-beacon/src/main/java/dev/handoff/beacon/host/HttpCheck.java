@@ -5,14 +5,18 @@ import dev.handoff.events.spec.Monitor.Check;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.MalformedURLException;
 import java.net.URI;
-import java.net.URLConnection;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 
 /**
  * Sends one GET on a new connection and evaluates the response.
@@ -36,55 +40,79 @@ final class HttpCheck {
     this.task = task;
   }
 
-  /** Runs the check with the machine's default trust store. */
+  /** Runs the check with the machine's resolver and its default trust store. */
   TaskResult run() {
-    return run(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+    return run(NameLookup.SYSTEM, NamedTls::defaultTrust);
   }
 
   /**
    * Runs the check.
    *
-   * @param verifying supplies sockets that verify certificates; called only if needed, because it
-   *     loads the whole trust store
+   * @param trust supplies what verifies certificates; called only if needed, because it loads the
+   *     whole trust store
    */
-  TaskResult run(Supplier<SSLSocketFactory> verifying) {
-    HttpURLConnection connection;
+  TaskResult run(NameLookup names, Supplier<TrustManager[]> trust) {
+    URL url;
     try {
-      URLConnection opened = URI.create(check.url()).toURL().openConnection();
-      if (!(opened instanceof HttpURLConnection http)) {
-        return new TaskResult.Unknown(check.url() + " is not an http or https address");
-      }
-      connection = http;
+      url = URI.create(check.url()).toURL();
     } catch (MalformedURLException | IllegalArgumentException e) {
       return new TaskResult.Unknown("not a URL: " + e.getMessage());
-    } catch (IOException e) {
-      return new TaskResult.Unknown(MonitorRun.describe(e));
     }
+    if (!List.of("http", "https").contains(url.getProtocol())) {
+      return new TaskResult.Unknown(check.url() + " is not an http or https address");
+    }
+    return names.tryEach(
+        url.getHost(),
+        timeout,
+        (address, connectTimeout) -> ask(url, address, connectTimeout, trust));
+  }
+
+  /** Throws only if it cannot connect. Once an address has accepted, its answer counts. */
+  private TaskResult ask(
+      URL url, InetAddress address, Duration connectTimeout, Supplier<TrustManager[]> trust)
+      throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) at(address, url).openConnection();
     task.onKill(connection::disconnect);
     try {
-      return prepare(connection, verifying) ? request(connection) : hostRefused();
-    } catch (IOException e) {
-      return MonitorRun.classify(e, timeout);
+      connection.setConnectTimeout(MonitorRun.millis(connectTimeout));
+      if (!prepare(connection, url, trust)) {
+        return hostRefused();
+      }
+      connection.connect();
+      try {
+        return request(connection);
+      } catch (IOException e) {
+        return MonitorRun.classify(e, timeout);
+      }
     } finally {
       connection.disconnect();
     }
   }
 
+  /** Returns the URL with an address as its host. For a name, the JDK tries only the first. */
+  private static URL at(InetAddress address, URL url) throws MalformedURLException {
+    String literal = address.getHostAddress();
+    String host = address instanceof Inet6Address ? "[" + literal + "]" : literal;
+    return URI.create(url.getProtocol() + "://" + host + port(url) + url.getFile()).toURL();
+  }
+
+  private static String port(URL url) {
+    return url.getPort() < 0 || url.getPort() == url.getDefaultPort() ? "" : ":" + url.getPort();
+  }
+
   /** Returns whether the request could be configured. */
-  private boolean prepare(HttpURLConnection connection, Supplier<SSLSocketFactory> verifying) {
-    int millis = MonitorRun.millis(timeout);
-    connection.setConnectTimeout(millis);
-    connection.setReadTimeout(millis);
+  private boolean prepare(HttpURLConnection connection, URL url, Supplier<TrustManager[]> trust) {
+    connection.setReadTimeout(MonitorRun.millis(timeout));
     connection.setInstanceFollowRedirects(false);
     connection.setUseCaches(false);
     connection.setRequestProperty("Connection", "close");
-    String host = check.host();
-    if (connection instanceof HttpsURLConnection https && (host != null || check.tls() != null)) {
-      https.setSSLSocketFactory(NamedTls.of(check, https.getURL().getHost(), verifying));
+    if (connection instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(NamedTls.of(check, url.getHost(), trust));
     }
-    if (host == null) {
+    if (check.host() == null && url.getHost().equals(connection.getURL().getHost())) {
       return true;
     }
+    String host = Objects.requireNonNullElse(check.host(), url.getHost() + port(url));
     connection.setRequestProperty("Host", host);
     return host.equals(connection.getRequestProperty("Host"));
   }

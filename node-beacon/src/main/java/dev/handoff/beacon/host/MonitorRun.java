@@ -9,7 +9,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 
@@ -23,17 +22,20 @@ final class MonitorRun {
 
   /** A TCP connection must be accepted. */
   static TaskResult tcp(Check.Tcp check, Duration timeout, Task task) {
-    try (Socket socket = new Socket()) {
-      task.onKill(() -> close(socket));
-      InetSocketAddress address = new InetSocketAddress(check.host(), check.port());
-      if (address.isUnresolved()) {
-        return new TaskResult.Unknown("the name " + check.host() + " cannot be resolved");
-      }
-      socket.connect(address, millis(timeout));
-      return TaskResult.OK;
-    } catch (IOException e) {
-      return classify(e, timeout);
-    }
+    return tcp(check, timeout, task, NameLookup.SYSTEM);
+  }
+
+  static TaskResult tcp(Check.Tcp check, Duration timeout, Task task, NameLookup names) {
+    return names.tryEach(
+        check.host(),
+        timeout,
+        (address, connectTimeout) -> {
+          try (Socket socket = new Socket()) {
+            task.onKill(() -> close(socket));
+            socket.connect(new InetSocketAddress(address, check.port()), millis(connectTimeout));
+            return TaskResult.OK;
+          }
+        });
   }
 
   /** A command must exit with 0. */
@@ -53,8 +55,7 @@ final class MonitorRun {
       return new TaskResult.Failed(describe(e));
     }
     boolean localError =
-        e instanceof UnknownHostException
-            || hasCause(e, CertificateException.class)
+        hasCause(e, CertificateException.class)
             || mentions(e, "Too many open files")
             || mentions(e, "Operation not permitted");
     return localError ? new TaskResult.Unknown(describe(e)) : new TaskResult.Failed(describe(e));

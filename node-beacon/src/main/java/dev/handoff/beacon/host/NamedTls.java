@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,8 @@ final class NamedTls extends SSLSocketFactory {
 
   private static final Pattern PORT = Pattern.compile(":[0-9]+$");
 
+  private static @Nullable TrustManagerFactory defaultTrust;
+
   private final SSLSocketFactory tls;
   private final String name;
 
@@ -43,14 +47,39 @@ final class NamedTls extends SSLSocketFactory {
    * Returns the socket factory for a check.
    *
    * @param urlHost the host of the URL
-   * @param verifying supplies sockets that verify certificates
+   * @param trust supplies what verifies certificates
    */
-  static SSLSocketFactory of(
-      Check.Http check, String urlHost, Supplier<SSLSocketFactory> verifying) {
+  static SSLSocketFactory of(Check.Http check, String urlHost, Supplier<TrustManager[]> trust) {
     Tls tls = check.tls();
-    SSLSocketFactory factory =
-        tls == null || tls.verify() ? verifying.get() : TrustAllCertificates.FACTORY;
-    return new NamedTls(factory, name(check.host(), tls, urlHost));
+    try {
+      // A context of its own has no session to resume. A resumed session shows no certificate, so
+      // the check would pass long after that has expired.
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          null,
+          tls == null || tls.verify()
+              ? trust.get()
+              : new TrustManager[] {new TrustAllCertificates()},
+          null);
+      return new NamedTls(context.getSocketFactory(), name(check.host(), tls, urlHost));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("TLS is not available", e);
+    }
+  }
+
+  /** Returns what verifies certificates by the JVM's trust store, which is read only once. */
+  static synchronized TrustManager[] defaultTrust() {
+    try {
+      if (defaultTrust == null) {
+        TrustManagerFactory factory =
+            TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init((KeyStore) null);
+        defaultTrust = factory;
+      }
+      return defaultTrust.getTrustManagers();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the trust store cannot be read", e);
+    }
   }
 
   private static String name(@Nullable String host, @Nullable Tls tls, String urlHost) {
@@ -110,20 +139,8 @@ final class NamedTls extends SSLSocketFactory {
     return tls.getSupportedCipherSuites();
   }
 
-  /** Accepts any certificate. Initialized on first use. */
+  /** Accepts any certificate. */
   private static final class TrustAllCertificates extends X509ExtendedTrustManager {
-    static final SSLSocketFactory FACTORY = factory();
-
-    private static SSLSocketFactory factory() {
-      try {
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new TrustAllCertificates()}, null);
-        return context.getSocketFactory();
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("TLS is not available", e);
-      }
-    }
-
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) {}
 

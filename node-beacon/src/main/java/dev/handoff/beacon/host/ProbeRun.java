@@ -7,8 +7,8 @@ import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,27 +95,25 @@ final class ProbeRun {
 
   /** Splits the timeout across the attempts, so that the probe finishes on time. */
   private TaskResult ping(String host, int attempts, Duration timeout) {
-    try {
-      InetAddress address = InetAddress.getByName(host);
-      int millis = MonitorRun.millis(timeout.dividedBy(attempts));
-      for (int attempt = 0; attempt < attempts; attempt++) {
-        if (echo.isReachable(address, millis)) {
-          return TaskResult.OK;
-        }
-      }
-      // Without the permission Java asks by TCP instead, which many hosts do not answer.
-      return mayPing
-          ? new TaskResult.Failed("no answer from " + host)
-          : new TaskResult.Unknown(
+    return NameLookup.SYSTEM.tryEach(
+        host,
+        timeout,
+        (address, share) -> {
+          int millis = MonitorRun.millis(share.dividedBy(attempts));
+          for (int attempt = 0; attempt < attempts; attempt++) {
+            if (echo.isReachable(address, millis)) {
+              return TaskResult.OK;
+            }
+          }
+          if (mayPing) {
+            throw new ConnectException("no answer from " + host);
+          }
+          // Without the permission Java asks by TCP instead, which many hosts do not answer.
+          return new TaskResult.Unknown(
               "this beacon may not ping (run it as root, or with CAP_NET_RAW), and "
                   + host
                   + " does not answer TCP port 7 either");
-    } catch (UnknownHostException e) {
-      return new TaskResult.Unknown("the name " + host + " cannot be resolved");
-    } catch (IOException e) {
-      // For example "network is unreachable": there is no route to the host.
-      return new TaskResult.Failed(host + ": " + e.getMessage());
-    }
+        });
   }
 
   private static Measurement runCommand(Probe.Command probe, Task task)

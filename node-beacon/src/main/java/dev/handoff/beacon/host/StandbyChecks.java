@@ -2,6 +2,7 @@ package dev.handoff.beacon.host;
 
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,7 +44,9 @@ final class StandbyChecks {
             TIMEOUT,
             task -> {
               Optional<String> missing = driver.missing(service, task);
-              return missing.isPresent() || service.standbyCheck().isEmpty()
+              return missing.isPresent()
+                      || service.standbyCheck().isEmpty()
+                      || unchecked(service) != null
                   ? missing
                   : run(service, task);
             });
@@ -51,6 +54,17 @@ final class StandbyChecks {
       passed.put(service.name(), new Passed(service, nowNanos));
     }
     return obstacle.orElse(null);
+  }
+
+  /**
+   * Returns why this machine does not allow the service's standby check; null: it does, or there is
+   * none. That says nothing about the service. A program that is missing does, and is an obstacle.
+   */
+  @Nullable String unchecked(Service service) {
+    List<String> command = service.standbyCheck();
+    return command.isEmpty() || Programs.find(command.getFirst(), null).isEmpty()
+        ? null
+        : commands.refusal(command, null);
   }
 
   private Optional<String> run(Service service, Task task) throws InterruptedException {

@@ -12,10 +12,12 @@ public sealed interface InspectionResult {
    * It is fully stopped.
    *
    * @param obstacle why it could not be started; null: no reason is known
+   * @param unchecked why its standby check was not made; null: it was, or it has none
    */
-  record IsStopped(@Nullable String obstacle) implements InspectionResult {
+  record IsStopped(@Nullable String obstacle, @Nullable String unchecked)
+      implements InspectionResult {
     public IsStopped() {
-      this(null);
+      this(null, null);
     }
   }
 

@@ -29,7 +29,7 @@ final class Recheck {
   private long dueNanos = Nanos.NEVER;
 
   private Duration beatInterval = Duration.ZERO;
-  private @Nullable String obstacle;
+  private InspectionResult.IsStopped stopped = new InspectionResult.IsStopped();
   private int foreignStarts;
   private long reportedUntilNanos;
 
@@ -57,7 +57,7 @@ final class Recheck {
     return switch (spec.kind()) {
       case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultipleNanos(INTERVAL, nowNanos);
       case Kind.Ocf _, Kind.Command _ -> nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
-      case Kind.Supervised _ when obstacle != null || !spec.standbyCheck().isEmpty() ->
+      case Kind.Supervised _ when obstacle() != null || !spec.standbyCheck().isEmpty() ->
           nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
       // Only the beacon starts the first kind, and it never stops the second.
       case Kind.Supervised _, Kind.External _ -> Nanos.NEVER;
@@ -90,12 +90,20 @@ final class Recheck {
 
   /** Records any obstacle to a start that an inspection found. */
   void note(InspectionResult finding) {
-    obstacle = finding instanceof InspectionResult.IsStopped stopped ? stopped.obstacle() : null;
+    stopped =
+        finding instanceof InspectionResult.IsStopped found
+            ? found
+            : new InspectionResult.IsStopped();
   }
 
   /** Returns why the service could not be started at its last inspection; null: it could. */
   @Nullable String obstacle() {
-    return obstacle;
+    return stopped.obstacle();
+  }
+
+  /** Returns why its standby check was not made at its last inspection, or null. */
+  @Nullable String unchecked() {
+    return stopped.unchecked();
   }
 
   long nextWakeNanos() {

@@ -23,7 +23,8 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
         health.failures().record().failures(),
         brief,
         health.failures().onFailAction(),
-        phase instanceof Phase.Stopped ? recheck.obstacle() : null);
+        phase instanceof Phase.Stopped ? recheck.obstacle() : null,
+        phase instanceof Phase.Stopped ? recheck.unchecked() : null);
   }
 
   private State state() {

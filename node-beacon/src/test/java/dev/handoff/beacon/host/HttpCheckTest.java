@@ -181,9 +181,11 @@ class HttpCheckTest {
   void readsNoCertificatesWhereNoneAreNeeded() {
     TaskResult outcome =
         new HttpCheck(new Check.Http(url()), TIMEOUT, new Task(1))
-            .run(() -> {
-              throw new AssertionError("they cost 5 MB");
-            });
+            .run(
+                NameLookup.SYSTEM,
+                () -> {
+                  throw new AssertionError("they cost 5 MB");
+                });
 
     assertEquals(TaskResult.OK, outcome);
   }
@@ -206,5 +208,18 @@ class HttpCheckTest {
 
   private String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
+  }
+
+  @Test
+  void triesEveryAddressOfANameAndAsksForThatName() {
+    NameLookup names =
+        new NameLookup(_ ->
+            new InetAddress[] {InetAddress.ofLiteral("::1"), InetAddress.ofLiteral("127.0.0.1")});
+    Check.Http check = new Check.Http(url().replace("127.0.0.1", "shop.test"));
+
+    assertEquals(
+        TaskResult.OK,
+        new HttpCheck(check, TIMEOUT, new Task(1)).run(names, NamedTls::defaultTrust));
+    assertEquals("shop.test:" + server.getAddress().getPort(), askedFor);
   }
 }

@@ -16,13 +16,19 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,13 +42,15 @@ class HttpsCheckTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static @Nullable HttpsServer server;
-  private static @Nullable SSLSocketFactory trusting;
+  private static @Nullable X509TrustManager trusted;
   private static volatile String askedFor = "";
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     SSLContext context = SelfSigned.context(folder.resolve("keys.p12"), NAME);
-    trusting = context.getSocketFactory();
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(SelfSigned.load(folder.resolve("keys.p12")));
+    trusted = (X509TrustManager) trust.getTrustManagers()[0];
     HttpsServer made =
         HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     made.setHttpsConfigurator(new HttpsConfigurator(context));
@@ -105,13 +113,57 @@ class HttpsCheckTest {
     assertTrue(askedFor.contains(NAME), () -> "asked for " + askedFor);
   }
 
-  private static TaskResult trusting(@Nullable String host, @Nullable Tls tls)
-      throws GeneralSecurityException {
-    SSLSocketFactory factory = trusting;
-    if (factory == null) {
-      throw new GeneralSecurityException("there is no certificate to trust");
+  @Test
+  void verifiesTheNameOfTheUrlAtWhicheverAddressAnswers() {
+    Check.Http named = new Check.Http(check(null, null).url().replace("127.0.0.1", NAME));
+    NameLookup names =
+        new NameLookup(_ ->
+            new InetAddress[] {
+              InetAddress.ofLiteral("127.0.0.2"), InetAddress.ofLiteral("127.0.0.1")
+            });
+
+    assertEquals(
+        TaskResult.OK,
+        new HttpCheck(named, TIMEOUT, new Task(1)).run(names, () -> new TrustManager[] {trusted}));
+    assertTrue(askedFor.contains(NAME), () -> "asked for " + askedFor);
+  }
+
+  @Test
+  void certificateThatExpiresBetweenTwoChecksIsNoticed() {
+    Expiring trust = new Expiring();
+    assertEquals(TaskResult.OK, run(check(NAME, null), trust));
+
+    trust.now = Instant.now().plus(Duration.ofDays(4_000));
+
+    assertInstanceOf(TaskResult.Unknown.class, run(check(NAME, null), trust));
+  }
+
+  /** Trusts any certificate that is valid at a time which the test sets. */
+  private static final class Expiring implements X509TrustManager {
+    volatile Instant now = Instant.now();
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type)
+        throws CertificateException {
+      chain[0].checkValidity(Date.from(now));
     }
-    return new HttpCheck(check(host, tls), TIMEOUT, new Task(1)).run(() -> factory);
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+
+  private static TaskResult trusting(@Nullable String host, @Nullable Tls tls) {
+    return run(check(host, tls), Objects.requireNonNull(trusted));
+  }
+
+  private static TaskResult run(Check.Http check, TrustManager trust) {
+    return new HttpCheck(check, TIMEOUT, new Task(1))
+        .run(NameLookup.SYSTEM, () -> new TrustManager[] {trust});
   }
 
   private static Check.Http check(@Nullable String host, @Nullable Tls tls) {

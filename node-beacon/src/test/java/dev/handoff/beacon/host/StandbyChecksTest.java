@@ -3,6 +3,7 @@ package dev.handoff.beacon.host;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.events.spec.Kind;
@@ -41,18 +42,38 @@ class StandbyChecksTest {
     assertNotNull(obstacle(config, 60));
   }
 
+  @Test
+  void checkThatIsNotAllowedIsReportedButIsNoObstacle() throws Exception {
+    StandbyChecks strict = new StandbyChecks(new AllowedCommands(Allowed.NOTHING));
+
+    assertNull(strict.obstacle(service("false"), new ExternalDriver(), 0));
+    assertTrue(String.valueOf(strict.unchecked(service("false"))).contains("does not allow"));
+  }
+
+  @Test
+  void missingProgramIsAnObstacle() throws Exception {
+    assertEquals(
+        "standby-check cannot be run: there is no program no-such-server",
+        checks.obstacle(service("no-such-server"), new ExternalDriver(), 0));
+  }
+
   private @Nullable String obstacle(Path config, int second) throws InterruptedException {
+    return checks.obstacle(
+        service("test", "-e", config.toString()),
+        new ExternalDriver(),
+        Duration.ofSeconds(second).toNanos());
+  }
+
+  private static Service service(String... check) {
     Duration limit = Duration.ofMinutes(1);
-    Service service =
-        new Service(
-            "app",
-            new Kind.External(),
-            List.of(),
-            limit,
-            limit,
-            Service.Runs.ACTIVE,
-            null,
-            List.of("test", "-e", config.toString()));
-    return checks.obstacle(service, new ExternalDriver(), Duration.ofSeconds(second).toNanos());
+    return new Service(
+        "app",
+        new Kind.External(),
+        List.of(),
+        limit,
+        limit,
+        Service.Runs.ACTIVE,
+        null,
+        List.of(check));
   }
 }

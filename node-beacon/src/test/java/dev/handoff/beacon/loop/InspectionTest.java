@@ -179,7 +179,7 @@ class InspectionTest {
   void reportsAnObstacleUntilARecheckFindsNone() {
     LoopHarness world = LoopHarness.standby(PLAN);
 
-    world.service("db").finding = new InspectionResult.IsStopped("unit db is masked");
+    world.service("db").finding = new InspectionResult.IsStopped("unit db is masked", null);
     world.run(Recheck.INTERVAL);
     assertEquals("unit db is masked", world.report("db").obstacle());
 

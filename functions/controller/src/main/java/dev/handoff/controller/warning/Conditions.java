@@ -133,6 +133,11 @@ public final class Conditions {
     boolean down = report.state() == State.FAILED || report.state() == State.STOPPED;
     if (report.state() == State.UNKNOWN) {
       found.add(new Warning(Kind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
+    } else if (report.unchecked() != null
+        && report.obstacle() == null
+        && !node.equals(now.owner())) {
+      String why = "its standby-check is skipped: " + report.unchecked();
+      found.add(new Warning(Kind.CHECK_UNAVAILABLE, group.name(), service, node, why));
     } else if (!node.equals(now.owner())) {
       if (report.obstacle() != null && group.requires(service) && !isForbidden(group, node)) {
         found.add(new Warning(Kind.CANNOT_START, group.name(), service, node, report.obstacle()));
