@@ -15,7 +15,7 @@ controller/handover/Handovers:
     was: "if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
   - name: overlaps while another node holds the group
-    was: "if (c.group().overlap() && !next.otherHolders().isEmpty()) {"
+    was: "if ((c.group().overlap() || restarts || first != null) && !next.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
   - name: fences a holder whose standby order is not stored yet
     was: "withTimeToStop(c, now))"
@@ -162,8 +162,8 @@ controller/record/Assignment:
     becomes: ""
 controller/record/Phase:
   - name: the new owner starts while the old one still stops
-    was: "case Stopped _, Releasing _ -> false;"
-    becomes: "case Stopped _, Releasing _ -> true;"
+    was: "case Stopped _, Releasing _, Waiting _ -> false;"
+    becomes: "case Stopped _, Releasing _, Waiting _ -> true;"
 controller/CloudCalls:
   - name: does not check the record before a call
     was: "now -> now.hasSameDecisionsAs(record)"

@@ -79,6 +79,14 @@ public sealed interface Cause {
   /** The cloud showed an address elsewhere. */
   record Drift() implements Cause {}
 
+  /** A group that this one is ordered after restarts or moves, so this one restarts in place. */
+  record Follows(String first) implements Cause {}
+
+  /** Whether the owner keeps running its services, and only addresses are brought to it. */
+  default boolean movesOnlyAddresses() {
+    return this instanceof Drift;
+  }
+
   /** Whether the stop itself was requested, and is not a side effect. */
   default boolean isWantedStop() {
     return this instanceof TargetRoleStopped
@@ -100,6 +108,7 @@ public sealed interface Cause {
           true;
       case BetterNode better -> better.probe != null;
       case FirstStart _,
+          Follows _,
           NodeStandby _,
           Operator _,
           NodeEligible _,
@@ -130,6 +139,7 @@ public sealed interface Cause {
       case NoEligibleNode c -> "no eligible node";
       case TargetRoleStopped c -> "target-role is stopped";
       case StopAll c -> "stop-all-resources is on";
+      case Follows c -> "restart after " + c.first;
       case Drift c -> "address found elsewhere";
     };
   }

@@ -225,6 +225,8 @@ final class ClusterViewBuilder {
               + String.join(", ", assignment.otherHolders())
               + " to release it: "
               + releasing.handover().cause().describe();
+      case Phase.Waiting waiting ->
+          "starts after " + waiting.first() + ": " + waiting.handover().cause().describe();
       case Phase.Moving moving when moving.moved() != null ->
           "waits until %s must have stopped: %s"
               .formatted(
@@ -254,7 +256,8 @@ final class ClusterViewBuilder {
     return switch (assignment.phase()) {
       case Phase.Stopped stopped -> stopped.reasons().stream();
       case Phase.PartiallyActive partial -> partial.reasons().stream();
-      case Phase.Settled _, Phase.Releasing _, Phase.Moving _, Phase.Starting _ -> Stream.empty();
+      case Phase.Settled _, Phase.Releasing _, Phase.Waiting _, Phase.Moving _, Phase.Starting _ ->
+          Stream.empty();
     };
   }
 

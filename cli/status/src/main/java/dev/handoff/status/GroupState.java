@@ -21,7 +21,7 @@ public enum GroupState {
       case Phase.Stopped _ -> STOPPED;
       case Phase.PartiallyActive _ -> PARTIAL;
       case Phase.Settled _ -> ACTIVE;
-      case Phase.Releasing _, Phase.Moving _, Phase.Starting _ -> MOVING;
+      case Phase.Releasing _, Phase.Waiting _, Phase.Moving _, Phase.Starting _ -> MOVING;
     };
   }
 

@@ -55,9 +55,9 @@ final class OrderSender {
       List<LinkPeer> peers = LinkPeers.of(record, node.name(), readings, stored);
       if (reading instanceof NodeReading.Heard(Beat beat, _)) {
         String plan = publishPlan(record, node, beat);
-        Orders wanted =
-            NodeOrders.withoutDropped(
-                record, beat, NodeOrders.of(record, version, node.name(), beat.boot(), plan));
+        Orders wanted = NodeOrders.of(record, version, node.name(), beat.boot(), plan);
+        wanted = NodeOrders.stoppingInOrder(record, node.name(), stored, wanted);
+        wanted = NodeOrders.withoutDropped(record, beat, wanted);
         replace(
             record.spec(),
             node,

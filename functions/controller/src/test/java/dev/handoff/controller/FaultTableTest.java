@@ -113,6 +113,7 @@ class FaultTableTest {
           case Phase.Stopped _ -> "stopped";
           case Phase.Releasing releasing -> "waits for " + releasing.handover().from() + " to stop";
           case Phase.Moving _ -> "its address moves to " + cluster.owner();
+          case Phase.Waiting waiting -> "waits for " + waiting.first();
           case Phase.Starting _ -> "starts on " + cluster.owner();
         });
     Place place = cluster.addresses.locate(cluster.spec, List.of(Specs.EIP)).getFirst().place();

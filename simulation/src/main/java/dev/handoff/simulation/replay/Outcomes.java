@@ -190,6 +190,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
           occurrence instanceof Occurrence.Commanded o && c.isResultOf(o.command());
       case Cause.Drift _ -> occurrence instanceof Occurrence.AddressStrays;
       case Cause.FirstStart _,
+          Cause.Follows _,
           Cause.BetterNode _,
           Cause.NodeEligible _,
           Cause.NoEligibleNode _,

@@ -18,6 +18,7 @@ import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.invariant.GroundTruth;
 import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.Invariant;
 import dev.handoff.simulation.invariant.Invariants;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.node.NodeFaultInjector;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 abstract class ScriptedCluster {
 
   final EventQueue queue = new EventQueue();
-  final History history = new History(queue, false, Invariants::all);
+  final History history = new History(queue, false, this::checkers);
   final SeededRandom random = new SeededRandom(1);
   final Map<String, Machine> machines = new TreeMap<>();
   final Cloud cloud =
@@ -50,6 +51,11 @@ abstract class ScriptedCluster {
           new PowerSwitch(Map.of("c", machines), queue, random, Set.of()),
           false);
   final Functions functions = new Functions(cloud, random, ports -> ports);
+
+  /** A test may add observers of its own. */
+  List<Invariant> checkers() {
+    return Invariants.all();
+  }
 
   @AfterEach
   void noInvariantIsBroken() {
@@ -71,13 +77,18 @@ abstract class ScriptedCluster {
     assertEquals(List.of("a"), running("httpd"));
   }
 
-  /** Returns as soon as the operator has the reply. */
   void maintenance(boolean on) {
+    operate(new OperatorCommand.Maintenance(on));
+  }
+
+  /** Returns as soon as the operator has the reply. */
+  Operator.Reply operate(OperatorCommand command) {
     List<Operator.Reply> replies = new ArrayList<>();
-    functions.operate("c", new OperatorCommand.Maintenance(on), replies::add);
+    functions.operate("c", command, replies::add);
     while (replies.isEmpty()) {
       pass(Duration.ofMillis(10));
     }
+    return replies.getFirst();
   }
 
   /** Begins a fault of a node or of its httpd, lets it take effect, and returns what ends it. */
@@ -122,5 +133,11 @@ abstract class ScriptedCluster {
   NodeFaultInjector injector(String node) {
     return new NodeFaultInjector(
         Objects.requireNonNull(machines.get(node)), cloud, history.truth("c").spec());
+  }
+
+  void apply(String yaml) {
+    SpecResult read = SpecReader.read("spec", yaml);
+    var valid = assertInstanceOf(SpecResult.Valid.class, read, read::toString);
+    functions.operate("c", new OperatorCommand.Apply(valid.spec()), _ -> {});
   }
 }

@@ -2,12 +2,8 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.config.SpecReader;
-import dev.handoff.config.SpecResult;
 import dev.handoff.events.Hold;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
@@ -172,11 +168,5 @@ class SpecChangeTest extends ScriptedCluster {
 
     assertEquals(List.of("b"), running("httpd"));
     assertFalse(Objects.requireNonNull(machines.get("b")).runs("old"));
-  }
-
-  private void apply(String yaml) {
-    SpecResult read = SpecReader.read("spec", yaml);
-    var valid = assertInstanceOf(SpecResult.Valid.class, read, read::toString);
-    functions.operate("c", new OperatorCommand.Apply(valid.spec()), _ -> {});
   }
 }

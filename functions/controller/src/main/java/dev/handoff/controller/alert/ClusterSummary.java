@@ -107,6 +107,7 @@ final class ClusterSummary {
             + switch (assignment.phase()) {
               case Phase.Releasing _ ->
                   "; waits for " + Phrases.and(assignment.otherHolders()) + " to stop it";
+              case Phase.Waiting waiting -> "; starts on " + owner + " after " + waiting.first();
               case Phase.Moving moving when moving.moved() != null ->
                   "; waits until " + Phrases.and(assignment.otherHolders()) + " must have stopped";
               case Phase.Moving _ -> "; its addresses are moving to " + owner;

@@ -4,6 +4,7 @@ import dev.handoff.controller.handover.HandoverContext;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
+import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -142,10 +143,15 @@ public final class Controller {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     List<OperatorConstraint> constraints = new ArrayList<>(record.constraints());
     ClusterRecord withEvents = record;
-    for (GroupSpec group : record.spec().groups()) {
+    for (GroupSpec group : Sequencing.inStartOrder(record.spec())) {
       PlacementDecision choice = choices.get(group.name());
       if (choice == null) {
         throw new IllegalStateException("placement left out " + group.name());
+      }
+      if (Sequencing.hasPredecessor(record.spec(), group.name())) {
+        choice =
+            Sequencing.constrain(
+                group.name(), choices, snapshot.record(), record.withGroups(groups), verdicts);
       }
       Step step = step(snapshot, record, verdicts, group, choice);
       steps.put(group.name(), step);

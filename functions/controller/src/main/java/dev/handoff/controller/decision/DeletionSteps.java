@@ -14,7 +14,6 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import java.time.Duration;
@@ -22,9 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,9 +84,9 @@ final class DeletionSteps {
     Instant now = snapshot.now();
     ClusterRecord record = NodeStatusUpdate.apply(read.held(null), verdicts, now);
     Map<String, PlacementDecision> choices = new TreeMap<>();
-    Set<String> waiting = waiting(record);
+
     for (GroupSpec group : record.spec().groups()) {
-      choices.put(group.name(), choice(record, group, waiting.contains(group.name())));
+      choices.put(group.name(), stopped(group));
     }
     Decision decision = Controller.advance(snapshot, record, verdicts, choices);
     return managed(record.spec()).allMatch(group -> isStopped(decision.next(), group))
@@ -97,39 +94,9 @@ final class DeletionSteps {
         : decision;
   }
 
-  private static PlacementDecision choice(ClusterRecord record, GroupSpec group, boolean waits) {
-    Assignment assignment = record.group(group.name());
-    String stays = waits ? assignment.owner() : null;
-    List<String> stopped =
-        stays == null
-            ? group.resources().stream().map(Resource::name).toList()
-            : assignment.inactive();
-    return new PlacementDecision(stays, stopped, new Cause.Operator(DESTROY), List.of());
-  }
-
-  /** Returns the groups that must not stop yet, because groups ordered after them still run. */
-  private static Set<String> waiting(ClusterRecord record) {
-    ClusterSpec spec = record.spec();
-    Set<String> running =
-        managed(spec)
-            .filter(group -> !isStopped(record, group))
-            .map(GroupSpec::name)
-            .collect(Collectors.toSet());
-    Set<String> waiting =
-        spec.constraints().stream()
-            .filter(Constraint.Order.class::isInstance)
-            .map(Constraint.Order.class::cast)
-            .filter(order -> !name(spec, order.first()).equals(name(spec, order.then())))
-            .filter(order -> running.contains(name(spec, order.then())))
-            .map(order -> name(spec, order.first()))
-            .filter(running::contains)
-            .collect(Collectors.toSet());
-    // If the order constraints form a cycle, no group waits.
-    return waiting.size() == running.size() ? Set.of() : waiting;
-  }
-
-  private static String name(ClusterSpec spec, String groupOrResource) {
-    return spec.groupOf(groupOrResource).map(GroupSpec::name).orElse(groupOrResource);
+  private static PlacementDecision stopped(GroupSpec group) {
+    List<String> all = group.resources().stream().map(Resource::name).toList();
+    return new PlacementDecision(null, all, new Cause.Operator(DESTROY), List.of());
   }
 
   private static boolean isStopped(ClusterRecord record, GroupSpec group) {

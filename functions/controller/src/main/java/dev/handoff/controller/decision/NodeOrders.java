@@ -1,5 +1,6 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FormerPlans;
@@ -83,6 +84,31 @@ public final class NodeOrders {
                     .of(order.group())
                     .filter(later -> later.epoch() > order.epoch())
                     .map(later -> isVoid ? standby(order, later.epoch()) : later)
+                    .orElse(order))
+            .toList();
+    return new Orders(wanted.boot(), wanted.revision(), wanted.planVersion(), orders);
+  }
+
+  /**
+   * Returns the wanted orders, except that a group keeps its stored start order while another group
+   * has to stop first. To the handover that is a standby order which is written late.
+   *
+   * @param stored the node's stored orders, possibly for another boot; null: none
+   */
+  public static Orders stoppingInOrder(
+      ClusterRecord record, String node, @Nullable Orders stored, Orders wanted) {
+    if (stored == null
+        || !stored.boot().equals(wanted.boot())
+        || record.node(node).isKnownToBeGone()) {
+      return wanted;
+    }
+    List<Order> orders =
+        wanted.orders().stream()
+            .map(order ->
+                stored
+                    .of(order.group())
+                    .filter(old -> old.role() == Role.ACTIVE && old.epoch() < order.epoch())
+                    .filter(old -> Sequencing.stopsFirst(record, old.group()).isPresent())
                     .orElse(order))
             .toList();
     return new Orders(wanted.boot(), wanted.revision(), wanted.planVersion(), orders);

@@ -49,6 +49,10 @@ final class HandoverStart {
     if (!best.equals(now.owner()) || rebooted) {
       return placed;
     }
+    String first = c.placement().follows();
+    if (first != null && (now.phase().ordersStart() || now.phase() instanceof Phase.Moving)) {
+      return Optional.of(new Cause.Follows(first));
+    }
     // Only a report under a new epoch shows that the added resources have started.
     boolean grows = !c.placement().inactive().containsAll(now.inactive());
     return (partial && grows) || wouldStartBesideHolder(c, now, grows)
@@ -80,7 +84,15 @@ final class HandoverStart {
       return c.waitFor(to, now);
     }
     String former =
-        now.phase() instanceof Phase.Releasing(Handover earlier, _) ? earlier.from() : now.owner();
+        switch (now.phase()) {
+          case Phase.Releasing(Handover earlier, _)
+              when !(earlier.cause() instanceof Cause.Follows) ->
+              earlier.from();
+          case Phase.Waiting(Handover earlier, _)
+              when !(earlier.cause() instanceof Cause.Follows) ->
+              earlier.from();
+          default -> now.owner();
+        };
     Limits limits = c.cluster().limits();
     List<Instant> moves = new ArrayList<>(now.moves());
     moves.removeIf(move -> !move.isAfter(c.now().minus(limits.window())));
@@ -102,6 +114,9 @@ final class HandoverStart {
             .withInactive(to == null ? List.of() : c.placement().inactive());
     var begun =
         new ClusterEvent.HandoverBegun(c.group().name(), handover.from(), to, next.epoch(), cause);
+    if (Sequencing.concernsOthers(c.cluster(), c.group().name(), handover)) {
+      return new Step.Advance(next, begun);
+    }
     return Handovers.release(c, Holders.withoutClear(c, next), handover).after(List.of(begun));
   }
 

@@ -62,6 +62,7 @@ public final class Handovers {
     return switch (now.phase()) {
       case Phase.Stopped _ -> new Step.NoChange(now);
       case Phase.Releasing releasing -> release(c, placed, releasing.handover());
+      case Phase.Waiting waiting -> waiting(c, placed, waiting);
       case Phase.Moving moving -> moving(c, placed, moving);
       case Phase.Starting starting -> starting(c, placed, starting);
       case Phase.Settled _, Phase.PartiallyActive _ ->
@@ -84,6 +85,9 @@ public final class Handovers {
 
   /** Waits for the other holders or fences them, and then moves the addresses. */
   static Step release(HandoverContext c, Assignment now, Handover handover) {
+    if (Sequencing.stopsFirst(c.record(), c.group().name()).isPresent()) {
+      return new Step.WaitForNode(now); // Its holders keep their start orders meanwhile.
+    }
     List<String> unclean = Holders.inState(c, now, Clearance.UNCLEAN);
     if (!unclean.isEmpty()) {
       return fence(c, now, unclean.getFirst());
@@ -98,8 +102,13 @@ public final class Handovers {
           next.in(new Phase.Stopped(reasons)),
           new ClusterEvent.GroupStopped(c.group().name(), now.epoch(), handover.cause(), reasons));
     }
-    if (c.group().overlap() && !next.otherHolders().isEmpty()) {
+    String first = c.placement().awaits();
+    boolean restarts = handover.cause() instanceof Cause.Follows;
+    if ((c.group().overlap() || restarts || first != null) && !next.otherHolders().isEmpty()) {
       return awaitRevocation(next);
+    }
+    if (first != null) {
+      return new Step.Advance(next.in(new Phase.Waiting(handover, first)));
     }
     Phase.Moving moving = new Phase.Moving(handover, null, c.group().overlap());
     next = next.in(moving);
@@ -137,6 +146,12 @@ public final class Handovers {
   /** Each round sends the standby orders again, and the next round reads whether they arrived. */
   private static Step awaitRevocation(Assignment now) {
     return new Step.RequeueAfter(now, Duration.ofSeconds(1));
+  }
+
+  private static Step waiting(HandoverContext c, Assignment now, Phase.Waiting phase) {
+    return phase.first().equals(c.placement().awaits()) && now.otherHolders().isEmpty()
+        ? new Step.WaitForNode(now)
+        : new Step.Advance(now.in(HandoverStart.releasing(c, now, phase.handover())));
   }
 
   private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {

@@ -11,12 +11,28 @@ import org.jspecify.annotations.Nullable;
  * @param inactive the resources that may not run there, or that the spec stops
  * @param cause why the present owner is no longer the best node; meaningless while it is
  * @param reasons why no node may run the whole group, one line for each node
+ * @param awaits a group that has to run before this one starts, and does not; null: none
+ * @param follows a group that restarts or moves now, so that this one must restart; null: none
  */
 public record PlacementDecision(
-    @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
+    @Nullable String node,
+    List<String> inactive,
+    Cause cause,
+    List<String> reasons,
+    @Nullable String awaits,
+    @Nullable String follows) {
+  /** Creates the placement of a group that no other one affects. */
+  public PlacementDecision(
+      @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
+    this(node, inactive, cause, reasons, null, null);
+  }
+
+  PlacementDecision after(@Nullable String awaited, @Nullable String followed) {
+    return new PlacementDecision(node, inactive, cause, reasons, awaited, followed);
+  }
 
   /** Returns a copy with a more exact cause. */
   public PlacementDecision because(Cause exact) {
-    return new PlacementDecision(node, inactive, exact, reasons);
+    return new PlacementDecision(node, inactive, exact, reasons, awaits, follows);
   }
 }

@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.Cause;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
@@ -99,10 +100,16 @@ public record Assignment(
     return node.equals(owner) && boot.equals(ownerBoot) && phase.ordersStart() && !isRestored();
   }
 
-  /** Returns the holders except the owner, sorted by name. */
+  /**
+   * Returns the holders that have to stop before the owner starts, sorted by name. The owner itself
+   * is one of them only while it stops for a restart.
+   */
   public List<String> otherHolders() {
     List<String> others = new ArrayList<>(holders.keySet());
-    others.remove(owner);
+    if (!(phase instanceof Phase.Releasing releasing
+        && releasing.handover().cause() instanceof Cause.Follows)) {
+      others.remove(owner);
+    }
     return others;
   }
 

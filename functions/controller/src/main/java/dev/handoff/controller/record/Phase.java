@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *   new epoch ──► Releasing ◄──► Moving ──► Starting ──► Settled ──► PartiallyActive
  *                     │             ▲           │           │              │
  *                     ▼             └───────────┴───────────┴──────────────┘
- *                  Stopped                an address is found elsewhere
+ *           Stopped or Waiting      an address is found elsewhere
  * </pre>
  */
 public sealed interface Phase {
@@ -31,6 +31,12 @@ public sealed interface Phase {
 
   /** The other holders are ordered to stop. After the deadline they count as unable to. */
   record Releasing(Handover handover, Instant deadline) implements Phase {}
+
+  /**
+   * The group is stopped, and waits until one that it is ordered after runs. Releasing follows, and
+   * ends at once unless a holder has appeared.
+   */
+  record Waiting(Handover handover, String first) implements Phase {}
 
   /**
    * The addresses move. The phase ends when the cloud shows all of them at the owner, and no other
@@ -79,7 +85,7 @@ public sealed interface Phase {
   /** Whether the owner's order in this phase is to run the group. */
   default boolean ordersStart() {
     return switch (this) {
-      case Stopped _, Releasing _ -> false;
+      case Stopped _, Releasing _, Waiting _ -> false;
       case Moving moving -> moving.overlap();
       case Starting _, Settled _, PartiallyActive _ -> true;
     };
@@ -90,6 +96,7 @@ public sealed interface Phase {
     return switch (this) {
       case Stopped _, Settled _, PartiallyActive _ -> null;
       case Releasing r -> r.handover();
+      case Waiting w -> w.handover();
       case Moving m -> m.handover();
       case Starting s -> s.handover();
     };

@@ -1,5 +1,6 @@
 package dev.handoff.controller.warning;
 
+import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -86,7 +87,13 @@ public final class Conditions {
               stopped.reasons().isEmpty() ? List.of("no node has started it") : stopped.reasons();
           case Phase.PartiallyActive partial -> partial.reasons();
           case Phase.Releasing _ ->
-              List.of("it waits for " + String.join(", ", now.otherHolders()) + " to stop");
+              List.of(
+                  "it waits for "
+                      + Sequencing.stopsFirst(record, group.name())
+                          .orElse(String.join(", ", now.otherHolders()))
+                      + " to stop");
+          case Phase.Waiting waiting ->
+              List.of("it starts after " + waiting.first() + ", which does not run");
           case Phase.Moving _ when !now.otherHolders().isEmpty() ->
               List.of(
                   String.join(", ", now.otherHolders())

@@ -1,0 +1,100 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.Hold;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Mandatory and symmetrical orders, which are the default. */
+class StartOrderTest extends OrderedCluster {
+  @Test
+  void groupStartsOnlyWhenTheOneBeforeItRuns() {
+    start(spec(true, true, false));
+
+    assertEquals(List.of("start fs a", "start db a", "start httpd a"), actions);
+    assertEquals(Set.of("fs a", "db a"), runningAt.get("start httpd a"));
+  }
+
+  @Test
+  void laterGroupsRestartAroundAMoveOfTheFirst() {
+    start(spec(true, true, false));
+
+    assertEquals(
+        List.of(
+            "stop httpd a", "stop db a", "stop fs a", "start fs b", "start db a", "start httpd a"),
+        actionsAfter(() -> operate(new OperatorCommand.Move("fs", "b", null))));
+  }
+
+  @Test
+  void laterGroupRestartsWhenTheNodeOfTheEarlierOneDies() {
+    start(spec(true, true, false).replace("group: db, node: a", "group: db, node: b"));
+
+    List<String> seen = actionsAfter(() -> begin("b", FaultKind.NODE_CRASH));
+
+    assertEquals(
+        Set.of("stop db b", "stop httpd a", "start db a", "start httpd a"), Set.copyOf(seen));
+    assertTrue(runningAt.getOrDefault("start httpd a", Set.of()).contains("db a"));
+  }
+
+  @Test
+  void laterGroupsRestartAfterAnEarlierServiceHasCrashed() {
+    start(spec(true, true, false).replace("unit: fs", "unit: fs, monitor: {interval: 1s}"));
+    ClusterSpec spec = record().spec();
+    int fs = spec.groups().indexOf(spec.group("fs").orElseThrow());
+
+    List<String> seen =
+        actionsAfter(
+            () -> injector("a").begin(new Fault(FaultKind.SERVICE_CRASH, 0, 0, 0, 0, 1, fs)));
+
+    assertEquals(
+        List.of("stop httpd a", "stop db a", "start db a", "start httpd a"),
+        seen.stream().filter(action -> !action.contains("fs")).toList());
+    assertEquals(Set.of("fs a"), runningAt.get("start db a"));
+  }
+
+  @Test
+  void earlierGroupsKeepRunningWhileALaterOneCannotStop() {
+    start(spec(true, true, true));
+    begin("a", FaultKind.STOP_FAILS);
+
+    assertEquals(List.of(), actionsAfter(() -> operate(new OperatorCommand.Standby("a"))));
+    assertEquals(new Hold.StopFailed("a"), record().group("httpd").hold());
+  }
+
+  @Test
+  void addressMovesOnlyWhenTheGroupBeforeItRuns() {
+    start(
+        spec(true, true, true)
+                .replace(
+                    "{a: {}, b: {}}",
+                    "{a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}")
+                .replace(
+                    "groups:\n",
+                    "groups:\n  ip: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}}}\n")
+            + "  - {type: order, first: db, then: ip}\n");
+    Address address = record().spec().addresses().findFirst().orElseThrow();
+    operate(new OperatorCommand.Move("ip", "a", null));
+    pass(Duration.ofMinutes(1));
+
+    operate(new OperatorCommand.Standby("a"));
+    for (int i = 0;
+        i < 2_400
+            && !cloud.addresses().place(record().spec(), address).equals(new Place.AtNode("b"));
+        i++) {
+      pass(Duration.ofMillis(100));
+    }
+
+    assertEquals(new Place.AtNode("b"), cloud.addresses().place(record().spec(), address));
+    assertTrue(actions.contains("start db b"), actions::toString);
+  }
+}
