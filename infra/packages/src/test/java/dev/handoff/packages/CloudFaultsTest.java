@@ -50,6 +50,8 @@ class CloudFaultsTest {
   private static Path keys;
 
   @TempDir Path folder;
+
+  @SuppressWarnings("NullAway.Init") // Each test opens it.
   private FaultyCloud cloud;
 
   @BeforeAll
