@@ -83,9 +83,11 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- It checks that nothing of the run is left. -->
+      <!-- It checks that nothing of the run is left. This version speaks JSON. That of the other
+           clients speaks CBOR, which moto 5.1.22 answers with 404. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>resourcegroupstaggingapi</artifactId>
+      <version>2.41.18</version>
       <exclusions>
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>
