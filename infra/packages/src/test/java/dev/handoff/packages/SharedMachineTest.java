@@ -184,6 +184,8 @@ class SharedMachineTest extends SingleNodeCase {
       cloud.await("a failure", _ -> failures() == 1);
       await(Progress.ACTIVE);
       node.sh("systemctl restart " + BEACON);
+      long before = cloud.beats().getLast().sequence();
+      cloud.await("a beat of the new beacon", beat -> beat.sequence() > before);
       await(Progress.ACTIVE);
 
       assertEquals(1, node.sh(find).lines().count());

@@ -37,6 +37,7 @@ public final class NodeGroundTruth {
   private String boot = "";
   private long sequence;
   private long lastArrivalNanos = -1;
+  private long lastHeardNanos = -1;
   private long leftNanos = Long.MIN_VALUE;
   private boolean forgotten;
   private boolean reportLost;
@@ -87,14 +88,23 @@ public final class NodeGroundTruth {
     overtaken.addAll(seenBoots);
   }
 
-  /** A beat has arrived in the store. */
+  /** A beat of the node's beacon has arrived in the store. */
   public void arrived(String ofBoot, long ofSequence, boolean leaving, long atNanos) {
-    if (lastArrivalNanos >= 0 && atNanos - lastArrivalNanos >= minSilenceNanos) {
-      silences.addLast(new Silence(lastArrivalNanos, atNanos));
+    if (lastHeardNanos >= 0 && atNanos - lastHeardNanos >= minSilenceNanos) {
+      silences.addLast(new Silence(lastHeardNanos, atNanos));
       if (silences.size() > MAX_SILENCES) {
         silences.removeFirst();
       }
     }
+    lastHeardNanos = atNanos;
+    if (leaving) {
+      leftNanos = atNanos;
+    }
+    stored(ofBoot, ofSequence, atNanos);
+  }
+
+  /** The store holds a new beat. If it is forged, the beacon is as silent as before. */
+  public void stored(String ofBoot, long ofSequence, long atNanos) {
     lastArrivalNanos = atNanos;
     reportLost = false;
     if (seenBoots.add(ofBoot) && !ofBoot.equals(lastBoot)) {
@@ -102,9 +112,6 @@ public final class NodeGroundTruth {
     }
     boot = ofBoot;
     sequence = ofSequence;
-    if (leaving) {
-      leftNanos = atNanos;
-    }
   }
 
   /** Returns the boot of the beat that arrived last, which may be stale. */
@@ -128,7 +135,7 @@ public final class NodeGroundTruth {
 
   /** Whether it was silent for so long without a break, at some moment since then. */
   boolean wasSilentFor(long nanos, long sinceNanos, long nowNanos) {
-    return nowNanos - lastArrivalNanos >= nanos
+    return nowNanos - lastHeardNanos >= nanos
         || silences.stream()
             .anyMatch(s -> s.toNanos() >= sinceNanos && s.toNanos() - s.fromNanos() >= nanos);
   }

@@ -91,7 +91,7 @@ final class StoreLink {
   /** Stores a beat that another process of this machine has written, and calls the function. */
   void forge(Beat beat) {
     mailbox.put(beat);
-    machine.truth().arrived(beat.boot(), beat.sequence(), false, queue.nowNanos());
+    machine.truth().stored(beat.boot(), beat.sequence(), queue.nowNanos());
     controller.urgent(beat);
   }
 

@@ -142,16 +142,28 @@ public final class Liveness {
     if (peerReport.isPresent() && looksOld && !isHeardByWatcher(evidence, beat)) {
       return new LivenessVerdict.Silent(beat, peerReport.get());
     }
-    // A report about a beat that looks fresh means a wrong clock, or a false report. Within two
-    // intervals a healthy node refutes it; after only one, its next beat may still be in flight.
     // Without a report, the record's wall clock has raised the doubt, and all is still to measure.
     Duration recheckDelay =
         peerReport.isPresent()
-            ? spec.interval().multipliedBy(2)
+            ? timeToRefute(evidence, beat, spec)
             : confirmationTime(spec).plus(delay);
     return unchangedBetweenReads(evidence, beat, recheckDelay)
         ? new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()))
         : new LivenessVerdict.Suspect(beat, recheckDelay);
+  }
+
+  /**
+   * Returns how long after the first read an accused node may still answer. A report about a beat
+   * that looks fresh means a wrong clock, or a false report.
+   */
+  private static Duration timeToRefute(Evidence evidence, Beat beat, BeatSpec spec) {
+    // A node is cut off for a moment, and cannot refute a false report. It still serves until its
+    // timeout, so the rest of that must pass.
+    Duration ageAtFirstRead = since(beat.sent(), evidence.now().minus(evidence.sinceFirstRead()));
+    Duration rest = spec.timeout().minus(ageAtFirstRead);
+    // After only one interval, the next beat of a healthy node may still be in flight.
+    Duration least = spec.interval().multipliedBy(2);
+    return rest.compareTo(least) > 0 ? rest : least;
   }
 
   /** Whether a peer that misses the next beat has a working link to the node. */

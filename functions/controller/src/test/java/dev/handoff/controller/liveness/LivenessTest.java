@@ -105,14 +105,23 @@ class LivenessTest {
   void reportWithAFreshTimestampNeedsASecondRead() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
 
+    assertEquals(new LivenessVerdict.Suspect(beat(), TIMEOUT), judge());
+  }
+
+  @Test
+  void reportAboutABeatThatIsAlmostOldIsCheckedAfterTwoIntervals() {
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    sent = NOON.minus(TIMEOUT).plusSeconds(1);
+
     assertEquals(new LivenessVerdict.Suspect(beat(), Duration.ofSeconds(4)), judge());
   }
 
   @Test
-  void reportAboutAFreshBeatIsNotBelievedAfterOneInterval() {
+  void falseReportDoesNotShortenTheTimeoutOfANodeThatIsCutOff() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstRead = Duration.ofSeconds(2);
+    sinceFirstRead = Duration.ofSeconds(5);
+    sent = NOON.minus(sinceFirstRead);
 
     assertInstanceOf(LivenessVerdict.Suspect.class, judge());
   }
@@ -121,7 +130,7 @@ class LivenessTest {
   void beatUnchangedBetweenTwoReadsMakesANodeSilent() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
-    sinceFirstRead = Duration.ofSeconds(4);
+    sinceFirstRead = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Silent.class, judge());
   }
