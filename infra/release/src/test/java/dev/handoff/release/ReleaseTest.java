@@ -106,15 +106,16 @@ class ReleaseTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "aws,handoff-aws-lambda",
-        "oci,handoff-oci-function",
-        "console,handoff-command-line"
+        "functions/aws,handoff-aws-lambda",
+        "functions/oci,handoff-oci-function",
+        "cli/console,handoff-command-line"
       })
   void noticesNameEveryLibrary(String names) throws IOException {
     String module = names.substring(0, names.indexOf(','));
     String artifact = names.substring(names.indexOf(',') + 1);
     String notices =
-        Files.readString(FUNCTIONS.resolve(module + "/target/classes/META-INF/THIRD-PARTY.txt"));
+        Files.readString(
+            FUNCTIONS.resolveSibling(module + "/target/classes/META-INF/THIRD-PARTY.txt"));
 
     for (JsonObject component : sbom(artifact).components()) {
       if (text(component, "type").equals("library")
