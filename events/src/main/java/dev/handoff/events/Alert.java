@@ -5,7 +5,8 @@ import java.util.Map;
 
 /**
  * A notification, derived from one journal entry. It is sent until it has been delivered at least
- * once; receivers drop duplicates by the id.
+ * once; receivers drop duplicates by the id. The controller's package {@code alert} writes the
+ * text.
  *
  * @param id of the journal entry
  * @param subject a one-line summary, see {@link #subjectLine}

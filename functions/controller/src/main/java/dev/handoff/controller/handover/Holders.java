@@ -52,6 +52,12 @@ import java.util.stream.Stream;
  * </ol>
  *
  * A node that the cloud has powered off, or that an operator has removed, needs neither proof.
+ *
+ * <p>Terms. A node's <em>plan</em> is its part of the spec, which it may read late. A service is
+ * <em>exclusive</em> if only the owner may run it, and <em>controlled</em> if it is managed too. A
+ * node's <em>lease</em> is the time for which isolation lets it serve without hearing from anyone.
+ * Over the optional <em>link</em> between the nodes, peers extend that lease; a peer
+ * <em>releases</em> a node by reporting that the last extension has run out.
  */
 public final class Holders {
 
@@ -164,7 +170,8 @@ public final class Holders {
   private static boolean mayTakeMoreTime(
       HandoverContext c, Assignment assignment, String node, Holder holder) {
     // After a restore every node is a holder. If the store then fails to show the beat of a mere
-    // standby, nothing at all speaks against that node, and it must not be powered off.
+    // standby, nothing at all speaks against that node, and it must not be powered off. A holder
+    // without a boot is such an inferred one.
     if (c.verdict(node) instanceof LivenessVerdict.Unreadable && holder.boot() == null) {
       return true;
     }
@@ -294,9 +301,12 @@ public final class Holders {
 
     /** Whether the beat shows that a service runs, or may run although it has failed. */
     public boolean isUp(ResourceReport service) {
+      // 'on-fail: block' leaves a failed service as it is. A cleanup that forgives the failure
+      // does not stop it, so no failure counts as forgiven here.
       boolean blocked = service.onFail(0) == OnFail.BLOCK;
       return switch (service.state()) {
         case RUNNING, STARTING, STOPPING -> true;
+        // A failed service may have left processes, until the node has stopped the whole group.
         case FAILED -> progress() == Progress.FAILED ? blocked : progress() != Progress.STANDBY;
         case UNKNOWN -> blocked || progress() == Progress.UNMANAGED;
         case STOPPED -> false;
