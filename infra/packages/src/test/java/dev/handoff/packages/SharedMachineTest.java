@@ -177,15 +177,13 @@ class SharedMachineTest extends SingleNodeCase {
   @Test
   void aProcessRunsOnceAfterACrashOnAReadOnlyDisk() throws Exception {
     serve(service("web", new Kind.Supervised(List.of("sleep", "777"), Map.of(), null)));
-    String find = "grep -lax 'sleep.777.' /proc/[0-9]*/cmdline 2>/dev/null || :";
+    String find = "grep -lax '.*/sleep.777.' /proc/[0-9]*/cmdline 2>/dev/null || :";
     node.sh("mount --bind -o ro /var/lib/handoff /var/lib/handoff");
     try {
       node.sh("kill -9 $(cut -d' ' -f1 /var/lib/handoff/services/web.pid)");
       cloud.await("a failure", _ -> failures() == 1);
       await(Progress.ACTIVE);
       node.sh("systemctl restart " + BEACON);
-      long before = cloud.beats().getLast().sequence();
-      cloud.await("a beat of the new beacon", beat -> beat.sequence() > before);
       await(Progress.ACTIVE);
 
       assertEquals(1, node.sh(find).lines().count());

@@ -19,7 +19,7 @@ import java.util.List;
 record RecordedRequest(String role, String service, String operation, JsonObject parameters) {
 
   private static final List<String> MODULES =
-      List.of("node-beacon", "functions/aws", "cli/console", "tools");
+      List.of("node-beacon", "functions/aws", "cli/console");
 
   /**
    * Returns all recorded requests.
