@@ -84,7 +84,7 @@ public final class Ec2Fence implements Fence {
     String state = "it is " + instance.state().nameAsString();
     return switch (instance.state().name()) {
       case STOPPED, TERMINATED -> new Fenced.Off();
-      // It will be off soon, whoever asked for that.
+      // It will be off soon, also if another caller asked for that.
       case STOPPING, SHUTTING_DOWN -> new Fenced.NotYet(state);
       case PENDING, RUNNING, UNKNOWN_TO_SDK_VERSION -> stillOn(stop, state);
     };
