@@ -30,6 +30,11 @@ final class LabChannel implements NodeChannel {
   }
 
   @Override
+  public Sent replace(ClusterSpec spec, NodeSpec node, Orders orders) {
+    return channel.replace(spec, node, orders);
+  }
+
+  @Override
   public Sent publish(ClusterSpec spec, NodeSpec node, Plan plan) {
     return channel.publish(spec, node, plans.adapt(plan));
   }

@@ -107,7 +107,7 @@ final class EvaluationRun {
     this.cluster = cluster;
     this.trigger = trigger;
     this.relay = new OutboxRelay(ports, problems);
-    this.orders = new OrderSender(ports.channel(), plans, problems);
+    this.orders = new OrderSender(ports.channel(), plans, this::isDestroyed, problems);
     this.flush = new OutboxFlush(ports, cluster, relay, orders, problems);
     this.cloud = new CloudCalls(ports, trigger, problems);
     this.start = start;
@@ -247,6 +247,15 @@ final class EvaluationRun {
 
   private boolean isNewest(long version) {
     return ports.store().read(cluster) instanceof Reading.Found found && found.version() == version;
+  }
+
+  private boolean isDestroyed() {
+    return switch (ports.store().read(cluster)) {
+      case Reading.Found(_, ClusterRecord record) ->
+          record.deletion() != null && record.deletion().done();
+      case Reading.Absent _ -> true;
+      case Reading.Unreadable _ -> false;
+    };
   }
 
   private boolean needsAnotherRound(ClusterRecord record, long version, Decision decision) {

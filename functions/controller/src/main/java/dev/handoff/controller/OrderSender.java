@@ -27,6 +27,7 @@ final class OrderSender {
 
   private final NodeChannel channel;
   private final PlanCache plans;
+  private final BooleanSupplier destroyed;
   private final List<String> problems;
 
   /** The version of the plan that this evaluation published last, by node. */
@@ -37,7 +38,12 @@ final class OrderSender {
 
   private final Map<String, Orders> written = new HashMap<>();
 
-  OrderSender(NodeChannel channel, PlanCache plans, List<String> problems) {
+  /**
+   * @param destroyed asks the store whether the cluster is gone, or about to be removed
+   */
+  OrderSender(
+      NodeChannel channel, PlanCache plans, BooleanSupplier destroyed, List<String> problems) {
+    this.destroyed = destroyed;
     this.channel = channel;
     this.plans = plans;
     this.problems = problems;
@@ -73,7 +79,7 @@ final class OrderSender {
         committed.maintenance() ? committed.withSpec(committed.spec().unmanaged()) : committed;
     for (NodeSpec node : record.spec().nodes()) {
       NodeReading reading = readings.get(node.name());
-      Orders stored = written.getOrDefault(node.name(), reading == null ? null : reading.orders());
+      Orders stored = stored(node);
       List<LinkPeer> peers = LinkPeers.of(record, node.name(), readings, stored);
       if (reading instanceof NodeReading.Heard(Beat beat, _)) {
         String plan = publishPlan(record, node, beat);
@@ -92,13 +98,32 @@ final class OrderSender {
             .ifPresent(orders -> changes.put(node, orders));
       }
     }
-    channel
-        .sendAll(record.spec(), changes)
-        .forEach((node, result) -> {
-          if (succeeded(node, result)) {
-            written.put(node.name(), changes.get(node));
-          }
-        });
+    store(record.spec(), changes);
+  }
+
+  private @Nullable Orders stored(NodeSpec node) {
+    NodeReading reading = readings.get(node.name());
+    return written.getOrDefault(node.name(), reading == null ? null : reading.orders());
+  }
+
+  /**
+   * This evaluation is paused while the cluster is destroyed. If it then stored its outdated
+   * orders, they would stop the last owner, and nobody would correct them. So orders that were read
+   * are only replaced, and a node's first orders need a cluster that still exists.
+   */
+  private void store(ClusterSpec spec, Map<NodeSpec, Orders> changes) {
+    Map<NodeSpec, Orders> replacements = new LinkedHashMap<>(changes);
+    replacements.keySet().removeIf(node -> stored(node) == null);
+    Map<NodeSpec, Sent> results = new LinkedHashMap<>(channel.replaceAll(spec, replacements));
+    if (results.size() < changes.size() && !destroyed.getAsBoolean()) {
+      changes.forEach(
+          (node, its) -> results.computeIfAbsent(node, _ -> channel.send(spec, node, its)));
+    }
+    results.forEach((node, result) -> {
+      if (succeeded(node, result)) {
+        written.put(node.name(), changes.get(node));
+      }
+    });
   }
 
   /** Returns the plan's version. Each evaluation publishes it until the node reports it. */

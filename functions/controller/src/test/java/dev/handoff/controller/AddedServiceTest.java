@@ -107,6 +107,32 @@ class AddedServiceTest {
   }
 
   @Test
+  void serviceFromAnotherGroupOfTheOwnerAwaitsNoProbe() {
+    TestCluster moved = withWorkerMovedUnread();
+
+    assertEquals(List.of(), moved.orders("node-a").of("web").orElseThrow().stopped());
+  }
+
+  /** By its former plan, node-a may restart the service as a part of the group that it keeps. */
+  @Test
+  void movedServiceAwaitsAProbeIfItsGroupLeavesAnOwnerWithTheFormerPlan() {
+    TestCluster moved = withWorkerMovedUnread();
+
+    moved.operate(new OperatorCommand.Move("web", "node-b", null));
+
+    assertEquals(List.of("worker"), moved.group().awaitingProbes());
+  }
+
+  /** A spec moves worker between two groups of node-a, which reads neither orders nor plans. */
+  private static TestCluster withWorkerMovedUnread() {
+    Specs specs = Specs.twoNodes();
+    TestCluster moved = TestCluster.serving(specs.beside(specs.group("jobs", "cron", "worker")));
+    moved.node("node-a").ignoresOrders(true);
+    moved.apply(specs.resources(Specs.EIP, HTTPD, WORKER).beside(specs.group("jobs", "cron")));
+    return moved;
+  }
+
+  @Test
   void serviceOfTheFirstSpecIsManagedAtOnce() {
     cluster.operate(
         new OperatorCommand.Apply(Specs.twoNodes().resources(HTTPD, WORKER, Specs.EIP).spec()));
@@ -140,6 +166,8 @@ class AddedServiceTest {
   void serviceFromAnotherGroupWaitsWhileItRunsOnAnotherNode() {
     Specs specs = Specs.twoNodes();
     cluster.apply(specs.beside(specs.group("jobs", "worker")));
+    cluster.advance(2);
+    cluster.operate(new OperatorCommand.Move("jobs", "node-b", null));
     cluster.node("node-b").reports(new ResourceReport("worker", State.RUNNING, 0, null));
     cluster.advance(2);
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.Operator.Reply;
@@ -20,8 +21,11 @@ import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Deleting a cluster, and what remains afterwards. */
@@ -47,6 +51,49 @@ class DestroyTest {
     assertTrue(
         cluster.notifier.delivered().getLast().alert().subject().contains("destroyed"),
         cluster.notifier.delivered().toString());
+  }
+
+  @Test
+  void ordersThatLandAfterTheDestroyAreNotStored() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    Killing late = Killing.atFirst(cluster.ports, "NodeChannel.replace", Killing.Moment.LATE);
+    var standby = new OperatorCommand.Standby("node-a");
+    assertThrows(
+        Killing.Killed.class,
+        () -> new Operator(late.ports()).run(cluster.spec.cluster(), standby));
+    done(cluster, new DeletionPolicy.Keep());
+
+    late.land();
+
+    assertGone(cluster);
+    assertNoOrders(cluster);
+  }
+
+  @Test
+  void anEvaluationThatReadTheRecordBeforeTheDestroyStoresNoOrders() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.evaluate(Trigger.SCHEDULE);
+    var found = (Reading.Found) cluster.store.read(cluster.spec.cluster());
+    done(cluster, new DeletionPolicy.Keep());
+    cluster.actors.values().forEach(TestNode::beat);
+
+    new EvaluationRun(
+            cluster.ports,
+            new PlanCache(),
+            cluster.spec.cluster(),
+            Trigger.BEAT,
+            cluster.time.nanos(),
+            new ArrayList<>(),
+            null)
+        .runRound(found);
+
+    assertNoOrders(cluster);
+  }
+
+  private static void assertNoOrders(TestCluster cluster) {
+    for (NodeSpec node : cluster.spec.nodes()) {
+      assertEquals(Optional.empty(), cluster.channel.orders(cluster.spec, node));
+    }
   }
 
   @Test

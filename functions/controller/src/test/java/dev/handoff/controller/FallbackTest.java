@@ -8,10 +8,13 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +67,32 @@ class FallbackTest {
     cluster.schedule();
 
     assertEquals(GATEWAY, early);
+    assertEquals(new Place.AtNode("node-a"), place(cluster));
+  }
+
+  @Test
+  void aFailureThatTheSpecIgnoresDoesNotKeepTheRouteAtTheGateway() {
+    Duration second = Duration.ofSeconds(1);
+    var ignored = new Monitor(new Monitor.Check.Own(), second, second, Monitor.OnFail.IGNORE);
+    var httpd =
+        new Service(
+            "httpd",
+            new Kind.Systemd("httpd"),
+            List.of(ignored),
+            second,
+            second,
+            Service.Runs.ACTIVE,
+            80);
+    TestCluster cluster = withAllNodesDead(NAT.resources(ROUTE, httpd).spec());
+    cluster
+        .node("node-a")
+        .reports(new ResourceReport("httpd", ResourceReport.State.FAILED, 0, null));
+    cluster.actors.values().forEach(TestNode::resume);
+
+    cluster.schedule();
+    cluster.schedule();
+    cluster.schedule();
+
     assertEquals(new Place.AtNode("node-a"), place(cluster));
   }
 

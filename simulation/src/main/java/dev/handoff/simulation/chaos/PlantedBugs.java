@@ -147,6 +147,11 @@ final class PlantedBugs {
     }
 
     @Override
+    public Sent replace(ClusterSpec spec, NodeSpec node, Orders orders) {
+      return real.replace(spec, node, orders);
+    }
+
+    @Override
     public Sent publish(ClusterSpec spec, NodeSpec node, Plan plan) {
       return real.publish(spec, node, plan);
     }

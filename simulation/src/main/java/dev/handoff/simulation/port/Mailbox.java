@@ -79,8 +79,8 @@ public final class Mailbox {
   }
 
   /** Replaces the orders, unless such of the same or a higher revision are there. */
-  boolean order(Orders next) {
-    if (orders != null && orders.revision() >= next.revision()) {
+  boolean order(Orders next, boolean mayCreate) {
+    if (orders == null ? !mayCreate : orders.revision() >= next.revision()) {
       return false;
     }
     orders = next;

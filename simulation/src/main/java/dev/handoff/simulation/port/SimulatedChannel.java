@@ -51,15 +51,24 @@ final class SimulatedChannel implements NodeChannel {
 
   @Override
   public Sent send(ClusterSpec spec, NodeSpec node, Orders orders) {
+    return write(spec, node, orders, true);
+  }
+
+  @Override
+  public Sent replace(ClusterSpec spec, NodeSpec node, Orders orders) {
+    return write(spec, node, orders, false);
+  }
+
+  private Sent write(ClusterSpec spec, NodeSpec node, Orders orders, boolean mayCreate) {
     SimulatedStore.enter(function, "send");
     Mailbox mailbox = mailbox(spec, node);
     if (function.strikes(FaultKind.STORE_DOWN)) {
       return new Sent.Failed("simulated: the table does not answer");
     }
     if (function.strikes(FaultKind.STORE_LOSES_REPLIES)) {
-      return lost(() -> mailbox.order(orders));
+      return lost(() -> mailbox.order(orders, mayCreate));
     }
-    boolean done = mailbox.order(orders);
+    boolean done = mailbox.order(orders, mayCreate);
     SimulatedStore.leave(function, "send");
     boolean again = !done && orders.equals(mailbox.orders());
     return done || again ? new Sent.Done() : new Sent.Superseded();

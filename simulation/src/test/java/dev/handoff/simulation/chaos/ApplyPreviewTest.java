@@ -13,7 +13,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -78,6 +77,12 @@ class ApplyPreviewTest extends ScriptedCluster {
             "mail starts on a; cron RESTARTS on a",
             "cron"),
         Arguments.of(
+            "sql}}}\n  web:\n    resources:\n      httpd: {type: process, command: [/bin/httpd]}",
+            "sql}, httpd: {type: process, command: [/bin/httpd]}}}\n  web:\n    resources:",
+            "group db changed (httpd added), group web changed (httpd removed)",
+            "",
+            ""),
+        Arguments.of(
             "unit: cron",
             "unit: cron, target-role: stopped",
             "group web changed (options of a resource)",
@@ -108,7 +113,7 @@ class ApplyPreviewTest extends ScriptedCluster {
     apply(next);
     pass(Duration.ofMinutes(2));
 
-    assertEquals(List.of(change), preview.changes());
+    assertEquals(change, String.join(", ", preview.changes()));
     assertEquals(effects, String.join("; ", preview.effects()));
     assertEquals(stops, String.join(" ", stopped));
     assertEquals(!stopped.isEmpty(), preview.interrupts());

@@ -40,6 +40,9 @@ public final class DynamoDbNodeChannel implements NodeChannel {
 
   private static final String REVISION = "ordersRevision";
 
+  /** A comparison is false if the item does not exist. */
+  private static final String IS_OLDER = "ordersRevision < :revision";
+
   private final DynamoDbClient client;
   private final String table;
   private final AwsSettings settings;
@@ -102,6 +105,15 @@ public final class DynamoDbNodeChannel implements NodeChannel {
 
   @Override
   public Sent send(ClusterSpec spec, NodeSpec node, Orders orders) {
+    return write(spec, node, orders, "attribute_not_exists(ordersRevision) OR " + IS_OLDER);
+  }
+
+  @Override
+  public Sent replace(ClusterSpec spec, NodeSpec node, Orders orders) {
+    return write(spec, node, orders, IS_OLDER);
+  }
+
+  private Sent write(ClusterSpec spec, NodeSpec node, Orders orders, String condition) {
     String json = Json.write(orders);
     try {
       client.updateItem(
@@ -109,8 +121,7 @@ public final class DynamoDbNodeChannel implements NodeChannel {
               .tableName(table)
               .key(controllerKey(spec, node, Tables.ORDERS).attributes())
               .updateExpression("SET orders = :orders, ordersRevision = :revision, #by = :by")
-              .conditionExpression(
-                  "attribute_not_exists(ordersRevision) OR ordersRevision < :revision")
+              .conditionExpression(condition)
               .expressionAttributeNames(Map.of("#by", Tables.BY))
               .expressionAttributeValues(
                   Map.of(
@@ -132,8 +143,8 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   }
 
   @Override
-  public Map<NodeSpec, Sent> sendAll(ClusterSpec spec, Map<NodeSpec, Orders> orders) {
-    return Parallel.mapValues(orders, (node, its) -> send(spec, node, its));
+  public Map<NodeSpec, Sent> replaceAll(ClusterSpec spec, Map<NodeSpec, Orders> orders) {
+    return Parallel.mapValues(orders, (node, its) -> replace(spec, node, its));
   }
 
   @Override

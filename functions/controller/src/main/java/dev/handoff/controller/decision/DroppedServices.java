@@ -16,14 +16,17 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.Service;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Services that a spec has dropped from their group. To the controller a rename is one dropped and
- * one new service, and so is a move to another group. It cannot tell which two are the same
- * program. So <em>no new service starts while any node may run a dropped one</em>. The other
+ * one new service, and so is a move to a group of another node. It cannot tell which two are the
+ * same program. So <em>no new service starts while any node may run a dropped one</em>. The other
  * services start and fail over as usual.
  *
  * <p>A node stops counting when it {@linkplain PlanEvidence confirms} the spec, or when it is
@@ -45,7 +48,42 @@ public final class DroppedServices {
         plans = plans.withDropped(holder || plans.mayRunDropped());
       }
     }
+    for (GroupSpec group : next.groups()) {
+      if (node.equals(before.group(group.name()).owner())) {
+        plans = plans.withMoved(movedInPlace(before, group));
+      }
+    }
     return plans;
+  }
+
+  /**
+   * Returns the services that a new spec moves into a group from another group of the same owner.
+   * That node alone may run them, before and after, so they keep running and await no probe.
+   */
+  public static List<String> movedInPlace(ClusterRecord before, GroupSpec group) {
+    Assignment to = before.group(group.name());
+    String node = to.owner();
+    String boot = to.ownerBoot();
+    if (node == null || boot == null || !to.ordersStart(node, boot)) {
+      return List.of();
+    }
+    List<String> ordered =
+        before.spec().groups().stream()
+            .filter(former -> !former.name().equals(group.name()))
+            .flatMap(former -> orderedOnlyOn(node, boot, former, before.group(former.name())))
+            .toList();
+    return group.controlledServices().stream()
+        .map(Service::name)
+        .filter(ordered::contains)
+        .toList();
+  }
+
+  private static Stream<String> orderedOnlyOn(
+      String node, String boot, GroupSpec group, Assignment now) {
+    return group.controlledServices().stream()
+        .map(Service::name)
+        .filter(_ -> now.ordersStart(node, boot) && now.otherHolders().isEmpty())
+        .filter(name -> !now.inactive().contains(name) && !now.awaitingProbes().contains(name));
   }
 
   /** Returns the record in which offline nodes that have surely stopped no longer count. */

@@ -1,6 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.Handovers;
+import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -15,11 +16,13 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Notice;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,15 +175,25 @@ final class Fallbacks {
   private Stream<String> unstable(String node) {
     Optional<Beat> beat = Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard);
     return group.services().stream()
-        .map(Service::name)
-        .filter(group::requires)
+        .filter(service -> group.requires(service.name()))
         .filter(service ->
-            record.node(node).failures(service).isRecent(now)
-                || beat.flatMap(b -> b.resource(service))
-                    .map(ResourceReport::state)
-                    .filter(
-                        s -> s == ResourceReport.State.RUNNING || s == ResourceReport.State.UNKNOWN)
-                    .isEmpty());
+            record.node(node).failures(service.name()).isRecent(now)
+                || beat.filter(b -> countsAsUp(b, service)).isEmpty())
+        .map(Service::name);
+  }
+
+  /**
+   * A failure with {@code on-fail: ignore} takes no route from a node. Nothing repairs it, so it
+   * would keep a route at the gateway for ever.
+   */
+  private boolean countsAsUp(Beat beat, Service service) {
+    return switch (beat.resource(service.name()).map(ResourceReport::state).orElse(null)) {
+      case RUNNING, UNKNOWN -> true;
+      case FAILED ->
+          new ReportedState(beat, group).progress() == Progress.ACTIVE
+              && service.monitors().stream().anyMatch(m -> m.onFail() == OnFail.IGNORE);
+      case null, default -> false;
+    };
   }
 
   private boolean ownerServes() {

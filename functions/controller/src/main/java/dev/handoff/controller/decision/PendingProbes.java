@@ -49,8 +49,10 @@ public final class PendingProbes {
             }
           });
     }
+    List<String> moved = DroppedServices.movedInPlace(before, group);
+    Predicate<String> unknown = added.and(service -> !moved.contains(service));
     return now.withHolders(holders)
-        .withAwaitingProbes(names(group, added.or(now.awaitingProbes()::contains)));
+        .withAwaitingProbes(names(group, unknown.or(now.awaitingProbes()::contains)));
   }
 
   /** Returns the assignment with the services that still await a probe. */

@@ -178,9 +178,16 @@ final class HandoverStart {
             .filter(beat -> beat.planned(c.group().name()).isPresent());
     Predicate<String> unreported =
         name -> former.filter(b -> b.resource(name).isEmpty()).isPresent();
+    // A spec has moved a service into this group, and the former owner has not read that. To its
+    // plan the service belongs to a group that stays there, so it may start it again.
+    String owner = now.owner();
+    List<String> moved =
+        owner == null || owner.equals(c.placement().node())
+            ? List.of()
+            : c.record().plansOf(owner).moved();
     return c.group().controlledServices().stream()
         .map(Service::name)
-        .filter(unreported.or(now.awaitingProbes()::contains))
+        .filter(unreported.or(moved::contains).or(now.awaitingProbes()::contains))
         .toList();
   }
 

@@ -9,13 +9,16 @@ import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,6 +135,9 @@ public final class Handovers {
     if (!c.verdict(now.owner()).canTakeGroups()) {
       return c.waitFor(now.owner(), now.in(phase));
     }
+    if (mustServeFirst(c, now)) {
+      return startWithoutAddresses(now, phase);
+    }
     Instant bound = c.now().plus(c.lateBound());
     Instant due = phase.retryAt() == null ? now.callsMayLandUntil() : phase.retryAt();
     if (due == null || !c.now().isBefore(due)) {
@@ -150,6 +156,47 @@ public final class Handovers {
     Assignment waiting =
         phase.retryAt() == null ? now.in(phase).late(until) : now.in(phase.retryingAt(until));
     return new Step.RequeueAfter(waiting, Duration.between(c.now(), until));
+  }
+
+  /**
+   * The owner has failed, and has the group only because a node without failures refuses its plan.
+   * That node tries again every 30 s, so the addresses go to neither until the owner serves.
+   */
+  private static boolean mustServeFirst(HandoverContext c, Assignment now) {
+    return c.cluster().keepsTrying()
+        && hasFailed(c, now, Objects.requireNonNull(now.owner()))
+        && !isServing(c, now)
+        && c.cluster().nodes().stream()
+            .map(NodeSpec::name)
+            .filter(node -> !c.record().node(node).standby() && !hasFailed(c, now, node))
+            .flatMap(node -> c.verdict(node).heard().stream())
+            .flatMap(beat -> beat.group(c.group().name()).stream())
+            .anyMatch(GroupReport::isRefused);
+  }
+
+  /** A service does not count if all addresses come before it: it may need them to start. */
+  private static boolean hasFailed(HandoverContext c, Assignment now, String node) {
+    GroupSpec group = c.group();
+    List<Address> addresses = now.addresses(group);
+    return c.record().constraints().stream()
+            .anyMatch(ban -> ban.isFailedStartOn(node) && ban.group().equals(group.name()))
+        || group.resources().reversed().stream()
+            .dropWhile(resource -> !addresses.contains(resource))
+            .map(Resource::name)
+            .anyMatch(name ->
+                group
+                    .options(name)
+                    .meta()
+                    .isAtThreshold(c.record().node(node).failures(name).count()));
+  }
+
+  private static Step startWithoutAddresses(Assignment now, Phase.Moving phase) {
+    if (phase.ordersStart()) {
+      return new Step.WaitForNode(now.in(phase));
+    }
+    return now.otherHolders().isEmpty()
+        ? new Step.Advance(now.in(new Phase.Moving(phase.handover(), null, true)))
+        : awaitRevocation(now.in(phase));
   }
 
   private static Step fence(HandoverContext c, Assignment now, String node, Handover handover) {

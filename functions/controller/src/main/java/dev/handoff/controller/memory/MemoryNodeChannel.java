@@ -50,6 +50,11 @@ public class MemoryNodeChannel implements NodeChannel {
   }
 
   @Override
+  public synchronized Sent replace(ClusterSpec spec, NodeSpec node, Orders wanted) {
+    return orders.containsKey(key(spec, node)) ? send(spec, node, wanted) : new Sent.Superseded();
+  }
+
+  @Override
   public synchronized Sent publish(ClusterSpec spec, NodeSpec node, Plan plan) {
 
     plans.put(key(spec, node), Json.write(plan));

@@ -1,6 +1,7 @@
 package dev.handoff.controller.operation;
 
 import dev.handoff.controller.decision.ChangedDefinitions;
+import dev.handoff.controller.decision.DroppedServices;
 import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.liveness.Evidence;
@@ -27,6 +28,9 @@ final class SpecEffects {
   /** The groups that restart because they are ordered after another one, and that one. */
   private final Map<String, String> followers = new HashMap<>();
 
+  /** The services that change their group, but keep running. */
+  private final List<String> moved;
+
   private boolean interrupts;
 
   /**
@@ -35,6 +39,10 @@ final class SpecEffects {
   SpecEffects(Evidence evidence, ClusterRecord next) {
     this.before = evidence.record();
     this.next = next;
+    this.moved =
+        next.spec().groups().stream()
+            .flatMap(group -> DroppedServices.movedInPlace(before, group).stream())
+            .toList();
     this.placement =
         PlacementPreview.of(evidence).with(ChangedDefinitions.withoutFormerFailures(next));
     for (GroupSpec group : before.spec().groups()) {
@@ -108,7 +116,8 @@ final class SpecEffects {
     for (Service service : managedServices(old)) {
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
       boolean runs = assignment.owner() != null && !assignment.inactive().contains(service.name());
-      if (group.resource(service.name()).isEmpty() && (everywhere || runs)) {
+      boolean kept = group.resource(service.name()).isPresent() || moved.contains(service.name());
+      if (!kept && (everywhere || runs)) {
         interrupt(service.name() + " STOPS on " + (everywhere ? "all nodes" : assignment.owner()));
       }
     }
@@ -130,8 +139,9 @@ final class SpecEffects {
     boolean afterAStartEverywhere = false;
     for (Service service : managedServices(group)) {
       String name = service.name();
+      GroupSpec from = moved.contains(name) ? before.spec().groupOf(name).orElseThrow() : old;
       Service former =
-          old.services().stream().filter(s -> s.name().equals(name)).findFirst().orElse(null);
+          from.services().stream().filter(s -> s.name().equals(name)).findFirst().orElse(null);
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
       boolean ran = former != null && !before.group(group.name()).inactive().contains(name);
       boolean redefined = former != null && !former.kind().equals(service.kind());

@@ -22,13 +22,19 @@ public interface NodeChannel {
    */
   Map<String, NodeReading> read(ClusterSpec spec);
 
-  /** Replaces a node's orders, unless orders of the same or a higher revision are there. */
+  /** Stores a node's orders, unless orders of the same or a higher revision are there. */
   Sent send(ClusterSpec spec, NodeSpec node, Orders orders);
 
-  /** Like {@link #send} for several nodes, in parallel if possible. Returns each node's result. */
-  default Map<NodeSpec, Sent> sendAll(ClusterSpec spec, Map<NodeSpec, Orders> orders) {
+  /**
+   * Like {@link #send}, but only if the node has orders. So a late write cannot bring back orders
+   * that {@link #forget} has removed.
+   */
+  Sent replace(ClusterSpec spec, NodeSpec node, Orders orders);
+
+  /** Like {@link #replace} for several nodes, in parallel if possible. Returns each result. */
+  default Map<NodeSpec, Sent> replaceAll(ClusterSpec spec, Map<NodeSpec, Orders> orders) {
     Map<NodeSpec, Sent> results = new LinkedHashMap<>();
-    orders.forEach((node, its) -> results.put(node, send(spec, node, its)));
+    orders.forEach((node, its) -> results.put(node, replace(spec, node, its)));
     return results;
   }
 
@@ -115,7 +121,7 @@ public interface NodeChannel {
 
     record Done() implements Sent {}
 
-    /** A newer evaluation has already stored newer orders. */
+    /** A newer evaluation has stored newer orders, or has removed those to be replaced. */
     record Superseded() implements Sent {}
 
     /** The call was refused, or its result is unknown. The caller must retry. */

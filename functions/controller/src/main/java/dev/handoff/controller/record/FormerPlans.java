@@ -7,6 +7,7 @@ import dev.handoff.events.spec.Isolation;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The worst case of the plans that a node may still follow, because it has not confirmed the plan
@@ -19,25 +20,31 @@ import java.util.List;
  *     group
  * @param mayRunDropped whether the node may also run such a service. No new service starts
  *     meanwhile, because it may be the same program under another name
+ * @param moved the services that the node keeps running for another group than its plan may say
  */
 public record FormerPlans(
     BeatSpec beat,
     Duration stopTime,
     boolean isolates,
     boolean namesDropped,
-    boolean mayRunDropped) {
+    boolean mayRunDropped,
+    List<String> moved) {
+
+  public FormerPlans {
+    moved = List.copyOf(moved);
+  }
 
   /** Plans that this record has not issued: the node is new to it, or the record was restored. */
   public static final FormerPlans UNKNOWN =
       new FormerPlans(
-          new BeatSpec(Duration.ZERO, Duration.ZERO), Duration.ZERO, false, true, false);
+          new BeatSpec(Duration.ZERO, Duration.ZERO), Duration.ZERO, false, true, false, List.of());
 
   /** Returns the case of a node that follows this spec. */
   public static FormerPlans of(ClusterSpec spec) {
     Duration stopTime =
         spec.groups().stream().map(GroupSpec::stopTime).reduce(Duration.ZERO, FormerPlans::longer);
     boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
-    return new FormerPlans(spec.beat(), stopTime, isolates, false, false);
+    return new FormerPlans(spec.beat(), stopTime, isolates, false, false, List.of());
   }
 
   /** Returns the worst case of both. */
@@ -47,7 +54,8 @@ public record FormerPlans(
         longer(stopTime, other.stopTime),
         isolates && other.isolates,
         namesDropped || other.namesDropped,
-        mayRunDropped || other.mayRunDropped);
+        mayRunDropped || other.mayRunDropped,
+        withMoved(other.moved).moved);
   }
 
   /** Returns the timing that allows for these plans and for another one. */
@@ -60,7 +68,13 @@ public record FormerPlans(
 
   /** Returns a copy whose plans have a dropped service, which the node may or may not run. */
   public FormerPlans withDropped(boolean mayRun) {
-    return new FormerPlans(beat, stopTime, isolates, true, mayRun);
+    return new FormerPlans(beat, stopTime, isolates, true, mayRun, moved);
+  }
+
+  /** Returns a copy in which these services have moved too. */
+  public FormerPlans withMoved(List<String> services) {
+    List<String> all = Stream.concat(moved.stream(), services.stream()).distinct().toList();
+    return new FormerPlans(beat, stopTime, isolates, namesDropped, mayRunDropped, all);
   }
 
   private static Duration longer(Duration one, Duration other) {

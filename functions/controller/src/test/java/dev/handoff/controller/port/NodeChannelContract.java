@@ -155,6 +155,28 @@ public abstract class NodeChannelContract {
   }
 
   @Test
+  void olderOrdersAreReplaced() {
+    ClusterSpec spec = freshSpec(1);
+    NodeSpec node = Samples.node(spec, "n1");
+    send(spec, "n1", 4);
+
+    assertEquals(new Sent.Done(), channel().replace(spec, node, Samples.orders(6)));
+    assertEquals(new Sent.Superseded(), channel().replace(spec, node, Samples.orders(5)));
+    assertEquals(Optional.of(Samples.orders(6)), orders(spec, node));
+  }
+
+  @Test
+  void aReplacementDoesNotBringBackTheOrdersOfAForgottenNode() {
+    ClusterSpec spec = freshSpec(1);
+    NodeSpec node = Samples.node(spec, "n1");
+    send(spec, "n1", 4);
+    channel().forget(spec, node);
+
+    assertEquals(new Sent.Superseded(), channel().replace(spec, node, Samples.orders(5)));
+    assertEquals(Optional.empty(), orders(spec, node));
+  }
+
+  @Test
   void resendingTheSameOrdersSucceeds() {
     ClusterSpec spec = freshSpec(1);
     send(spec, "n1", 4);

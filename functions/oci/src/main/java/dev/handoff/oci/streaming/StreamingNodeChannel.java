@@ -69,14 +69,21 @@ public final class StreamingNodeChannel implements NodeChannel {
     }
   }
 
+  @Override
+  public Sent send(ClusterSpec spec, NodeSpec node, Orders orders) {
+    return write(spec, node, orders, true);
+  }
+
+  @Override
+  public Sent replace(ClusterSpec spec, NodeSpec node, Orders orders) {
+    return write(spec, node, orders, false);
+  }
+
   /**
-   * {@inheritDoc}
-   *
-   * <p>Does a compare-and-swap against the cached object, and reads it again on a conflict. It then
+   * Does a compare-and-swap against the cached object, and reads it again on a conflict. It then
    * holds these orders (after a lost reply), newer ones, or older ones from a concurrent write.
    */
-  @Override
-  public Sent send(ClusterSpec spec, NodeSpec node, Orders wanted) {
+  private Sent write(ClusterSpec spec, NodeSpec node, Orders wanted, boolean mayCreate) {
     ObjectKey key = key(spec, node, Kind.ORDERS);
     String json = Json.write(wanted);
     try {
@@ -88,6 +95,9 @@ public final class StreamingNodeChannel implements NodeChannel {
       for (int race = 0; race < MAX_CONFLICTS; race++) {
         if (current.isPresent() && revision(current.get()) >= wanted.revision()) {
           return json.equals(current.get().text()) ? new Sent.Done() : new Sent.Superseded();
+        }
+        if (current.isEmpty() && !mayCreate) {
+          return new Sent.Superseded();
         }
         if (objects.replace(key, current, json)) {
           return new Sent.Done();
@@ -112,8 +122,8 @@ public final class StreamingNodeChannel implements NodeChannel {
   }
 
   @Override
-  public Map<NodeSpec, Sent> sendAll(ClusterSpec spec, Map<NodeSpec, Orders> orders) {
-    return Parallel.mapValues(orders, (node, its) -> send(spec, node, its));
+  public Map<NodeSpec, Sent> replaceAll(ClusterSpec spec, Map<NodeSpec, Orders> orders) {
+    return Parallel.mapValues(orders, (node, its) -> replace(spec, node, its));
   }
 
   @Override
