@@ -92,7 +92,7 @@ public final class BeaconProcess {
     Map<String, FailureRecord> failures = state.failures(self.boot());
     Meter meter = new Meter(self, failures, clock.nowFastNanos());
     SavedLease lease = killTimer.saved();
-    plans.loadSaved(killTimer.planOf(lease));
+    plans.loadSaved(killTimer.savedPlan());
     Path socket = MetricsSocket.of(config.stateDirectory());
     try (link;
         MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), log)) {

@@ -40,9 +40,9 @@ final class PlanLoader {
     this.log = log;
   }
 
-  /** Posts the plan of the saved lease, or else that of the disk, if there is a valid one. */
-  void loadSaved(Optional<Plan> ofLease) throws IOException {
-    (ofLease.isPresent() ? ofLease : state.plan())
+  /** Posts the copy of the plan beside the lease, or else that of the disk, if it is valid. */
+  void loadSaved(Optional<Plan> copy) throws IOException {
+    (copy.isPresent() ? copy : state.plan())
         .filter(plan -> planError(plan) == null)
         .ifPresent(this::arrived);
   }

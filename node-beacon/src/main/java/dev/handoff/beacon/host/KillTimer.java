@@ -202,12 +202,14 @@ public final class KillTimer {
     }
   }
 
-  /** Returns the copy of the plan, if the saved lease has services that may be running. */
-  public Optional<Plan> planOf(@Nullable SavedLease lease) {
+  /**
+   * Returns the copy of the plan. It counts without a lease too: in maintenance, and after a
+   * destroy, services run that no lease names. A beacon that forgot them would report nothing, and
+   * another node would start them.
+   */
+  public Optional<Plan> savedPlan() {
     try {
-      return lease == null || lease.running().isEmpty()
-          ? Optional.empty()
-          : Optional.of(Json.read(Files.readString(file.resolveSibling(PLAN)), Plan.class));
+      return Optional.of(Json.read(Files.readString(file.resolveSibling(PLAN)), Plan.class));
     } catch (IOException | MalformedMessageException _) {
       return Optional.empty();
     }

@@ -47,15 +47,11 @@ class KillTimerTest {
   }
 
   @Test
-  void theCopyOfThePlanCountsOnlyWhileTheLeaseHasServices() {
+  void theCopyOfThePlanCountsWithoutALease() {
     KillTimer timer = new KillTimer(state, "boot-1", Map.of(), n -> n, NOPLogger.NOP_LOGGER);
     timer.savePlan(Plans.of("1", WEB));
 
-    assertEquals(
-        Optional.of(Plans.of("1", WEB)),
-        timer.planOf(new SavedLease(0, 0, false, Map.of(), Map.of(), List.of("web"))));
-    assertEquals(
-        Optional.empty(), timer.planOf(new SavedLease(0, 0, false, Map.of(), Map.of(), List.of())));
+    assertEquals(Optional.of(Plans.of("1", WEB)), timer.savedPlan());
   }
 
   @ParameterizedTest

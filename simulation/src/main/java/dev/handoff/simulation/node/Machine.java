@@ -86,7 +86,7 @@ public final class Machine {
   private final MachineTimer killTimer = new MachineTimer(this, this::leaseEnded);
   private @Nullable Plan keptPlan;
   private @Nullable Plan savedPlan;
-  private @Nullable Plan planOfLease;
+  private @Nullable Plan planInMemory;
   private int diskFaults;
   private @Nullable Notice notice;
   private long alarmNanos = Long.MAX_VALUE;
@@ -202,6 +202,7 @@ public final class Machine {
     savedBoot = diskFaults > 0 ? null : boot;
     truth.booted(boot);
     lease = NO_LEASE;
+    planInMemory = null;
     killTimer.cancel();
     disk = Map.of();
     clock.boot(queue.nowNanos(), random.between(1_000_000_000L, 20_000_000_000L));
@@ -238,8 +239,7 @@ public final class Machine {
               disk,
               lease.lease(),
               clock.uptimeNanos(queue.nowNanos()));
-      SavedLease saved = lease.lease();
-      Plan plan = saved == null || saved.running().isEmpty() ? savedPlan : planOfLease;
+      Plan plan = planInMemory == null ? savedPlan : planInMemory;
       if (plan != null) {
         keptPlan = plan;
       }
@@ -440,7 +440,7 @@ public final class Machine {
 
   private void save(Plan plan) {
     savedPlan = diskFaults > 0 ? null : plan;
-    planOfLease = plan;
+    planInMemory = plan;
     if (plan.equals(plan.released())) {
       keep(plan);
     }

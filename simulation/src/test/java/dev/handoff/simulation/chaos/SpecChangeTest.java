@@ -115,6 +115,22 @@ class SpecChangeTest extends ScriptedCluster {
     assertEquals(List.of("b"), running("apache"));
   }
 
+  /** In maintenance the lease names no service, so only the plan tells what may run. */
+  @Test
+  void ownerThatLosesItsPlanInMaintenanceAndRefusesTheNextStillReportsItsService() {
+    start(FAST);
+    maintenance(true);
+    pass(Duration.ofSeconds(10));
+    begin("a", FaultKind.DISK_FAILS);
+    begin("a", FaultKind.PLAN_REFUSED);
+    fault("a", FaultKind.BEACON_CRASH).run();
+    pass(Duration.ofSeconds(10));
+
+    maintenance(false);
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
   @Test
   void renamedServiceWaitsForTheSlowStopOfItsFormerSelf() {
     start(FAST);
