@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param peers the other nodes; null: the cluster does not use the peer link
  * @param busy true: the controller has unfinished work, and the node sends {@link Reminders}; null:
  *     it has none
- * @param nodes the nodes of the spec, without their attributes. Only the controller reads them, to
- *     find the nodes that a restored record does not know; null: not given
+ * @param nodes the nodes of the spec, without the attributes that it declares. Only the controller
+ *     reads them, to find the nodes that a restored record does not know; null: not given
  */
 public record Orders(
     String boot,
@@ -64,12 +64,14 @@ public record Orders(
     return new Orders(boot, revision, planVersion, orders, peers, unfinished, nodes);
   }
 
-  /** Returns a copy that names these nodes. Those of pools are left out: a listing finds them. */
+  /** Returns a copy that names these nodes. */
   public Orders withNodes(List<NodeSpec> all) {
     List<NodeSpec> bare =
         all.stream()
-            .filter(node -> !node.isMember())
-            .map(n -> new NodeSpec(n.name(), n.instance(), n.networkInterface(), Map.of()))
+            .map(n ->
+                n.isMember()
+                    ? n
+                    : new NodeSpec(n.name(), n.instance(), n.networkInterface(), Map.of()))
             .toList();
     return new Orders(boot, revision, planVersion, orders, peers, busy, bare);
   }

@@ -120,6 +120,28 @@ class PoolTest {
     assertEquals(List.of("httpd"), kept.stopped());
   }
 
+  /** EC2's listing is eventually consistent, so it may omit an instance that was just launched. */
+  @Test
+  void aRestoredRecordFindsAnOwnerThatTheListingDoesNotShowYet() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    ClusterRecord backup = cluster.record();
+    join(cluster, "i-3");
+    cluster.advance(2);
+    cluster.operate(new OperatorCommand.Move("web", "i-3", null));
+    cluster.advance(4);
+    cluster.node("i-3").ignoresOrders(true);
+    cluster.pools.end("i-3", Pools.State.UNLISTED);
+
+    var found = assertInstanceOf(Reading.Found.class, cluster.store.read(cluster.spec.cluster()));
+    cluster.store.commit(cluster.spec.cluster(), found.version(), backup);
+    cluster.evaluate();
+    cluster.advance(3);
+
+    assertEquals(
+        List.of("i-3"),
+        cluster.actors.keySet().stream().filter(n -> cluster.node(n).isActive("web")).toList());
+  }
+
   @Test
   void anOwnerThatRefusesItsFirstPlanLosesTheGroupAtOnce() {
     TestCluster cluster = TestCluster.serving(WEB.spec());

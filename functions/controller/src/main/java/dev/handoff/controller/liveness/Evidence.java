@@ -28,7 +28,7 @@ public record Evidence(
   public Evidence {
     readings = credible(record, readings);
     firstRead = credible(record, firstRead);
-    record = PlanEvidence.apply(record, readings);
+    record = PlanEvidence.apply(ForgottenMembers.add(record, readings, now), readings);
   }
 
   /** Returns the readings, with each beat that cannot be true marked as malformed. */

@@ -81,7 +81,7 @@ public final class PlanEvidence {
       Orders orders = reading.orders();
       if (orders != null && PlanVersions.specNumber(orders.planVersion()) == ordered) {
         for (NodeSpec joined : Objects.requireNonNullElse(orders.nodes(), List.<NodeSpec>of())) {
-          record = withJoinedNode(record, joined);
+          record = joined.isMember() ? record : withJoinedNode(record, joined);
         }
       }
     }
