@@ -48,7 +48,7 @@ bool mayStart = true;    /* the last order that it has read is "active" */
 byte leaseLeft;          /* ticks until the kill; it is in a file, and survives the beacon */
 byte leaseLength;        /* what a renewal grants */
 byte plan = 1;           /* the spec that it follows */
-byte savedPlan = 1;      /* the one in plan.json, which the next beacon begins with */
+byte savedPlan = 1;      /* the saved one, which the next beacon begins with */
 byte lastBeat = 1;
 
 /* The owner's call to the store, which writes the beat and then reads the orders. */

@@ -107,7 +107,7 @@ final class EvaluationRun {
     this.cluster = cluster;
     this.trigger = trigger;
     this.relay = new OutboxRelay(ports, problems);
-    this.orders = new OrderSender(ports.channel(), plans, this::isDestroyed, problems);
+    this.orders = new OrderSender(ports.channel(), plans, this::mayBeDestroyed, problems);
     this.flush = new OutboxFlush(ports, cluster, relay, orders, problems);
     this.cloud = new CloudCalls(ports, trigger, problems);
     this.start = start;
@@ -249,12 +249,15 @@ final class EvaluationRun {
     return ports.store().read(cluster) instanceof Reading.Found found && found.version() == version;
   }
 
-  private boolean isDestroyed() {
+  private boolean mayBeDestroyed() {
     return switch (ports.store().read(cluster)) {
       case Reading.Found(_, ClusterRecord record) ->
           record.deletion() != null && record.deletion().done();
       case Reading.Absent _ -> true;
-      case Reading.Unreadable _ -> false;
+      case Reading.Unreadable(String detail) -> {
+        problems.add("first orders not stored: " + detail);
+        yield true;
+      }
     };
   }
 

@@ -39,7 +39,7 @@ final class OrderSender {
   private final Map<String, Orders> written = new HashMap<>();
 
   /**
-   * @param destroyed asks the store whether the cluster is gone, or about to be removed
+   * @param destroyed asks the store whether the cluster may be gone, or about to be removed
    */
   OrderSender(
       NodeChannel channel, PlanCache plans, BooleanSupplier destroyed, List<String> problems) {

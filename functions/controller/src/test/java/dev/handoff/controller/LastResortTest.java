@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Resource;
@@ -44,6 +45,16 @@ class LastResortTest {
   void theAddressMovesAtOnceIfTheThirdNodeIsGone() {
     assertEquals(
         new Place.AtNode("node-a"), place(afterTheLossOfTheOwner(false, HTTPD, Specs.EIP)));
+  }
+
+  @Test
+  void theAddressMovesOnceTheRefusingNodeIsBanned() {
+    TestCluster cluster = afterTheLossOfTheOwner(true, HTTPD, Specs.EIP);
+
+    cluster.operate(new OperatorCommand.Ban("web", "node-c", null));
+    cluster.advance(3);
+
+    assertEquals(new Place.AtNode("node-a"), place(cluster));
   }
 
   private static TestCluster afterTheLossOfTheOwner(boolean refuses, Resource... resources) {

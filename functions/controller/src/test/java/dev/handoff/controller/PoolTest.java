@@ -21,9 +21,11 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
@@ -140,6 +142,35 @@ class PoolTest {
     assertEquals(
         List.of("i-3"),
         cluster.actors.keySet().stream().filter(n -> cluster.node(n).isActive("web")).toList());
+  }
+
+  @Test
+  void theStoredOrdersDoNotBringBackAMemberThatASpecHasRemoved() {
+    TestCluster cluster =
+        new TestCluster(WEB.nodes("node-a", "i-1").preferring("node-a", 9).spec());
+    cluster.apply(cluster.spec);
+    cluster.advance(6);
+    assertEquals(List.of("node-a", "i-1"), nodes(cluster));
+
+    ClusterSpec now = WEB.nodes("node-a").preferring("node-a", 9).spec();
+    cluster.apply(
+        new ClusterSpec(
+            now.cluster(),
+            now.beat(),
+            now.isolation(),
+            now.fence(),
+            now.limits(),
+            now.symmetric(),
+            now.nodes(),
+            now.groups(),
+            now.constraints(),
+            now.probes(),
+            now.options(),
+            now.topic(),
+            List.of(new PoolSpec(Specs.POOL.name(), "another-group"))));
+    cluster.advance(2);
+
+    assertEquals(List.of("node-a"), nodes(cluster));
   }
 
   @Test

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code boots}: the ids of this boot and of the one before it, a line each;
  *   <li>{@code failures.json}: the failures of this boot, persisted before they are reported;
- *   <li>{@code plan.json}: the latest plan, used if the store is unreachable at startup;
+ *   <li>{@code plan.json}: the latest plan, used at startup if there is no {@code lease-plan.json};
  *   <li>{@code services/NAME.pid}: the process of a supervised service, as {@code PID START-TIME
  *       BOOT-ID}. On Linux it leads its own process group. A killed beacon leaves its services
  *       running; kill these groups to stop them;

@@ -4,6 +4,7 @@ import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.RequiredResources;
@@ -16,10 +17,12 @@ import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.Score;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -168,13 +171,24 @@ public final class Handovers {
         && !isServing(c, now)
         && c.cluster().nodes().stream()
             .map(NodeSpec::name)
-            .filter(node -> !c.record().node(node).standby() && !hasFailed(c, now, node))
+            .filter(node -> !isBanned(c, node) && !hasFailed(c, now, node))
             .flatMap(node -> c.verdict(node).heard().stream())
             .flatMap(beat -> beat.group(c.group().name()).stream())
             .anyMatch(GroupReport::isRefused);
   }
 
-  /** A service does not count if all addresses come before it: it may need them to start. */
+  private static boolean isBanned(HandoverContext c, String node) {
+    String group = c.group().name();
+    return c.record().node(node).standby()
+        || c.record().constraints().stream()
+            .filter(ban -> ban.group().equals(group) && ban.isOn(node))
+            .anyMatch(ban -> ban.kind() == OperatorConstraint.Kind.BAN)
+        || c.cluster()
+            .constraints()
+            .contains(new Constraint.OnNode(group, node, Score.MINUS_INFINITY));
+  }
+
+  /** A fail-count does not matter if all addresses come before its service, which may need them. */
   private static boolean hasFailed(HandoverContext c, Assignment now, String node) {
     GroupSpec group = c.group();
     List<Address> addresses = now.addresses(group);

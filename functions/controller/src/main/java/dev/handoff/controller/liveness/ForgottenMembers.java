@@ -2,6 +2,7 @@ package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.PoolMember;
 import dev.handoff.events.ClusterEvent.MemberChanged;
 import dev.handoff.events.Orders;
@@ -28,7 +29,10 @@ final class ForgottenMembers {
     ClusterRecord record = read;
     for (NodeReading reading : readings.values()) {
       Orders orders = reading.orders();
-      if (orders != null && orders.nodes() != null) {
+      // Orders of an earlier spec name the members that an apply has removed on purpose.
+      if (orders != null
+          && orders.nodes() != null
+          && PlanVersions.specNumber(orders.planVersion()) >= read.specNumber()) {
         for (NodeSpec node : orders.nodes()) {
           record = node.isMember() ? add(record, node, now) : record;
         }

@@ -105,7 +105,7 @@ class WithoutATraceTest {
           for (InstalledNode node : nodes.values()) {
             node.await("no drop-in", () -> node.show("haproxy", "DropInPaths").isEmpty());
             node.sh(
-                "systemctl stop handoff-beacon; rm -r /var/lib/handoff/*; systemctl start haproxy");
+                "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease*; systemctl start haproxy");
             assertEquals("active", node.show("haproxy", "ActiveState"));
           }
         });
