@@ -1,6 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
@@ -319,6 +320,29 @@ class PeerLinkTest extends ScriptedCluster {
     begin("a", FaultKind.GATEWAY_LOST);
 
     assertServedByAFor(Duration.ofMinutes(3));
+  }
+
+  @Test
+  void strayAddressReturnsToAnOwnerThatClaimsNoFailsafeOnlyWithItsNextBeat() {
+    start(
+        SPEC.replace(
+                    "a: {}, b: {}",
+                    "a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}")
+                .replace(
+                    "      httpd:",
+                    "      ip: {type: elastic-ip, allocation: eipalloc-1}\n      httpd:")
+            + "probes: {gateway: {type: ping, hosts: [192.0.2.1]}}\n");
+    operate(new OperatorCommand.Standby("b"));
+    Runnable reconnect = fault("a", FaultKind.CUT);
+    fault("a", FaultKind.GATEWAY_LOST);
+
+    cloud.addresses().assign("c", record().spec().addresses().findFirst().orElseThrow(), "eni-2");
+    pass(Duration.ofMinutes(2));
+    assertFalse(isServed());
+
+    reconnect.run();
+    pass(Duration.ofMinutes(1));
+    assertTrue(isServed());
   }
 
   @Test

@@ -2,12 +2,14 @@ package dev.handoff.controller.handover;
 
 import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.handover.Holders.ReportedState;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
@@ -16,6 +18,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
@@ -135,7 +138,7 @@ public final class Handovers {
    * harmless.
    */
   static Step move(HandoverContext c, Assignment now, Phase.Moving phase) {
-    if (!c.verdict(now.owner()).canTakeGroups()) {
+    if (!c.verdict(now.owner()).canTakeGroups() || mayHaveStoppedUnheard(c, now)) {
       return c.waitFor(now.owner(), now.in(phase));
     }
     if (mustServeFirst(c, now)) {
@@ -159,6 +162,18 @@ public final class Handovers {
     Assignment waiting =
         phase.retryAt() == null ? now.in(phase).late(until) : now.in(phase.retryingAt(until));
     return new Step.RequeueAfter(waiting, Duration.between(c.now(), until));
+  }
+
+  /**
+   * The owner has lost the store, and keeps its group because no other node may take it. But it
+   * claims no failsafe mode, so its last beat is outdated, and it may have stopped its services.
+   */
+  private static boolean mayHaveStoppedUnheard(HandoverContext c, Assignment now) {
+    return c.verdict(now.owner()) instanceof LivenessVerdict.Alive owner
+        && owner.heardBy() != null
+        && c.verdicts().values().stream()
+            .flatMap(peer -> peer.heard().map(Beat::link).stream())
+            .noneMatch(link -> link.state(owner.beat().node()) == LinkReport.State.FAILSAFE);
   }
 
   /**
