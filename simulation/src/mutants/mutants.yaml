@@ -202,14 +202,14 @@ controller/liveness/StaleBeats:
     was: "&& hasEnded(record.node(node), heard)"
     becomes: "&& record.node(node).endedBoots().size() > 9"
   - name: takes the same late beat for a boot that goes on
-    was: "before.late().sequence() < late.sequence()"
-    becomes: "before.late().sequence() != late.sequence()"
+    was: "late.uptime().minus(before.late().uptime())"
+    becomes: "late.uptime().minus(before.late().uptime()).abs()"
   - name: takes a late good-bye for a sign of life
     was: "&& !late.leaving();"
     becomes: ";"
 controller/liveness/Liveness:
   - name: never hears a boot again that seemed to have ended
-    was: "StaleBeats.goesOn(before, malformed.late())"
+    was: "StaleBeats.goesOn(before, malformed.late(), confirmationTime(spec))"
     becomes: "false"
   - name: a reporter's word alone makes a node silent
     was: "peerReport.isPresent() && looksOld"

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.liveness.Liveness;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
@@ -12,6 +15,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
 import dev.handoff.events.json.Json;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -127,6 +131,29 @@ class LateBeatTest {
     assertEquals("node-a", cluster.owner());
     assertInstanceOf(Phase.Settled.class, cluster.phase());
     assertTrue(cluster.node("node-a").isActive("web"));
+  }
+
+  @Test
+  void twoLateBeatsDoNotBringAnEndedBootBack() {
+    String first = beat();
+    cluster.advance(1);
+    NodeReading.Heard second = heard();
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
+    cluster.node("node-a").die();
+    store(first);
+    Map<String, NodeReading> firstRead = cluster.channel.read(cluster.spec);
+    store(Json.write(second.beat()));
+
+    var evidence =
+        new Evidence(
+            cluster.record(),
+            cluster.channel.read(cluster.spec),
+            firstRead,
+            cluster.spec.beat().timeout().multipliedBy(2),
+            cluster.time.now());
+
+    assertInstanceOf(LivenessVerdict.Unreadable.class, Liveness.judge(evidence).get("node-a"));
   }
 
   private void dieBehindALateBeat() {

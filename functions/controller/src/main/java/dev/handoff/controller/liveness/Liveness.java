@@ -106,8 +106,12 @@ public final class Liveness {
       if (before.text().equals(malformed.text())) {
         return new LivenessVerdict.Silent(null, malformed.text(), spec.timeout());
       }
-      if (malformed.late() != null && StaleBeats.goesOn(before, malformed.late())) {
-        return new LivenessVerdict.Alive(malformed.late());
+      if (malformed.late() != null) {
+        // Two more intervals let the beats of a live boot span the whole time.
+        return StaleBeats.goesOn(before, malformed.late(), confirmationTime(spec))
+            ? new LivenessVerdict.Alive(malformed.late())
+            : new LivenessVerdict.Unreadable(
+                malformed.detail(), recheckDelay.plus(spec.interval().multipliedBy(2)));
       }
     }
     return new LivenessVerdict.Unreadable(malformed.detail(), recheckDelay);

@@ -6,6 +6,7 @@ import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -64,14 +65,15 @@ final class StaleBeats {
   }
 
   /**
-   * Whether a boot that seemed to have ended still sends beats.
+   * Whether a boot that seemed to have ended still sends beats. Two beats that were both on their
+   * way at the reboot must not pass for that, so they must be further apart than a call can take.
    *
    * @param before the reading of a whole timeout ago
    */
-  static boolean goesOn(NodeReading.Malformed before, Beat late) {
+  static boolean goesOn(NodeReading.Malformed before, Beat late, Duration timeout) {
     return before.late() != null
         && before.late().boot().equals(late.boot())
-        && before.late().sequence() < late.sequence()
+        && late.uptime().minus(before.late().uptime()).compareTo(timeout) >= 0
         && !late.leaving();
   }
 }

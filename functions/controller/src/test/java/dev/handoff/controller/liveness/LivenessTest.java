@@ -422,13 +422,12 @@ class LivenessTest {
   }
 
   private Beat beat(long sequence, boolean leaving) {
-    Beat sample = Samples.beat("c", "n1", 7);
     return new Beat(
         "c",
         "n1",
         "boot",
         sequence,
-        sample.uptime(),
+        TIMEOUT.multipliedBy(sequence),
         sent,
         false,
         leaving,
