@@ -123,6 +123,25 @@ class AddedServiceTest {
     assertEquals(List.of("worker"), moved.group().awaitingProbes());
   }
 
+  /** The node would stop the service, because it stands by for web until the handover is done. */
+  @Test
+  void specThatMovesAServiceIntoAGroupOnItsWayToTheSameNodeIsRefused() {
+    Specs specs = Specs.twoNodes();
+    TestCluster both = TestCluster.serving(specs.beside(specs.group("jobs", "cron", "worker")));
+    both.operate(new OperatorCommand.Move("jobs", "node-b", null));
+    both.advance(4);
+    both.node("node-a").ignoresOrders(true);
+    both.operate(new OperatorCommand.Move("web", "node-b", null));
+
+    Operator.Reply reply =
+        both.apply(specs.resources(Specs.EIP, HTTPD, WORKER).beside(specs.group("jobs", "cron")));
+
+    assertEquals(
+        new Operator.Reply.Refused(
+            "worker would stop on node-b, because a handover of jobs or web is not finished; apply again when it is, or first apply a spec without worker"),
+        reply);
+  }
+
   /** A spec moves worker between two groups of node-a, which reads neither orders nor plans. */
   private static TestCluster withWorkerMovedUnread() {
     Specs specs = Specs.twoNodes();

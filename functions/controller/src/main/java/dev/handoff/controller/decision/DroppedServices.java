@@ -70,7 +70,8 @@ public final class DroppedServices {
     List<String> ordered =
         before.spec().groups().stream()
             .filter(former -> !former.name().equals(group.name()))
-            .flatMap(former -> orderedOnlyOn(node, boot, former, before.group(former.name())))
+            .filter(former -> before.group(former.name()).otherHolders().isEmpty())
+            .flatMap(former -> orderedOn(node, boot, former, before.group(former.name())))
             .toList();
     return group.controlledServices().stream()
         .map(Service::name)
@@ -78,11 +79,39 @@ public final class DroppedServices {
         .toList();
   }
 
-  private static Stream<String> orderedOnlyOn(
+  /**
+   * Returns why a spec must wait; empty: it need not. It moves a running service into a group of
+   * the same owner, but a handover keeps that from being {@linkplain #movedInPlace done in place}.
+   */
+  public static Optional<String> needlessStop(ClusterRecord before, ClusterSpec next) {
+    for (GroupSpec to : next.groups()) {
+      String node = before.group(to.name()).owner();
+      for (GroupSpec from : before.spec().groups()) {
+        Assignment now = before.group(from.name());
+        if (node == null || now.ownerBoot() == null || from.name().equals(to.name())) {
+          continue;
+        }
+        Optional<String> stopped =
+            orderedOn(node, now.ownerBoot(), from, now)
+                .filter(
+                    name -> to.controlledServices().stream().anyMatch(s -> s.name().equals(name)))
+                .filter(name -> !movedInPlace(before, to).contains(name))
+                .findFirst();
+        if (stopped.isPresent()) {
+          return Optional.of(
+              "%s would stop on %s, because a handover of %s or %s is not finished; apply again when it is, or first apply a spec without %1$s"
+                  .formatted(stopped.get(), node, from.name(), to.name()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Stream<String> orderedOn(
       String node, String boot, GroupSpec group, Assignment now) {
     return group.controlledServices().stream()
         .map(Service::name)
-        .filter(_ -> now.ordersStart(node, boot) && now.otherHolders().isEmpty())
+        .filter(_ -> now.ordersStart(node, boot))
         .filter(name -> !now.inactive().contains(name) && !now.awaitingProbes().contains(name));
   }
 

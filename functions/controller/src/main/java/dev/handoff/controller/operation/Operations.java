@@ -123,9 +123,10 @@ public final class Operations {
         }
       }
     }
-    Optional<String> renamed = RenamedPrograms.refusal(record, spec);
-    if (renamed.isPresent()) {
-      return new Refused(renamed.get());
+    Optional<String> harm =
+        RenamedPrograms.refusal(record, spec).or(() -> DroppedServices.needlessStop(record, spec));
+    if (harm.isPresent()) {
+      return new Refused(harm.get());
     }
     Set<String> groups = spec.groups().stream().map(GroupSpec::name).collect(Collectors.toSet());
     Set<String> nodes = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
