@@ -16,7 +16,7 @@ final class InterferingAddresses implements Addresses {
   private final Runnable otherwise;
   private int left;
 
-  private InterferingAddresses(TestCluster cluster, int left, Runnable otherwise) {
+  InterferingAddresses(TestCluster cluster, int left, Runnable otherwise) {
     this.cluster = cluster;
     this.left = left;
     this.otherwise = otherwise;

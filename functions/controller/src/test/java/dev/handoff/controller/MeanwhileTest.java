@@ -1,6 +1,8 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses;
@@ -12,6 +14,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,6 +77,32 @@ class MeanwhileTest {
     evaluation.run(testCluster.spec.cluster(), Trigger.SCHEDULE);
 
     assertEquals(List.of(), testCluster.events(ClusterEvent.NodeSilent.class));
+  }
+
+  @Test
+  void nodeThatBeatsWhileTheEvaluationIsHeldUpIsNotPoweredOff() {
+    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    fencing.node("node-a").die();
+    fencing.advance(5);
+    fencing.node("node-b").reportMissed(fencing.node("node-a"), Duration.ofSeconds(5));
+    fencing.node("node-b").beat();
+    Killing first = Killing.atFirst(fencing.ports, "Fence.powerOff", Killing.Moment.BEFORE);
+    assertThrows(
+        Killing.Killed.class,
+        () -> new Evaluation(first.ports()).run(fencing.spec.cluster(), Trigger.BEAT));
+    Addresses slow =
+        new InterferingAddresses(
+            fencing,
+            1,
+            () -> {
+              fencing.clock.advance(Duration.ofSeconds(2));
+              fencing.node("node-a").resume();
+              fencing.actors.values().forEach(TestNode::beat);
+            });
+
+    new Evaluation(fencing.ports.with(slow)).run(fencing.spec.cluster(), Trigger.SCHEDULE);
+
+    assertFalse(fencing.fence.isOff("node-a"));
   }
 
   @Test
