@@ -87,7 +87,12 @@ class PurityTest {
       noClasses()
           .that()
           .resideInAnyPackage(
-              "..decision..", "..handover..", "..liveness..", "..placement..", "..serving..")
+              "..decision..",
+              "..eligibility..",
+              "..handover..",
+              "..liveness..",
+              "..placement..",
+              "..serving..")
           .should()
           .accessTargetWhere(
               new DescribedPredicate<JavaAccess<?>>("a port is called") {

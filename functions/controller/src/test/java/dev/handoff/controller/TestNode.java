@@ -224,6 +224,7 @@ final class TestNode {
   /** Refuses the only plan with a group, and so obeys no order for it. */
   void refuses(String group) {
     progress.put(group, Progress.REFUSED);
+    attributes.put(Beat.REFUSED_PLAN, "it has a check that this beacon does not know");
     ignoresOrders = true;
     changed = true;
   }

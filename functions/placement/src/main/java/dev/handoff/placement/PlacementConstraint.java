@@ -107,10 +107,8 @@ public sealed interface PlacementConstraint {
     AWAY,
     /** The cloud will take the node away, and another one may run the unit. */
     DRAINING,
-    /** The controller: a service that must already run there is down, or its state is unknown. */
+    /** The controller: the node's beat keeps the unit away. The id is the reason. */
     NOT_READY,
-    /** The node: it reports why it could not start a service. The id is that reason. */
-    CANNOT_START,
     /** The controller: the node did not start the group in time. */
     START_FAILED,
     /** The controller: the cloud refused to move an address there, and another node may run it. */

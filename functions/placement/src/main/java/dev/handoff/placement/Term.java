@@ -44,8 +44,7 @@ public sealed interface Term {
         case BAN -> "ban %s%s".formatted(wish.id(), until);
         case AWAY -> "moved away (%s)%s".formatted(wish.id(), until);
         case DRAINING -> "the cloud will take it away, so it is only tried last";
-        case NOT_READY -> "a service that should run everywhere is not healthy there";
-        case CANNOT_START -> wish.id();
+        case NOT_READY -> wish.id();
         case ADDRESS_REFUSED ->
             "the cloud refused to move an address there, so it is only tried last";
         case START_FAILED -> "did not start there (%s)%s".formatted(wish.id(), until);

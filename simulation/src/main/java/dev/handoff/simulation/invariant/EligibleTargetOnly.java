@@ -4,6 +4,7 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
@@ -60,27 +61,30 @@ final class EligibleTargetOnly implements Invariant {
     }
   }
 
+  /**
+   * An address may return to a node that serves under its former plan. No other one may have it.
+   */
   private static Optional<String> refusal(ClusterRecord record, Fact.MoveRequested asked) {
+    Phase.Handover handover = record.group(asked.group()).phase().handoverUnderWay();
+    boolean returns = handover != null && handover.cause().movesOnlyAddresses();
     return asked.view().readings().get(asked.node()) instanceof NodeReading.Heard(Beat beat, _)
         ? record
             .spec()
             .group(asked.group())
-            .filter(group -> cannotStart(beat, group) && runsNothing(beat, group))
-            .map(_ -> "it refuses the plan that has the group")
+            .filter(group -> !returns && lacksPlan(beat, group) && runsNothing(beat, group))
+            .map(_ -> "it cannot use its plan")
         : Optional.empty();
   }
 
-  /** After a rename, a node may still run the services of a group under its former plan. */
   private static boolean runsNothing(Beat beat, GroupSpec group) {
-    return group.exclusiveServices().stream()
-        .flatMap(service -> beat.resource(service.name()).stream())
-        .allMatch(report -> report.state() == ResourceReport.State.STOPPED);
+    return !group.exclusiveServices().isEmpty()
+        && group.exclusiveServices().stream()
+            .flatMap(service -> beat.resource(service.name()).stream())
+            .allMatch(report -> report.state() == ResourceReport.State.STOPPED);
   }
 
-  /** A beacon starts nothing of a group whose only plan it refuses: see {@code BeaconMainTest}. */
-  private static boolean cannotStart(Beat beat, GroupSpec group) {
-    return !group.exclusiveServices().isEmpty()
-        && beat.group(group.name()).filter(g -> g.progress() == Progress.REFUSED).isPresent();
+  private static boolean lacksPlan(Beat beat, GroupSpec group) {
+    return !group.services().isEmpty() && beat.attributes().containsKey(Beat.REFUSED_PLAN);
   }
 
   /**
@@ -115,6 +119,7 @@ final class EligibleTargetOnly implements Invariant {
   /** Whether nothing in the record or in its beat speaks against a node. */
   private static boolean isReady(ClusterRecord record, GroupSpec group, Beat beat) {
     return unfit(record, group.name(), beat.node(), "").isEmpty()
+        && !lacksPlan(beat, group)
         && !record
             .constraints()
             .contains(

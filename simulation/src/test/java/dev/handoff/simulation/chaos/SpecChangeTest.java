@@ -255,18 +255,21 @@ class SpecChangeTest extends ScriptedCluster {
   }
 
   @Test
-  void standbyWithAFormerPlanDoesNotStartADroppedService() {
+  void standbyWithAFormerPlanTakesOverOnlyOnceItHasTheNewOne() {
     String two =
         FAST.replace(
             "constraints:",
             "      old: {type: process, command: [/bin/old], stop-timeout: 1s}\nconstraints:");
     start(two);
-    begin("b", FaultKind.PLAN_REFUSED);
+    Runnable repair = begin("b", FaultKind.PLAN_REFUSED);
     apply(FAST);
     pass(Duration.ofMinutes(1));
 
     begin("a", FaultKind.NODE_CRASH);
+    List<String> meanwhile = running("httpd");
+    repair.run();
 
+    assertEquals(List.of(), meanwhile);
     assertEquals(List.of("b"), running("httpd"));
     assertFalse(Objects.requireNonNull(machines.get("b")).runs("old"));
   }

@@ -162,6 +162,14 @@ final class CheckedCluster {
   }
 
   static NodeReading heard(String node, List<GroupReport> groups, @Nullable LinkReport link) {
+    return heard(node, groups, Map.of(), link);
+  }
+
+  static NodeReading heard(
+      String node,
+      List<GroupReport> groups,
+      Map<String, String> attributes,
+      @Nullable LinkReport link) {
     Beat beat =
         new Beat(
             "shop",
@@ -175,7 +183,7 @@ final class CheckedCluster {
             "plan",
             groups,
             List.of(),
-            Map.of(),
+            attributes,
             List.of(),
             link);
     return new NodeReading.Heard(beat, null);

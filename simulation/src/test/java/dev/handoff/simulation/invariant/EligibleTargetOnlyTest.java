@@ -8,6 +8,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.link.LinkReport;
@@ -164,9 +165,12 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aNodeThatRefusesThePlanIsReported() {
-    cluster.asksFor("node-b", cluster.record, Map.of("node-b", linked("node-b", Progress.REFUSED)));
+    NodeReading refusing =
+        CheckedCluster.heard("node-b", List.of(), Map.of(Beat.REFUSED_PLAN, "no"), null);
 
-    assertEquals(List.of(CALL + ", but it refuses the plan that has the group"), cluster.broken());
+    cluster.asksFor("node-b", cluster.record, Map.of("node-b", refusing));
+
+    assertEquals(List.of(CALL + ", but it cannot use its plan"), cluster.broken());
   }
 
   private static NodeReading linked(String node, Progress progress, LinkReport.Peer... peers) {

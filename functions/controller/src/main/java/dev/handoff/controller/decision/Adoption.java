@@ -1,5 +1,6 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -104,6 +105,7 @@ record Adoption(
     return (exclusive == 0 || notRunning(beat).size() < exclusive)
         && group.services().stream()
             .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+            .filter(service -> !new Eligibility(record, group, beat).isUp(service))
             .flatMap(service -> beat.resource(service.name()).stream())
             .noneMatch(report -> report.state() == State.FAILED || report.state() == State.STOPPED);
   }

@@ -1,7 +1,7 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Handovers;
-import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -16,13 +16,10 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Notice;
-import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,22 +175,8 @@ final class Fallbacks {
         .filter(service -> group.requires(service.name()))
         .filter(service ->
             record.node(node).failures(service.name()).isRecent(now)
-                || beat.filter(b -> countsAsUp(b, service)).isEmpty())
+                || beat.filter(b -> new Eligibility(record, group, b).isUp(service)).isEmpty())
         .map(Service::name);
-  }
-
-  /**
-   * A failure with {@code on-fail: ignore} takes no route from a node. Nothing repairs it, so it
-   * would keep a route at the gateway for ever.
-   */
-  private boolean countsAsUp(Beat beat, Service service) {
-    return switch (beat.resource(service.name()).map(ResourceReport::state).orElse(null)) {
-      case RUNNING, UNKNOWN -> true;
-      case FAILED ->
-          new ReportedState(beat, group).progress() == Progress.ACTIVE
-              && service.monitors().stream().anyMatch(m -> m.onFail() == OnFail.IGNORE);
-      case null, default -> false;
-    };
   }
 
   private boolean ownerServes() {

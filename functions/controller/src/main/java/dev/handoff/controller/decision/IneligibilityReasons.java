@@ -35,7 +35,7 @@ final class IneligibilityReasons {
    *
    * @param remedy the command line that fixes it; null: there is none
    */
-  record Obstacle(String words, @Nullable String remedy) {
+  record Reason(String words, @Nullable String remedy) {
 
     String describe() {
       return remedy == null ? words : words + " (fix: " + remedy + ")";
@@ -94,36 +94,36 @@ final class IneligibilityReasons {
                 .formatted(service, String.join(" and ", same.getValue()), same.getKey()));
   }
 
-  private static String describe(List<Obstacle> obstacles) {
-    return String.join("; ", obstacles.stream().map(Obstacle::describe).toList());
+  private static String describe(List<Reason> obstacles) {
+    return String.join("; ", obstacles.stream().map(Reason::describe).toList());
   }
 
   /**
    * Returns all that keeps a group off a node: the reasons of each member on its own. If there are
    * none, returns placement's verdict on the node.
    */
-  static List<Obstacle> of(
+  static List<Reason> of(
       ClusterRecord record, Explanation group, String node, Map<String, LivenessVerdict> verdicts) {
     Optional<String> absence = absence(verdicts.get(node));
     if (absence.isPresent()) {
-      return List.of(new Obstacle(absence.get(), null));
+      return List.of(new Reason(absence.get(), null));
     }
     Optional<Cause.FailureDemands> standby = TargetSelection.standby(record, node);
     if (standby.isPresent()) {
       String failed = standby.get().resource();
       return List.of(
-          new Obstacle("on standby, because " + failed + " failed there", cleanup(failed, node)));
+          new Reason("on standby, because " + failed + " failed there", cleanup(failed, node)));
     }
-    Set<Obstacle> obstacles = new LinkedHashSet<>();
+    Set<Reason> obstacles = new LinkedHashSet<>();
     for (MemberExplanation member : group.members()) {
       for (Term term : score(member, node).terms()) {
         if (term.score().isMinusInfinity() && !isWithin(group, term)) {
-          obstacles.add(new Obstacle(term.describe(), remedy(group.unit(), node, term)));
+          obstacles.add(new Reason(term.describe(), remedy(group.unit(), node, term)));
         }
       }
     }
     return obstacles.isEmpty()
-        ? List.of(new Obstacle(score(group.whole(), node).verdict().describe(), null))
+        ? List.of(new Reason(score(group.whole(), node).verdict().describe(), null))
         : List.copyOf(obstacles);
   }
 
@@ -153,7 +153,7 @@ final class IneligibilityReasons {
           switch (at.wish().origin()) {
             case BAN, AWAY -> "handoff clear " + group + " " + node;
             case START_FAILED, ADDRESS_REFUSED -> cleanup(group, node);
-            case CONFIGURED, PREFER, DRAINING, NOT_READY, CANNOT_START -> null;
+            case CONFIGURED, PREFER, DRAINING, NOT_READY -> null;
           };
       case Term.Failed _, Term.CannotRun _ -> cleanup(group, node);
       case Term.Unavailable gone ->

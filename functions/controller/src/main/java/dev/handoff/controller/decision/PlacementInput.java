@@ -1,11 +1,11 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.handover.Holders.ReportedState;
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
-import dev.handoff.events.GroupReport;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -71,7 +71,7 @@ final class PlacementInput {
     }
     for (GroupSpec group : record.spec().groups()) {
       for (NodeSpec node : record.spec().nodes()) {
-        notReady(group, node.name()).ifPresent(all::add);
+        notReady(group, node.name()).ifPresent(why -> all.add(ban(why, group, node.name())));
       }
     }
     return all;
@@ -239,57 +239,25 @@ final class PlacementInput {
         .map(ResourceReport::state);
   }
 
-  /**
-   * A group does not move to a node whose beat is unreadable, or where a service that should
-   * already run is down. A new node must not take the address before it is healthy.
-   */
-  private Optional<PlacementConstraint> notReady(GroupSpec group, String node) {
+  /** Returns why a node's beat keeps a group away. The record's obstacles have scores already. */
+  private Optional<String> notReady(GroupSpec group, String node) {
     LivenessVerdict verdict = verdicts.get(node);
-    Beat beat = beat(verdict);
-    boolean owns = node.equals(record.group(group.name()).owner());
-    // An owner that refuses a renamed group may still run its services under the former name.
-    if (beat != null
-        && beat.group(group.name()).filter(GroupReport::isRefused).isPresent()
-        && !group.exclusiveServices().isEmpty()
-        && !(owns && new ReportedState(beat, group).runsGroup())) {
-      return ban("it refuses the spec that has the group", group, node, Origin.CANNOT_START);
-    }
-    if (owns) {
-      return Optional.empty();
-    }
-    if (verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null) {
-      String why = "it cannot reach the store, so it cannot read new orders";
-      return ban(why, group, node, Origin.CANNOT_START);
-    }
-    for (ResourceReport report : beat == null ? List.<ResourceReport>of() : beat.resources()) {
-      if (report.obstacle() != null && group.requires(report.resource())) {
-        String why = report.resource() + " cannot start there: " + report.obstacle();
-        return ban(why, group, node, Origin.CANNOT_START);
+    if (!node.equals(record.group(group.name()).owner())) {
+      if (verdict instanceof LivenessVerdict.Unreadable) {
+        return Optional.of("its beat is unreadable");
+      }
+      if (verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null) {
+        return Optional.of("it cannot reach the store, so it cannot read new orders");
       }
     }
-
-    boolean ready =
-        !isUnreadable(node)
-            && group.services().stream()
-                .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-                .allMatch(service -> mayServe(service, state(verdict, service.name())));
-    return ready
-        ? Optional.empty()
-        : ban("not-ready-" + group.name() + "-on-" + node, group, node, Origin.NOT_READY);
+    return Optional.ofNullable(verdict).flatMap(LivenessVerdict::heard).stream()
+        .flatMap(beat -> new Eligibility(record, group, beat).obstacles().stream())
+        .filter(Obstacle::isReported)
+        .map(Obstacle::reason)
+        .findFirst();
   }
 
-  private static Optional<PlacementConstraint> ban(
-      String id, GroupSpec group, String node, Origin origin) {
-    return Optional.of(new OnNode(id, group.name(), node, Score.MINUS_INFINITY, origin, null));
-  }
-
-  /** A failure with {@code on-fail: ignore} does not count here either. */
-  private static boolean mayServe(Service service, Optional<State> state) {
-    boolean ignored =
-        !service.monitors().isEmpty()
-            && service.monitors().stream().allMatch(m -> m.onFail() == OnFail.IGNORE);
-    return state
-        .filter(s -> s == State.RUNNING || s == State.UNKNOWN || (ignored && s == State.FAILED))
-        .isPresent();
+  private static PlacementConstraint ban(String reason, GroupSpec group, String node) {
+    return new OnNode(reason, group.name(), node, Score.MINUS_INFINITY, Origin.NOT_READY, null);
   }
 }

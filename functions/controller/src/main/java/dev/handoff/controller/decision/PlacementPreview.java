@@ -106,7 +106,7 @@ public final class PlacementPreview {
 
   /** Describes all that keeps a group off a node that was not chosen. */
   public List<String> obstacles(String group, String node) {
-    return found(group, node).stream().map(IneligibilityReasons.Obstacle::words).toList();
+    return found(group, node).stream().map(IneligibilityReasons.Reason::words).toList();
   }
 
   /** Returns the commands, if any, that remove what keeps a group off a node. */
@@ -122,7 +122,7 @@ public final class PlacementPreview {
     return IneligibilityReasons.lines(record, verdicts, explain(group), exceptNode);
   }
 
-  private List<IneligibilityReasons.Obstacle> found(String group, String node) {
+  private List<IneligibilityReasons.Reason> found(String group, String node) {
     return IneligibilityReasons.of(record, explain(group), node, verdicts);
   }
 

@@ -1,17 +1,14 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
-import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
-import dev.handoff.events.ResourceReport;
-import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Service;
-import dev.handoff.events.text.Kebab;
 import dev.handoff.placement.AttributeCondition;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
@@ -20,7 +17,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -66,55 +62,34 @@ public final class Readiness {
     if (!(verdicts.get(node) instanceof LivenessVerdict.Alive(Beat beat, _))) {
       return waiting(IneligibilityReasons.absence(verdicts.get(node)).orElse("its beats are late"));
     }
-    String refusal = beat.attributes().get(Beat.REFUSED_PLAN);
-    if (refusal != null) {
-      return Optional.of(new Lack("it refuses the spec: " + refusal, true));
-    }
-    if (record.node(node).formerPlans() != null || beat.attributes().containsKey(Beat.MEASURING)) {
-      return waiting("it has not taken up the spec yet");
-    }
     PlacementProblem problem = PlacementInput.of(record, verdicts, now);
+    boolean behind =
+        record.node(node).formerPlans() != null || beat.attributes().containsKey(Beat.MEASURING);
     return record.spec().groups().stream()
         .filter(GroupSpec::isManaged)
         .flatMap(group -> lack(group, beat, exclusions(problem, group, node)).stream())
-        .max(Comparator.comparing(Lack::lasting));
+        .max(Comparator.comparing(Lack::lasting))
+        .filter(lack -> lack.lasting() || !behind)
+        .or(() -> behind ? waiting("it has not taken up the spec yet") : Optional.empty());
   }
 
   private Optional<Lack> lack(GroupSpec group, Beat beat, List<Term> exclusions) {
     if (exclusions.stream().anyMatch(this::isIntended)) {
       return Optional.empty();
     }
+    var eligibility = new Eligibility(record, group, beat);
+    Stream<Lack> ofNode =
+        eligibility.obstacles().stream()
+            .filter(obstacle -> obstacle.kind() != Obstacle.Kind.INTENDED)
+            .map(obstacle -> new Lack(obstacle.reason(), obstacle.isLasting()));
     Stream<Lack> ofProbes =
         exclusions.stream()
             .filter(Term.RuleHolds.class::isInstance)
             .map(rule -> new Lack("rule " + rule.describe(), false));
-    Stream<Lack> ofServices =
-        group.services().stream()
-            .filter(service -> group.requires(service.name()))
-            .flatMap(service -> lack(group, service, beat).stream());
-    return Stream.concat(ofServices, ofProbes).max(Comparator.comparing(Lack::lasting));
-  }
-
-  private Optional<Lack> lack(GroupSpec group, Service service, Beat beat) {
-    String name = service.name();
-    NodeRecord.Failures failures = record.node(beat.node()).failures(name);
-    boolean givenUp =
-        failures.onFail() != null || group.options(name).meta().isAtThreshold(failures.count());
-    // A service that crashes after each start is seen running now and then.
-    if (givenUp || (failures.count() > 0 && failures.isRecent(now))) {
-      return Optional.of(
-          new Lack(
-              name + " failed: " + Objects.requireNonNullElse(failures.detail(), "no reason given"),
-              givenUp));
-    }
-    ResourceReport report = beat.resource(name).orElse(null);
-    if (report != null && report.obstacle() != null) {
-      return waiting(name + " cannot start: " + report.obstacle());
-    }
-    State state = report == null ? State.UNKNOWN : report.state();
-    boolean fine =
-        state == State.RUNNING || (state == State.STOPPED && service.runs() == Service.Runs.ACTIVE);
-    return fine ? Optional.empty() : waiting(name + " is " + Kebab.of(state));
+    Stream<Lack> unproven = eligibility.doubt(now).stream().map(why -> new Lack(why, false));
+    return Stream.of(ofNode, unproven, ofProbes)
+        .flatMap(lacks -> lacks)
+        .max(Comparator.comparing(Lack::lasting));
   }
 
   private static Optional<Lack> waiting(String detail) {

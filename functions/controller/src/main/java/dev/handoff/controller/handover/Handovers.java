@@ -5,27 +5,21 @@ import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkReport;
-import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.events.spec.Score;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -141,9 +135,6 @@ public final class Handovers {
     if (!c.verdict(now.owner()).canTakeGroups() || mayHaveStoppedUnheard(c, now)) {
       return c.waitFor(now.owner(), now.in(phase));
     }
-    if (mustServeFirst(c, now)) {
-      return startWithoutAddresses(now, phase);
-    }
     Instant bound = c.now().plus(c.lateBound());
     Instant due = phase.retryAt() == null ? now.callsMayLandUntil() : phase.retryAt();
     if (due == null || !c.now().isBefore(due)) {
@@ -174,58 +165,6 @@ public final class Handovers {
         && c.verdicts().values().stream()
             .flatMap(peer -> peer.heard().map(Beat::link).stream())
             .noneMatch(link -> link.state(owner.beat().node()) == LinkReport.State.FAILSAFE);
-  }
-
-  /**
-   * The owner has failed, and has the group only because a node without failures refuses its plan.
-   * That node tries again every 30 s, so the addresses go to neither until the owner serves.
-   */
-  private static boolean mustServeFirst(HandoverContext c, Assignment now) {
-    return c.cluster().keepsTrying()
-        && hasFailed(c, now, Objects.requireNonNull(now.owner()))
-        && !isServing(c, now)
-        && c.cluster().nodes().stream()
-            .map(NodeSpec::name)
-            .filter(node -> !isBanned(c, node) && !hasFailed(c, now, node))
-            .flatMap(node -> c.verdict(node).heard().stream())
-            .flatMap(beat -> beat.group(c.group().name()).stream())
-            .anyMatch(GroupReport::isRefused);
-  }
-
-  private static boolean isBanned(HandoverContext c, String node) {
-    String group = c.group().name();
-    return c.record().node(node).standby()
-        || c.record().constraints().stream()
-            .filter(ban -> ban.group().equals(group) && ban.isOn(node))
-            .anyMatch(ban -> ban.kind() == OperatorConstraint.Kind.BAN)
-        || c.cluster()
-            .constraints()
-            .contains(new Constraint.OnNode(group, node, Score.MINUS_INFINITY));
-  }
-
-  /** A fail-count does not matter if all addresses come before its service, which may need them. */
-  private static boolean hasFailed(HandoverContext c, Assignment now, String node) {
-    GroupSpec group = c.group();
-    List<Address> addresses = now.addresses(group);
-    return c.record().constraints().stream()
-            .anyMatch(ban -> ban.isFailedStartOn(node) && ban.group().equals(group.name()))
-        || group.resources().reversed().stream()
-            .dropWhile(resource -> !addresses.contains(resource))
-            .map(Resource::name)
-            .anyMatch(name ->
-                group
-                    .options(name)
-                    .meta()
-                    .isAtThreshold(c.record().node(node).failures(name).count()));
-  }
-
-  private static Step startWithoutAddresses(Assignment now, Phase.Moving phase) {
-    if (phase.ordersStart()) {
-      return new Step.WaitForNode(now.in(phase));
-    }
-    return now.otherHolders().isEmpty()
-        ? new Step.Advance(now.in(new Phase.Moving(phase.handover(), null, true)))
-        : awaitRevocation(now.in(phase));
   }
 
   private static Step fence(HandoverContext c, Assignment now, String node, Handover handover) {

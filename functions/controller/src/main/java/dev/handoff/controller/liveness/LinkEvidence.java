@@ -1,11 +1,11 @@
 package dev.handoff.controller.liveness;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
@@ -20,6 +20,7 @@ import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -131,14 +132,11 @@ final class LinkEvidence {
             .allMatch(order -> hasCarriedOut(beat, order));
   }
 
-  /** Whether no operator, and no failed start, keeps a group away from a node. */
   private boolean mayTake(String node, String group) {
-    return !record.node(node).standby()
-        && record.constraints().stream()
-            .filter(constraint -> constraint.group().equals(group))
-            .noneMatch(constraint ->
-                constraint.isFailedStartOn(node)
-                    || (constraint.kind() == OperatorConstraint.Kind.BAN && constraint.isOn(node)));
+    Beat beat = Objects.requireNonNull(byStore.get(node)).heard().orElseThrow();
+    return new Eligibility(record, record.spec().group(group).orElseThrow(), beat)
+        .obstacles()
+        .isEmpty();
   }
 
   /** During a handover the stored orders may lag behind the record, so the beat must show it. */

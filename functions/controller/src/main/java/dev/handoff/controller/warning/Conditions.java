@@ -1,5 +1,6 @@
 package dev.handoff.controller.warning;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
@@ -18,13 +19,11 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Kebab;
 import java.time.Instant;
@@ -130,7 +129,7 @@ public final class Conditions {
   private void ofDeniedCalls(GroupSpec group) {
     List<String> calls =
         record.spec().nodes().stream()
-            .filter(node -> !isForbidden(group, node.name()))
+            .filter(node -> !Eligibility.isForbidden(record, group, node.name()))
             .flatMap(node -> record.deniedCalls(group, node.name()).stream())
             .map(DeniedCall::detail)
             .distinct()
@@ -259,7 +258,9 @@ public final class Conditions {
       String why = "its standby-check is skipped: " + report.unchecked();
       found.add(new Warning(Kind.CHECK_UNAVAILABLE, group.name(), service, node, why));
     } else if (!node.equals(now.owner())) {
-      if (report.obstacle() != null && group.requires(service) && !isForbidden(group, node)) {
+      if (report.obstacle() != null
+          && group.requires(service)
+          && !Eligibility.isForbidden(record, group, node)) {
         found.add(new Warning(Kind.CANNOT_START, group.name(), service, node, report.obstacle()));
       }
     } else if (down
@@ -271,14 +272,6 @@ public final class Conditions {
                   Kind.FAILURE_NOT_HANDLED, group.name(), service, node, detail + "; " + why))
           .ifPresent(found::add);
     }
-  }
-
-  /** A node that the spec keeps a group away from need not have its services installed. */
-  private boolean isForbidden(GroupSpec group, String node) {
-    return record
-        .spec()
-        .constraints()
-        .contains(new Constraint.OnNode(group.name(), node, Score.MINUS_INFINITY));
   }
 
   private Optional<String> whyNotHandled(GroupSpec group, ResourceReport report) {

@@ -1,0 +1,179 @@
+package dev.handoff.controller.eligibility;
+
+import dev.handoff.controller.eligibility.Obstacle.Kind;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord.Failures;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Kebab;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Answers whether one node may have one group, by the record and the node's newest beat.
+ *
+ * <p>Placement never chooses a node with an obstacle, except that {@code when-all-fail: retry}
+ * overlooks failures if nothing else helps. It adds what depends on other nodes and groups: rules,
+ * colocations and scores. Handovers follow placement, and {@code status}, {@code explain} and
+ * {@code doctor} show its reasons. Whether the node is alive is a question for {@code Liveness}.
+ */
+public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
+
+  /** Returns all that keeps the group off the node, the most lasting first; empty: nothing does. */
+  public List<Obstacle> obstacles() {
+    List<Obstacle> found = new ArrayList<>();
+    if (isForbidden(record, group, node())) {
+      found.add(new Obstacle(Kind.INTENDED, "the spec forbids it"));
+    }
+    if (record.node(node()).standby()) {
+      found.add(new Obstacle(Kind.INTENDED, "it is on standby"));
+    }
+    if (has(OperatorConstraint.Kind.BAN)) {
+      found.add(new Obstacle(Kind.INTENDED, "it is banned"));
+    }
+    group.services().forEach(service -> failure(service).ifPresent(found::add));
+    if (has(OperatorConstraint.Kind.START_FAILED)) {
+      found.add(new Obstacle(Kind.FAILED, group.name() + " did not start there"));
+    }
+    String problem = beat.attributes().get(Beat.REFUSED_PLAN);
+    if (problem != null && !group.services().isEmpty() && !needsNoStartOrder()) {
+      found.add(new Obstacle(Kind.NO_PLAN, "it refuses the spec: " + problem));
+    }
+    // What is wrong on the owner becomes a failure, and the fail-count decides.
+    if (!node().equals(assignment().owner())) {
+      group.services().forEach(service -> notReady(service).ifPresent(found::add));
+    }
+    return found;
+  }
+
+  /**
+   * Returns why the node has not shown yet that it could run the group; empty: it has. A doubt is
+   * no obstacle, because a failover may try anything.
+   */
+  public Optional<String> doubt(Instant now) {
+    for (Service service : group.services()) {
+      if (!group.requires(service.name())) {
+        continue;
+      }
+      // A service that crashes after each start is seen running now and then.
+      if (failures(service).count() > 0 && failures(service).isRecent(now)) {
+        return Optional.of(describeFailure(service));
+      }
+      State state = state(service).orElse(State.UNKNOWN);
+      boolean inspected = state == State.STOPPED && service.runs() == Service.Runs.ACTIVE;
+      if (!inspected && (state == State.UNKNOWN || !isUp(service))) {
+        return Optional.of(service.name() + " is " + Kebab.of(state));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether a location of minus infinity names the node. It need not have the services then. */
+  public static boolean isForbidden(ClusterRecord record, GroupSpec group, String node) {
+    return record
+        .spec()
+        .constraints()
+        .contains(new Constraint.OnNode(group.name(), node, Score.MINUS_INFINITY));
+  }
+
+  /**
+   * Whether a service counts as running on the node. A check that cannot be made is no failure.
+   * Neither is one with {@code on-fail: ignore}: nothing repairs it, so it would count for ever.
+   */
+  public boolean isUp(Service service) {
+    return switch (state(service).orElse(State.STOPPED)) {
+      case RUNNING, UNKNOWN -> true;
+      case FAILED -> isFailureIgnored(service);
+      case STOPPED, STARTING, STOPPING -> false;
+    };
+  }
+
+  /** The beat does not name the monitor that fails. But any other one would have been counted. */
+  private boolean isFailureIgnored(Service service) {
+    long ignoring = service.monitors().stream().filter(m -> m.onFail() == OnFail.IGNORE).count();
+    return ignoring > 0
+        && (ignoring == service.monitors().size()
+            || failures(service).count() == 0
+            || beat.group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent());
+  }
+
+  private Optional<Obstacle> failure(Service service) {
+    Failures failures = failures(service);
+    boolean givenUp =
+        failures.onFail() != null
+            || group.options(service.name()).meta().isAtThreshold(failures.count());
+    return givenUp && group.requires(service.name())
+        ? Optional.of(new Obstacle(Kind.FAILED, describeFailure(service)))
+        : Optional.empty();
+  }
+
+  private String describeFailure(Service service) {
+    String detail = Objects.requireNonNullElse(failures(service).detail(), "no reason given");
+    return service.name() + " failed: " + detail;
+  }
+
+  private Optional<Obstacle> notReady(Service service) {
+    String name = service.name();
+    String obstacle = beat.resource(name).map(ResourceReport::obstacle).orElse(null);
+    if (obstacle != null && group.requires(name)) {
+      return Optional.of(new Obstacle(Kind.NOT_READY, name + " cannot start there: " + obstacle));
+    }
+    return service.runs() == Service.Runs.EVERYWHERE && !isUp(service)
+        ? Optional.of(
+            new Obstacle(Kind.NOT_READY, name + " should run everywhere, but is not healthy there"))
+        : Optional.empty();
+  }
+
+  /**
+   * A spec that the owner cannot read must not stop what it serves under its former plan. The same
+   * holds for a node that already runs a group which has no owner yet.
+   */
+  private boolean needsNoStartOrder() {
+    Assignment now = assignment();
+    Handover handover = now.phase().handoverUnderWay();
+    boolean owns = node().equals(now.owner());
+    boolean settled =
+        owns
+            && beat.boot().equals(now.ownerBoot())
+            && (handover == null || handover.cause().movesOnlyAddresses());
+    List<Service> exclusive = group.exclusiveServices();
+    boolean runs =
+        exclusive.isEmpty()
+            || exclusive.stream().anyMatch(s -> state(s).orElse(null) == State.RUNNING);
+    return settled || (runs && (owns || now.epoch() == 0));
+  }
+
+  private boolean has(OperatorConstraint.Kind kind) {
+    return record.constraints().stream()
+        .anyMatch(c -> c.kind() == kind && c.group().equals(group.name()) && c.isOn(node()));
+  }
+
+  private Optional<State> state(Service service) {
+    return beat.resource(service.name()).map(ResourceReport::state);
+  }
+
+  private Failures failures(Service service) {
+    return record.node(node()).failures(service.name());
+  }
+
+  private Assignment assignment() {
+    return record.group(group.name());
+  }
+
+  private String node() {
+    return beat.node();
+  }
+}
