@@ -266,8 +266,8 @@ controller/decision/NodeOrders:
     becomes: ".filter(later -> false)"
 controller/EvaluationRun:
   - name: acts although it has lost the race
-    was: "cloud.locateAllAgain();\n          return overtaken();"
-    becomes: "cloud.locateAllAgain();\n          version = found.version();"
+    was: "return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;"
+    becomes: "version = found.version();"
   - name: acts although it does not know whether its commit took effect
     was: "return new Outcome.Unavailable(unknown.detail());\n        }\n      }\n    }\n    knownVersion"
     becomes: "version = found.version();\n        }\n      }\n    }\n    knownVersion"

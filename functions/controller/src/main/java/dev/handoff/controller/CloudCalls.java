@@ -4,16 +4,19 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.Fence.Fenced;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -163,7 +167,8 @@ final class CloudCalls {
       recordResults("", ports.addresses().release(spec, addresses, current), releases);
     }
     for (String node : decision.powerOffs()) {
-      spec.node(node).ifPresent(n -> fences.put(node, ports.fence().powerOff(n)));
+      spec.node(node)
+          .ifPresent(n -> fences.put(node, powerOff(record, n, decision.verdicts().get(node))));
     }
     var undisputed = stored(spec, now -> now.hasSameDecisionsAs(record));
     for (String group : decision.fallbacks()) {
@@ -183,6 +188,29 @@ final class CloudCalls {
               : ports.addresses().move(spec, addresses, owner, undisputed);
       recordResults(group + ": ", moved, results);
     }
+  }
+
+  /**
+   * A peer falsely reports a node as lost, and this function is paused after its read. The beat
+   * that it has read then looks overdue, although the node has long replaced it. So the beat is
+   * always read again, and the power stays on unless that read confirms the decision.
+   */
+  private Fenced powerOff(ClusterRecord record, NodeSpec node, @Nullable LivenessVerdict verdict) {
+    NodeReading again =
+        Evidence.credible(record, ports.channel().read(record.spec())).get(node.name());
+    if (again instanceof NodeReading.Unreadable(String detail)) {
+      problems.add(node.name() + " is not powered off while its beat is unreadable: " + detail);
+      return new Fenced.NotYet(detail);
+    }
+    // A node that cannot stop a service goes on beating. Only what it reports matters then.
+    boolean outdated =
+        again instanceof NodeReading.Heard(Beat beat, _)
+            && !record.node(node.name()).hasSeen(beat)
+            && Optional.ofNullable(verdict)
+                .flatMap(LivenessVerdict::heard)
+                .filter(old -> old.boot().equals(beat.boot()) && old.groups().equals(beat.groups()))
+                .isEmpty();
+    return outdated ? new Fenced.NotYet("it has sent a new beat") : ports.fence().powerOff(node);
   }
 
   /**

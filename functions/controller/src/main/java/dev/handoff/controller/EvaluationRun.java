@@ -5,7 +5,6 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -16,7 +15,6 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
-import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -128,9 +126,6 @@ final class EvaluationRun {
     hasNewBeat |= readings.values().stream().anyMatch(reading -> isNew(reading, record));
     boolean locatedAll = cloud.locate(record);
     Decision decision = decide(record.withPublicIps(cloud.publicIps()), readings);
-    if (powersOffOnAnOutdatedBeat(decision)) {
-      return overtaken();
-    }
     ClusterRecord next = decision.next().delivered(relay.delivered());
     if (rounds == MAX_ROUNDS - 1 && decision.progressed()) {
       next = Warnings.looped(next, decision.steps().toString(), ports.time().now());
@@ -148,7 +143,7 @@ final class EvaluationRun {
         case Commit.Committed committed -> version = committed.version();
         case Commit.Conflict _ -> {
           cloud.locateAllAgain();
-          return overtaken();
+          return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;
         }
         case Commit.TooLarge tooLarge -> {
           return flush.holdAsTooLarge(found, tooLarge.detail());
@@ -170,33 +165,6 @@ final class EvaluationRun {
     return leavesOutbox(current)
         ? flush.evaluated(current, decision)
         : flush.finish(current, version, decision);
-  }
-
-  /** Returns null if the round may be repeated with a new read. */
-  private @Nullable Outcome overtaken() {
-    return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;
-  }
-
-  /**
-   * A peer falsely reports a node as lost, and this function is paused after its read. The beat
-   * that it has read then looks overdue, although the node has long replaced it. So after a delay,
-   * a node is powered off as unreachable only if another read shows no other beat.
-   */
-  private boolean powersOffOnAnOutdatedBeat(Decision decision) {
-    ClusterSpec spec = decision.next().spec();
-    if (ports.time().nanos() - lastReadAt < spec.beat().interval().toNanos()) {
-      return false;
-    }
-    List<String> lost =
-        decision.powerOffs().stream()
-            .filter(node -> decision.verdicts().get(node) instanceof LivenessVerdict.Silent)
-            .toList();
-    if (lost.isEmpty()) {
-      return false;
-    }
-    ClusterRecord record = decision.next();
-    Map<String, NodeReading> again = Evidence.credible(record, ports.channel().read(spec));
-    return lost.stream().map(again::get).anyMatch(reading -> isNew(reading, record));
   }
 
   /**

@@ -106,6 +106,29 @@ class MeanwhileTest {
   }
 
   @Test
+  void powerOffWaitsWhileTheBeatCannotBeReadAgain() {
+    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    fencing.node("node-a").die();
+    fencing.advance(5);
+    fencing.node("node-b").reportMissed(fencing.node("node-a"), Duration.ofSeconds(5));
+    fencing.node("node-b").beat();
+    Killing first = Killing.atFirst(fencing.ports, "Fence.powerOff", Killing.Moment.BEFORE);
+    assertThrows(
+        Killing.Killed.class,
+        () -> new Evaluation(first.ports()).run(fencing.spec.cluster(), Trigger.BEAT));
+    Addresses failing =
+        new InterferingAddresses(fencing, 1, () -> fencing.channel.throttled("node-a", true));
+
+    new Evaluation(fencing.ports.with(failing)).run(fencing.spec.cluster(), Trigger.SCHEDULE);
+    boolean offMeanwhile = fencing.fence.isOff("node-a");
+    fencing.channel.throttled("node-a", false);
+    fencing.advance(3);
+
+    assertFalse(offMeanwhile);
+    assertTrue(fencing.fence.isOff("node-a"));
+  }
+
+  @Test
   void nodeWithABeatBetweenTwoEmptyReadsIsNotSilent() {
     NodeSpec node = testCluster.spec.node("node-b").orElseThrow();
     testCluster.channel.forget(testCluster.spec, node);
