@@ -70,6 +70,19 @@ public record Beat(
   /** The attribute that is present until every probe has run once, as after a beacon restart. */
   public static final String MEASURING = "#measuring";
 
+  /**
+   * The attribute that is present from the moment a node isolates itself until its contact with the
+   * store has lasted for {@code beat.timeout}. Its value is {@value #CUT_OFF} or {@value
+   * #RECOVERING}. A node's beats may arrive although it gets no reply in time.
+   */
+  public static final String ISOLATED = "#isolated";
+
+  /** The node starts nothing before it has stored a beat without this value. */
+  public static final String CUT_OFF = "cut-off";
+
+  /** The node gets replies in time again. */
+  public static final String RECOVERING = "recovering";
+
   /** The attribute by which a member of a pool reports a {@link Notice}. */
   public static final String NOTICE = "#notice";
 
@@ -195,6 +208,11 @@ public record Beat(
         more,
         missed,
         link);
+  }
+
+  /** Whether the node says that it is {@link #CUT_OFF}. */
+  public boolean saysCutOff() {
+    return CUT_OFF.equals(attributes.get(ISOLATED));
   }
 
   /** Returns the attributes that probes published. */

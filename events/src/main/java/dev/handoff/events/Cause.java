@@ -13,6 +13,9 @@ public sealed interface Cause {
 
   record NodeSilent(String node) implements Cause {}
 
+  /** The owner's beats arrive, but it gets no replies in time, so isolation has stopped it. */
+  record NodeIsolated(String node) implements Cause {}
+
   record NodeLeft(String node) implements Cause {}
 
   record NodeRebooted(String node) implements Cause {}
@@ -113,6 +116,7 @@ public sealed interface Cause {
   default boolean isUnplanned() {
     return switch (this) {
       case NodeSilent _,
+          NodeIsolated _,
           NodeLeft _,
           NodeTerminated _,
           NodeRebooted _,
@@ -143,6 +147,7 @@ public sealed interface Cause {
     return switch (this) {
       case FirstStart c -> "first start";
       case NodeSilent c -> c.node + " is unreachable";
+      case NodeIsolated c -> c.node + " has isolated itself";
       case NodeLeft c -> c.node + " shut down";
       case NodeRebooted c -> c.node + " rebooted";
       case NodeDraining c -> c.notice.describe(c.node);

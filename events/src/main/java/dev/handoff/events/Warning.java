@@ -70,7 +70,7 @@ public record Warning(
       case OWNER_UNREACHABLE -> node + " is unreachable, and no other node can take over " + group;
       case GROUP_DOWN ->
           resource == null
-              ? group + " is still not running"
+              ? group + " is not served"
               : group + " is still blocked, and " + resource + " is left running";
       case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
       case ADDRESS_UNREADABLE -> "the cloud does not show where " + resource + " points";

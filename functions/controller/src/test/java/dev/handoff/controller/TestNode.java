@@ -229,6 +229,13 @@ final class TestNode {
     changed = true;
   }
 
+  /** Stops a group without an order, and obeys none until it is healed. */
+  void standsBy(String group) {
+    progress.put(group, Progress.STANDBY);
+    ignoresOrders = true;
+    changed = true;
+  }
+
   void cannotStop(String group) {
     progress.put(group, Progress.STOP_FAILED);
     changed = true;

@@ -225,7 +225,7 @@ class WarningsTest {
     cluster.after(Duration.ofMinutes(11));
 
     assertTrue(
-        raised().getFirst().matches("web is still not running: .*handoff online node-a.*"),
+        raised().getFirst().matches("web is not served: .*handoff online node-a.*"),
         raised()::toString);
   }
 
@@ -268,6 +268,18 @@ class WarningsTest {
     cluster.after(Duration.ofDays(1));
 
     assertEquals(List.of(), raised());
+  }
+
+  @Test
+  void settledGroupWhoseOwnerDoesNotServeIsAlertedWithinTwoMinutes() {
+    cluster.node("node-a").standsBy("web");
+
+    cluster.schedule();
+    cluster.schedule();
+
+    assertEquals(List.of("web is not served: httpd is stopped on node-a"), raised());
+    assertEquals(
+        "critical", cluster.notifier.delivered().getLast().alert().attributes().get("severity"));
   }
 
   private void takeAddress() {

@@ -315,7 +315,7 @@ public final class BeaconLoop {
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet();
     }
-    status.refresh(orders, isolation.inherited(), peers.missed(), link.report());
+    status.refresh(orders, isolation, peers.missed(), link.report());
     hasUrgentChange = scheduler.isUrgent(status.significance());
     LinkMessage.Mode mode = mode(nowNanos);
     link.mode(mode);

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.events.Beat;
 import dev.handoff.events.Order;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * the node dead and move its groups.
  *
  * <p>A group stopped by isolation stays down until the controller confirms it. This takes an active
- * order, read with a beat sent after isolation triggered,
+ * order, read with a beat sent after contact has returned,
  *
  * <ul>
  *   <li>with a newer epoch, which means a new decision; or
@@ -47,6 +48,12 @@ final class IsolationGuard {
 
   /** Isolation has triggered, and contact has not returned. */
   private boolean isolated;
+
+  /** When the node was last {@link #isolated}. Beats that were sent until then may say so. */
+  private long lastIsolatedNanos = Long.MIN_VALUE;
+
+  /** Isolation has triggered, and contact has not lasted for {@code beat.timeout} since. */
+  private boolean unsteady;
 
   private boolean rebooting;
 
@@ -104,7 +111,9 @@ final class IsolationGuard {
   /** Releases groups confirmed by the orders read with a beat sent at this time. */
   void releaseConfirmed(long sentAtNanos) {
     suspended = false;
-    if (lease.hasPlan() && sentAtNanos >= contactNanos) {
+    // A beat that says "cut off" lets the controller give the groups to another node, so the reply
+    // to that beat must start nothing.
+    if (lease.hasPlan() && sentAtNanos >= contactNanos && sentAtNanos > lastIsolatedNanos) {
       held.entrySet().removeIf(e -> isConfirmed(e.getKey(), e.getValue(), sentAtNanos));
     }
   }
@@ -129,6 +138,25 @@ final class IsolationGuard {
 
   /** Triggers isolation when its time has come, and ends it when contact has returned. */
   void advance(long nowNanos, Outbox out) {
+    followLease(nowNanos, out);
+    if (isolated) {
+      lastIsolatedNanos = nowNanos;
+      unsteady = true;
+      epochs().forEach(held::putIfAbsent);
+    } else if (contactNanos != Nanos.NEVER && nowNanos - contactNanos >= timeoutNanos) {
+      unsteady = false;
+    }
+  }
+
+  /** Returns the value of {@link Beat#ISOLATED}; null: the node has nothing to report. */
+  @Nullable String report() {
+    if (isolated) {
+      return Beat.CUT_OFF;
+    }
+    return unsteady ? Beat.RECOVERING : null;
+  }
+
+  private void followLease(long nowNanos, Outbox out) {
     if (nowNanos < lease.stopAtNanos()) {
       isolated &= contactNanos == Nanos.NEVER;
       spareUnmanaged();

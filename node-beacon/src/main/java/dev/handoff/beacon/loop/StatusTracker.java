@@ -31,9 +31,10 @@ final class StatusTracker {
 
   void refresh(
       AcceptedOrders orders,
-      List<String> inherited,
+      IsolationGuard isolation,
       List<MissedBeat> missed,
       @Nullable LinkReport link) {
+    List<String> inherited = isolation.inherited();
     Status next =
         new Status(
             plans.version(),
@@ -43,7 +44,7 @@ final class StatusTracker {
             inherited.isEmpty()
                 ? registry.resourceReports()
                 : inherited.stream().map(registry::inheritedReport).toList(),
-            attributes(),
+            attributes(isolation),
             missed,
             link);
     if (!next.equals(current)) {
@@ -78,7 +79,7 @@ final class StatusTracker {
     return current.equals(published);
   }
 
-  private Map<String, String> attributes() {
+  private Map<String, String> attributes(IsolationGuard isolation) {
     Map<String, String> attributes = probes.attributes();
     if (probes.lacksAFirstResult()) {
       attributes.put(Beat.MEASURING, "true");
@@ -86,6 +87,10 @@ final class StatusTracker {
     String refusal = plans.refusal();
     if (refusal != null) {
       attributes.put(Beat.REFUSED_PLAN, refusal);
+    }
+    String isolated = isolation.report();
+    if (isolated != null) {
+      attributes.put(Beat.ISOLATED, isolated);
     }
     if (notice != null) {
       attributes.put(Beat.NOTICE, Kebab.of(notice));

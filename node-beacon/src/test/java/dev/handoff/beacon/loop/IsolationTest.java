@@ -3,9 +3,12 @@ package dev.handoff.beacon.loop;
 import static dev.handoff.beacon.Plans.everywhere;
 import static dev.handoff.beacon.Plans.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Isolation;
@@ -287,5 +290,51 @@ class IsolationTest {
         Plans.BEAT,
         new Isolation(Duration.ofSeconds(2), action),
         List.of(Plans.group("front", 3, services)));
+  }
+
+  @Test
+  void repliesThatAreAlwaysLateMakeEveryBeatReportIsolation() {
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    world.storeDelay = Duration.ofMillis(1200);
+    world.run(Duration.ofSeconds(5));
+    world.done.clear();
+
+    world.run(Duration.ofSeconds(30));
+
+    assertTrue(world.beats().stream().allMatch(b -> b.attributes().containsKey(Beat.ISOLATED)));
+  }
+
+  @Test
+  void isolationIsReportedUntilContactHasLastedForATimeout() {
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    world.storeAway = true;
+    world.run(Duration.ofSeconds(3));
+    assertTrue(world.lastBeat().saysCutOff());
+
+    world.storeAway = false;
+    world.run(Duration.ofSeconds(3));
+    assertEquals(Beat.RECOVERING, world.lastBeat().attributes().get(Beat.ISOLATED));
+
+    world.run(Duration.ofSeconds(3));
+    assertNull(world.lastBeat().attributes().get(Beat.ISOLATED));
+  }
+
+  @Test
+  void nothingStartsWhileTheNewestBeatSaysCutOff() {
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    world.storeAway = true;
+    world.run(Duration.ofSeconds(3));
+    world.done.clear();
+    world.onAction =
+        action ->
+            assertFalse(
+                action instanceof Action.Start
+                    && world.beats().stream().allMatch(Beat::saysCutOff));
+    world.order(2, Role.ACTIVE);
+
+    world.storeAway = false;
+    world.run(Duration.ofSeconds(1));
+
+    assertEquals("start db, start web", world.steps());
   }
 }

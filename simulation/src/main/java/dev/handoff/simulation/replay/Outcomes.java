@@ -181,6 +181,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
       case Cause.StartFailed c ->
           occurrence instanceof Occurrence.StartFails o && o.node().equals(c.node());
       case Cause.NodeSilent c -> goes(occurrence, c.node());
+      case Cause.NodeIsolated c -> goes(occurrence, c.node());
       case Cause.NodeLeft c -> goes(occurrence, c.node());
       case Cause.NodeRebooted c ->
           switch (occurrence) {

@@ -27,7 +27,11 @@ final class GroupAlerts {
   static @Nullable AlertContent begun(JournalEntry entry, ClusterEvent.HandoverBegun begun) {
     boolean needsAlert =
         switch (begun.cause()) {
-          case Cause.NodeLeft _, Cause.NodeRebooted _, Cause.NodeTerminated _ -> true;
+          case Cause.NodeLeft _,
+              Cause.NodeIsolated _,
+              Cause.NodeRebooted _,
+              Cause.NodeTerminated _ ->
+              true;
           case Cause.BetterNode better -> better.isUnplanned();
           case Cause.ServiceFailed failed -> failed.failCount() < ResourceReport.FATAL;
           default -> false;
@@ -224,6 +228,9 @@ final class GroupAlerts {
       case Cause.ServiceFailed failed -> cause.describe() + " on " + failed.node();
       case Cause.NodeRebooted rebooted ->
           rebooted.node() + " rebooted and starts nothing without a new order";
+      case Cause.NodeIsolated isolated ->
+          isolated.node()
+              + " gets no replies from the store in time, so isolation has stopped its services";
       case Cause.NodeLeft left -> left.node() + " announced its shutdown";
       case Cause.Drift _ -> "the address was moved outside this cluster's control";
       default -> cause.describe();

@@ -3,6 +3,7 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.Isolated;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
@@ -144,8 +145,14 @@ final class NodeStatusUpdate {
             ? before
             : new LastBeat(beat.boot(), beat.sequence(), now);
     Map<String, Failures> failures = newBoot ? Map.of() : known.failures();
+    Isolated isolated =
+        Isolated.after(newBoot ? null : known.isolated(), beat, record.timingOf(beat.node()));
     NodeRecord next =
-        known.present(presence).withLastBeat(newest).withFailures(failures(failures, beat));
+        known
+            .present(presence)
+            .withLastBeat(newest)
+            .withFailures(failures(failures, beat))
+            .withIsolated(isolated);
     // The only beat of a very short boot may still be on its way. It would look like a reboot.
     String former = beat.attributes().get(Beat.FORMER_BOOT);
     return newBoot && former != null && !former.equals(beat.boot())

@@ -127,6 +127,9 @@ final class TargetSelection {
     if (record.node(node).standby()) {
       return Optional.of(new Cause.NodeStandby(node));
     }
+    if (record.node(node).staysIsolated() && !group.controlledServices().isEmpty()) {
+      return Optional.of(new Cause.NodeIsolated(node));
+    }
     return demanded(record, group, node)
         .or(() -> failed(record, group, node))
         .or(() ->

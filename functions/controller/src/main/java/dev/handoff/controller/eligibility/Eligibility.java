@@ -52,6 +52,11 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     if (problem != null && !group.services().isEmpty() && !needsNoStartOrder()) {
       found.add(new Obstacle(Kind.NO_PLAN, "it refuses the spec: " + problem));
     }
+    if (isStoppedByIsolation()) {
+      found.add(
+          new Obstacle(
+              Kind.NOT_READY, "it gets no replies from the store in time, so isolation stops it"));
+    }
     // What is wrong on the owner becomes a failure, and the fail-count decides.
     if (!node().equals(assignment().owner())) {
       group.services().forEach(service -> notReady(service).ifPresent(found::add));
@@ -108,6 +113,15 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         && (ignoring == service.monitors().size()
             || failures(service).count() == 0
             || beat.group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent());
+  }
+
+  /** A node that has just got a new start order may serve before its contact has proved steady. */
+  private boolean isStoppedByIsolation() {
+    return record.node(node()).staysIsolated()
+        && !group.controlledServices().isEmpty()
+        && beat.group(group.name())
+            .filter(g -> g.progress() == Progress.ACTIVE || g.progress() == Progress.STARTING)
+            .isEmpty();
   }
 
   private Optional<Obstacle> failure(Service service) {

@@ -270,6 +270,13 @@ public final class Holders {
       }
       return report.hasStopped() ? STOPPED : STOPPING;
     }
+    // A node whose reads of the store are refused never reports a later epoch. But it starts
+    // nothing before it has stored another beat, and it reads its orders after that.
+    if (report.beat().saysCutOff()
+        && c.record().node(report.beat().node()).staysIsolated()
+        && report.hasStopped()) {
+      return STOPPED;
+    }
     // A node that has given the group up stays down under its start order, so the failover need not
     // wait for another beat. But a partial order may leave out the failed service, and then the
     // node starts the rest. So does a node that reads a plan which has it keep trying.

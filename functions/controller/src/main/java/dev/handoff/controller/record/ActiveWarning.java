@@ -12,9 +12,29 @@ import org.jspecify.annotations.Nullable;
  * @param raised when it was last alerted; null: not yet
  * @param occurrences the most recent times that it happened, for a condition that is a series of
  *     events
+ * @param announced true: another alert has reported it since then, so it is raised later; else null
  */
 public record ActiveWarning(
-    Warning warning, Instant since, @Nullable Instant raised, List<Instant> occurrences) {
+    Warning warning,
+    Instant since,
+    @Nullable Instant raised,
+    List<Instant> occurrences,
+    @Nullable Boolean announced) {
+
+  /** Creates a warning that no other alert has announced. */
+  public ActiveWarning(
+      Warning warning, Instant since, @Nullable Instant raised, List<Instant> occurrences) {
+    this(warning, since, raised, occurrences, null);
+  }
+
+  public boolean isAnnounced() {
+    return Boolean.TRUE.equals(announced);
+  }
+
+  public ActiveWarning asAnnounced() {
+    return new ActiveWarning(warning, since, raised, occurrences, true);
+  }
+
   public ActiveWarning {
     occurrences = List.copyOf(occurrences);
   }

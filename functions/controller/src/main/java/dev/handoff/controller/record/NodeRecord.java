@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     #MAX_ENDED_BOOTS}. An ended boot never returns
  * @param probes the last journaled values of probes, by name
  * @param formerPlans null: the node has confirmed the current spec
+ * @param isolated null: its last beat reports no isolation
  */
 public record NodeRecord(
     Presence presence,
@@ -33,7 +34,8 @@ public record NodeRecord(
     Map<String, Failures> failures,
     List<String> endedBoots,
     Map<String, String> probes,
-    @Nullable FormerPlans formerPlans) {
+    @Nullable FormerPlans formerPlans,
+    @Nullable Isolated isolated) {
 
   /** A beat is assumed to be at most two reboots late. */
   public static final int MAX_ENDED_BOOTS = 2;
@@ -53,7 +55,7 @@ public record NodeRecord(
       boolean standby,
       @Nullable LastBeat lastBeat,
       Map<String, Failures> failures) {
-    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null);
+    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null, null);
   }
 
   public Failures failures(String resource) {
@@ -78,7 +80,8 @@ public record NodeRecord(
   }
 
   public NodeRecord present(Presence now) {
-    return new NodeRecord(now, standby, lastBeat, failures, endedBoots, probes, formerPlans);
+    return new NodeRecord(
+        now, standby, lastBeat, failures, endedBoots, probes, formerPlans, isolated);
   }
 
   /**
@@ -87,7 +90,7 @@ public record NodeRecord(
    */
   public NodeRecord withLastBeat(@Nullable LastBeat newest) {
     return new NodeRecord(
-        presence, standby, newest, failures, endedBy(newest), probes, formerPlans);
+        presence, standby, newest, failures, endedBy(newest), probes, formerPlans, isolated);
   }
 
   private List<String> endedBy(@Nullable LastBeat newest) {
@@ -111,15 +114,28 @@ public record NodeRecord(
             .distinct()
             .limit(MAX_ENDED_BOOTS)
             .toList();
-    return new NodeRecord(presence, standby, lastBeat, failures, ended, probes, formerPlans);
+    return new NodeRecord(
+        presence, standby, lastBeat, failures, ended, probes, formerPlans, isolated);
   }
 
   public NodeRecord withProbes(Map<String, String> values) {
-    return new NodeRecord(presence, standby, lastBeat, failures, endedBoots, values, formerPlans);
+    return new NodeRecord(
+        presence, standby, lastBeat, failures, endedBoots, values, formerPlans, isolated);
   }
 
   public NodeRecord withFormerPlans(@Nullable FormerPlans plans) {
-    return new NodeRecord(presence, standby, lastBeat, failures, endedBoots, probes, plans);
+    return new NodeRecord(
+        presence, standby, lastBeat, failures, endedBoots, probes, plans, isolated);
+  }
+
+  public NodeRecord withIsolated(@Nullable Isolated newer) {
+    return new NodeRecord(
+        presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, newer);
+  }
+
+  /** Whether its beats arrive, but isolation keeps it from running an exclusive service. */
+  public boolean staysIsolated() {
+    return isolated != null && isolated.lasts();
   }
 
   /** Whether the node may run a service that the spec has dropped from its group. */
@@ -128,11 +144,13 @@ public record NodeRecord(
   }
 
   public NodeRecord withStandby(boolean wanted) {
-    return new NodeRecord(presence, wanted, lastBeat, failures, endedBoots, probes, formerPlans);
+    return new NodeRecord(
+        presence, wanted, lastBeat, failures, endedBoots, probes, formerPlans, isolated);
   }
 
   public NodeRecord withFailures(Map<String, Failures> newer) {
-    return new NodeRecord(presence, standby, lastBeat, newer, endedBoots, probes, formerPlans);
+    return new NodeRecord(
+        presence, standby, lastBeat, newer, endedBoots, probes, formerPlans, isolated);
   }
 
   /**

@@ -36,6 +36,10 @@ record NodeService(
           : ServiceStatus.unknown(node(), "the beacon of " + node() + " has shut down")
               .from(beat.sent());
     }
+    if (beat.saysCutOff() && isolates() && has(Progress.STANDBY) && isOrderedToRun()) {
+      return ServiceStatus.notServed(
+          node(), node() + " gets no replies from the store in time, so isolation has stopped it");
+    }
     String witness = isLinked() ? peers.failsafeWitness(node()).orElse(null) : null;
     if (witness != null && reported.isServed()) {
       // A peer learns of a failed group, but not of the state of each service.

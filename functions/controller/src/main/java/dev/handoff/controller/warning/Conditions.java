@@ -1,6 +1,7 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
@@ -14,6 +15,7 @@ import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
@@ -59,6 +61,7 @@ public final class Conditions {
     record.spec().groups().forEach(conditions::ofGroup);
     if (!record.maintenance()) {
       record.spec().groups().forEach(group -> conditions.ofLastNode(group, verdicts, now));
+      record.spec().groups().forEach(group -> conditions.ofSettled(group, verdicts));
     }
     record.spec().groups().forEach(group -> conditions.ofAddresses(group, places));
     verdicts.values().stream()
@@ -220,6 +223,42 @@ public final class Conditions {
         found.add(new Warning(Kind.FAILS_EVERYWHERE, group.name(), name, null, detail));
       }
     }
+  }
+
+  /** The record says where a group should run. Only the owner's report says that it does. */
+  private void ofSettled(GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    Assignment assignment = record.group(group.name());
+    LivenessVerdict owner = assignment.owner() == null ? null : verdicts.get(assignment.owner());
+    Beat beat = owner == null ? null : owner.heard().orElse(null);
+    boolean known =
+        found.stream()
+            .anyMatch(w ->
+                group.name().equals(w.group())
+                    && (w.kind() == Kind.GROUP_DOWN || w.kind() == Kind.FAILS_EVERYWHERE));
+    if (beat == null
+        || known
+        || assignment.phase().handoverUnderWay() != null
+        || new ReportedState(beat, group).progress() == Progress.ACTIVE) {
+      return;
+    }
+    group.with(RequiredResources.of(group)).services().stream()
+        .map(Service::name)
+        .filter(name -> !assignment.inactive().contains(name))
+        .filter(name -> group.options(name).managed())
+        .flatMap(name -> beat.resource(name).stream())
+        .filter(report -> report.state() != State.RUNNING && report.state() != State.UNKNOWN)
+        .findFirst()
+        .ifPresent(report ->
+            found.add(
+                new Warning(Kind.GROUP_DOWN, group.name(), null, null, whyDown(beat, report))));
+  }
+
+  private static String whyDown(Beat beat, ResourceReport report) {
+    String state = report.resource() + " is " + Kebab.of(report.state()) + " on " + beat.node();
+    if (beat.attributes().containsKey(Beat.ISOLATED)) {
+      return state + ", which has isolated itself";
+    }
+    return report.detail() == null ? state : state + ": " + report.detail();
   }
 
   /** A resource that the spec stops also stops those after it. */

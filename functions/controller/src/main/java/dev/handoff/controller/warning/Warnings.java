@@ -7,7 +7,6 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
-import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,19 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Raises a warning when its condition has lasted, repeats it daily, and clears it at the end. */
 public final class Warnings {
 
-  private static final Duration REMINDER = Duration.ofDays(1);
-
   /**
    * An address is contested after so many drifts, each within {@link Incident#QUIET} of the last.
    */
-  private static final int CONTESTED_AFTER = 3;
+  static final int CONTESTED_AFTER = 3;
 
   /** The record has to stay small. Beyond this, only groups that are down are added. */
   private static final int MAX_ACTIVE = 30;
@@ -56,6 +52,11 @@ public final class Warnings {
         tracked.putIfAbsent(key, new ActiveWarning(warning, now, null, List.of())));
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
+    Patience patience = new Patience(record, verdicts, now);
+    tracked.replaceAll((_, active) ->
+        active.raised() == null && patience.isAnnounced(active.warning())
+            ? active.asAnnounced()
+            : active);
     for (ActiveWarning active : tracked.values()) {
       if (kept.size() >= MAX_ACTIVE
           && active.raised() == null
@@ -66,7 +67,7 @@ public final class Warnings {
           active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
       Warning warning = recent ? active.warning() : current.get(active.warning().key());
       String node = active.warning().node();
-      if (warning != null && isDue(active, record.spec(), now)) {
+      if (warning != null && patience.isOver(active)) {
         next =
             next.withEvent(
                 now,
@@ -137,36 +138,5 @@ public final class Warnings {
     return before.isPresent()
         ? next
         : next.withEvent(now, new ClusterEvent.WarningRaised(warning, Duration.ZERO));
-  }
-
-  private static boolean isDue(ActiveWarning active, ClusterSpec spec, Instant now) {
-    if (active.raised() != null) {
-      return !now.isBefore(active.raised().plus(REMINDER));
-    }
-    // A restart may take this long, and is no reason for an alert.
-    Duration restart =
-        Optional.ofNullable(active.warning().group())
-            .flatMap(spec::group)
-            .map(group -> group.stopTime().plus(group.startTime()))
-            .orElse(Duration.ZERO);
-    Predicate<Duration> lasted = time -> !now.isBefore(active.since().plus(time));
-    return switch (active.warning().kind()) {
-      case FAILURE_NOT_HANDLED,
-          FAILS_EVERYWHERE,
-          OWNER_UNREACHABLE,
-          MAINTENANCE_ENDING,
-          FAILSAFE,
-          DECISION_LOOP ->
-          true;
-      case ADDRESS_UNREADABLE, MOVE_REFUSED -> lasted.test(Duration.ofSeconds(90));
-      // Terraform may take a tag away and put it back, so two dry runs have to agree.
-      case FAILOVER_DENIED -> lasted.test(Duration.ofSeconds(30));
-      case LINK_DOWN -> lasted.test(Duration.ofMinutes(5));
-      case ADDRESS_CONTESTED -> active.occurrences().size() >= CONTESTED_AFTER;
-      case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START -> lasted.test(restart.plusSeconds(30));
-      case GROUP_DOWN -> lasted.test(restart.plusMinutes(10));
-      case MAINTENANCE -> lasted.test(Duration.ofHours(2));
-      case STANDBY, BAN -> lasted.test(REMINDER);
-    };
   }
 }

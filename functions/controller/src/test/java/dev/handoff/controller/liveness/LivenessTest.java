@@ -476,7 +476,9 @@ class LivenessTest {
     ClusterRecord record =
         new ClusterRecord(
             Samples.spec("c", 2),
-            Map.of("n1", new NodeRecord(presence, false, known, Map.of(), ended, Map.of(), null)),
+            Map.of(
+                "n1",
+                new NodeRecord(presence, false, known, Map.of(), ended, Map.of(), null, null)),
             Map.of(),
             List.of(),
             false,

@@ -1,0 +1,114 @@
+package dev.handoff.controller.warning;
+
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.Hold;
+import dev.handoff.events.Warning;
+import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.spec.Fencing;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Says how long a condition must last before it is alerted; docs/reference/alerts.md lists it. */
+record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+
+  private static final Duration REMINDER = Duration.ofDays(1);
+
+  /**
+   * Just under the schedule's minute. One run of the schedule sees a condition and the next one
+   * alerts it, so a person knows within two minutes.
+   */
+  private static final Duration ONE_SCHEDULE = Duration.ofSeconds(50);
+
+  /** Whether an alert is due: the first one, or the daily reminder. */
+  boolean isOver(ActiveWarning active) {
+    if (active.raised() != null) {
+      return !now.isBefore(active.raised().plus(REMINDER));
+    }
+    Warning warning = active.warning();
+    // A restart may take this long, and is no reason for an alert.
+    Duration restart =
+        Optional.ofNullable(warning.group())
+            .flatMap(record.spec()::group)
+            .map(group -> group.stopTime().plus(group.startTime()))
+            .orElse(Duration.ZERO);
+    Predicate<Duration> lasted = time -> !now.isBefore(active.since().plus(time));
+    return switch (warning.kind()) {
+      case FAILURE_NOT_HANDLED,
+          FAILS_EVERYWHERE,
+          OWNER_UNREACHABLE,
+          MAINTENANCE_ENDING,
+          FAILSAFE,
+          DECISION_LOOP ->
+          true;
+      case ADDRESS_UNREADABLE, MOVE_REFUSED -> lasted.test(Duration.ofSeconds(90));
+      // Terraform may take a tag away and put it back, so two dry runs have to agree.
+      case FAILOVER_DENIED -> lasted.test(Duration.ofSeconds(30));
+      case LINK_DOWN -> lasted.test(Duration.ofMinutes(5));
+      case ADDRESS_CONTESTED -> active.occurrences().size() >= Warnings.CONTESTED_AFTER;
+      case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START -> lasted.test(restart.plusSeconds(30));
+      case GROUP_DOWN ->
+          lasted.test(
+              active.isAnnounced()
+                  ? restart.plusMinutes(10)
+                  : ofOutage(Objects.requireNonNull(warning.group()), restart));
+      case MAINTENANCE -> lasted.test(Duration.ofHours(2));
+      case STANDBY, BAN -> lasted.test(REMINDER);
+    };
+  }
+
+  /** An outage is alerted quickly, unless its timeouts are still running. */
+  private Duration ofOutage(String group, Duration restart) {
+
+    Phase phase = record.group(group).phase();
+    if (phase instanceof Phase.Releasing && record.spec().fence() != Fencing.NONE) {
+      return ONE_SCHEDULE.multipliedBy(2); // The hold that comes first says more.
+    }
+    if (phase instanceof Phase.Waiting waiting) {
+      return record
+              .spec()
+              .groupOf(waiting.first())
+              .filter(first -> isStartingOrStopping(first.name()))
+              .isPresent()
+          ? restart.plusMinutes(10)
+          : ONE_SCHEDULE;
+    }
+    return isStartingOrStopping(group) ? restart.plus(ONE_SCHEDULE) : ONE_SCHEDULE;
+  }
+
+  /** Whether a critical alert has said that the group is down, or it has never been started. */
+  boolean isAnnounced(Warning warning) {
+    String group = warning.group();
+    if (warning.kind() != Kind.GROUP_DOWN || group == null) {
+      return false;
+    }
+    Assignment assignment = record.group(group);
+    Hold hold = assignment.hold();
+    return switch (assignment.phase()) {
+          case Phase.Stopped _, Phase.PartiallyActive _ -> true;
+          case Phase.Moving moving -> moving.refusal() != null;
+          case Phase.Releasing _, Phase.Waiting _, Phase.Starting _, Phase.Settled _ -> false;
+        }
+        || (hold != null && !(hold instanceof Hold.MoveLimitReached))
+        || record.warnings().stream()
+            .filter(other -> other.raised() != null && group.equals(other.warning().group()))
+            .map(other -> other.warning().kind())
+            .anyMatch(kind -> kind == Kind.FAILS_EVERYWHERE || kind == Kind.OWNER_UNREACHABLE);
+  }
+
+  private boolean isStartingOrStopping(String group) {
+    return verdicts.values().stream()
+        .flatMap(verdict -> verdict.heard().flatMap(beat -> beat.group(group)).stream())
+        .map(GroupReport::progress)
+        .anyMatch(progress ->
+            progress == GroupReport.Progress.STARTING || progress == GroupReport.Progress.STOPPING);
+  }
+}

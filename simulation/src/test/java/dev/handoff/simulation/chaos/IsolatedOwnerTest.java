@@ -1,0 +1,81 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent.GroupStopped;
+import dev.handoff.events.ClusterEvent.OwnerChanged;
+import dev.handoff.simulation.fault.FaultKind;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** An owner whose beats arrive, but that gets no replies, so that isolation stops it. */
+class IsolatedOwnerTest extends ScriptedCluster {
+
+  private static final String SPEC =
+      """
+      cluster: c
+      alerts: {topic: "arn:aws:sns:eu-west-1:123456789012:alerts"}
+      beat: {interval: 2s, timeout: 10s}
+      isolation: {after: 4s, do: stop}
+      nodes:
+        a: {instance: i-0a, interface: eni-0a}
+        b: {instance: i-0b, interface: eni-0b}
+      groups:
+        web:
+          resources:
+            eip: {type: elastic-ip, allocation: eipalloc-0c}
+            httpd: {type: systemd, unit: httpd, stop-timeout: 3s}
+      """;
+
+  @Test
+  void anOwnerThatGetsNoRepliesIsReplacedWithinHalfAMinute() {
+    start(SPEC);
+
+    begin("a", FaultKind.REPLIES_LOST);
+    pass(Duration.ofSeconds(30));
+
+    assertTrue(isServed());
+    assertEquals(new Cause.NodeIsolated("a"), events(OwnerChanged.class).getLast().cause());
+  }
+
+  @Test
+  void aPreferredNodeGetsItsGroupBackOnlyWhenItGetsRepliesAgain() {
+    start(SPEC + "constraints: [{type: location, group: web, node: a, score: INFINITY}]");
+
+    Runnable end = fault("a", FaultKind.REPLIES_LOST);
+    assertEquals(List.of("b"), running("httpd"));
+    end.run();
+    pass(Duration.ofMinutes(10));
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void anOutageOfTheStoreMovesNothing() {
+    start(SPEC);
+
+    Runnable first = begin("a", FaultKind.CUT);
+    fault("b", FaultKind.CUT).run();
+    first.run();
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(1, record().group("web").epoch());
+  }
+
+  @Test
+  void ifNoNodeGetsRepliesTheGroupIsReportedAsStoppedAndComesBack() {
+    start(SPEC);
+
+    Runnable first = begin("a", FaultKind.REPLIES_LOST);
+    Runnable second = fault("b", FaultKind.REPLIES_LOST);
+    assertTrue(
+        events(GroupStopped.class).getLast().reasons().toString().contains("gets no replies"));
+    first.run();
+    second.run();
+
+    assertEquals(1, running("httpd").size());
+  }
+}
