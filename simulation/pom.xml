@@ -48,6 +48,13 @@
           <artifactId>test-support</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <!-- The contract of the beacon's transports. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>node-beacon</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
     <profile>

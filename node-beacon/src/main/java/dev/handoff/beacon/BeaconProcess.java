@@ -198,7 +198,7 @@ public final class BeaconProcess {
     switch (action) {
       case Action.Publish a -> Background.run(() -> store.publish(a));
       case Action.ReadPeers a -> Background.run(() -> store.readPeers(a));
-      case Action.FetchPlan a -> Background.run(() -> plans.fetch(a));
+      case Action.FetchPlan _ -> Background.run(plans::fetch);
       case Action.PollOrders a -> Background.run(() -> store.pollOrders(a));
       case Action.ConfigureLink a -> link.configure(a);
       case Action.SendToPeer a -> link.send(a);

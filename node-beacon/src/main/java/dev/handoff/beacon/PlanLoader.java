@@ -2,17 +2,14 @@ package dev.handoff.beacon;
 
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.StateDirectory;
-import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.FloatingAddresses;
-import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.config.PlanChecks;
 import dev.handoff.events.Plan;
-import dev.handoff.events.text.PlainText;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +17,6 @@ import org.slf4j.Logger;
 
 /** Fetches, checks and saves plans, and registers their units with systemd. */
 final class PlanLoader {
-
-  /** The reason is sent in heartbeats, which should stay small. */
-  private static final int MAX_REASON_LENGTH = 200;
 
   private final Transport transport;
   private final StateDirectory state;
@@ -43,7 +37,7 @@ final class PlanLoader {
   /** Posts the copy of the plan beside the lease, or else that of the disk, if it is valid. */
   void loadSaved(Optional<Plan> copy) throws IOException {
     (copy.isPresent() ? copy : state.plan())
-        .filter(plan -> planError(plan) == null)
+        .filter(plan -> PlanChecks.problems(plan).isEmpty())
         .ifPresent(this::arrived);
   }
 
@@ -52,26 +46,13 @@ final class PlanLoader {
   }
 
   /** Blocks until the store answers. */
-  void fetch(Action.FetchPlan action) {
-    try {
-      Plan plan = transport.plan(action.version());
-      String planError = planError(plan);
-      if (planError == null) {
-        arrived(plan);
-      } else {
-        events.accept(new Event.PlanRefused(plan.version(), planError));
-      }
-    } catch (StoreUnavailableException e) {
-      events.accept(new Event.PlanUnavailable(String.valueOf(e.getMessage())));
+  void fetch() {
+    Event result = StoredPlan.fetch(transport);
+    if (result instanceof Event.PlanArrived(Plan plan)) {
+      arrived(plan);
+    } else {
+      events.accept(result);
     }
-  }
-
-  /** Returns why a plan from any store is invalid, or null if it is valid. */
-  private static @Nullable String planError(Plan plan) {
-    List<String> problems = PlanChecks.problems(plan);
-    return problems.isEmpty()
-        ? null
-        : PlainText.line(String.join("; ", problems), MAX_REASON_LENGTH);
   }
 
   private void arrived(Plan plan) {

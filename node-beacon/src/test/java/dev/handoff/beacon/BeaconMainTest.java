@@ -9,6 +9,7 @@ import dev.handoff.beacon.metrics.Exposed;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
 import dev.handoff.testing.Slow;
@@ -199,6 +200,18 @@ class BeaconMainTest {
     assertTrue(
         beat.attributes().toString().contains("cannot be '../../escaped'"), () -> Json.write(beat));
     assertTrue(ProcessHandle.of(servicePid()).orElseThrow().isAlive());
+  }
+
+  @Test
+  void reportsAPlanThatItCannotParse() throws Exception {
+    Plan plan = Plans.of("1", Plans.process("httpd", List.of("sleep", "1000")));
+    cloud.plan(plan, Json.write(plan).replace("supervised", "container"));
+    beacon();
+
+    cloud.order("boot-1", 1, Role.STANDBY);
+
+    Beat beat = cloud.await("refusal", b -> b.attributes().containsKey(Beat.REFUSED_PLAN));
+    assertTrue(beat.attributes().toString().contains("container"), () -> Json.write(beat));
   }
 
   @Test

@@ -34,6 +34,8 @@ public final class FakeCloud implements AutoCloseable {
   private final HttpServer server;
   private final List<Beat> beats = new ArrayList<>();
   private @Nullable Plan plan;
+  private String planJson = "";
+  private PeerBeat peer = new PeerBeat("web/b", "boot-b", 7);
   private @Nullable Orders orders;
   private long revision;
   private boolean refusing;
@@ -52,7 +54,18 @@ public final class FakeCloud implements AutoCloseable {
   }
 
   public synchronized void plan(Plan newer) {
+    plan(newer, Json.write(newer));
+  }
+
+  /** Sets the plan, but serves this text for it. */
+  public synchronized void plan(Plan newer, String json) {
     plan = newer;
+    planJson = json;
+  }
+
+  /** Sets the beat of the only peer that has one. */
+  public synchronized void peer(PeerBeat beat) {
+    peer = beat;
   }
 
   /** Gives the same role to every group of the plan. */
@@ -138,9 +151,9 @@ public final class FakeCloud implements AutoCloseable {
     } else if (path.equals("/orders")) {
       reply(exchange, 200, orders == null ? "[]" : "[" + Json.write(orders) + "]");
     } else if (path.equals("/peers")) {
-      reply(exchange, 200, Json.write(List.of(new PeerBeat("web/b", "boot-b", 7))));
+      reply(exchange, 200, Json.write(List.of(peer)));
     } else if (path.equals("/plans/web/a") && plan != null) {
-      reply(exchange, 200, Json.write(plan));
+      reply(exchange, 200, planJson);
     } else {
       reply(exchange, 404, "nothing at " + path);
     }

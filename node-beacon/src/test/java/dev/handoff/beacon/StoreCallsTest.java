@@ -9,6 +9,7 @@ import dev.handoff.beacon.loop.Identity;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.loop.Status;
 import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
@@ -122,7 +123,7 @@ class StoreCallsTest {
     }
 
     @Override
-    public Plan plan(String version) throws StoreUnavailableException {
+    public StoredPlan plan() throws StoreUnavailableException {
       throw new StoreUnavailableException("there is none");
     }
   }

@@ -10,6 +10,7 @@ import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.config.SpecReader;
@@ -120,7 +121,7 @@ class NodeCredentialsTest {
         Optional.of(new Reply.Acknowledged(ORDERS, List.of(new PeerBeat(other, "boot", 1)))),
         beacon.exchange(beat(), peers));
     assertEquals(List.of(new PeerBeat(other, "boot", 1)), beacon.peers(peers));
-    assertEquals(plan, beacon.plan("v1"));
+    assertEquals(StoredPlan.of(plan), beacon.plan());
     var reading = assertInstanceOf(NodeReading.Heard.class, channel.read(spec).get("a"));
     assertEquals(ORDERS, reading.orders());
   }
@@ -162,7 +163,7 @@ class NodeCredentialsTest {
     }
 
     assertEquals(new Reply.Acknowledged(ORDERS), beacon.publish(beat()));
-    assertEquals(plan, beacon.plan("v1"));
+    assertEquals(StoredPlan.of(plan), beacon.plan());
     Orders newer = new Orders("boot", 4, "v1", List.of());
     assertEquals(new NodeChannel.Sent.Done(), channel.send(spec, node, newer));
     assertEquals(new Reply.Acknowledged(newer), beacon.publish(beat()));

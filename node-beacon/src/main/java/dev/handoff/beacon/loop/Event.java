@@ -24,7 +24,7 @@ public sealed interface Event {
   record PlanUnavailable(String detail) implements Event {}
 
   /**
-   * The stored plan is invalid. The current plan stays in force.
+   * The stored plan is invalid, or cannot be parsed. The current plan stays in force.
    *
    * @param why one human-readable line
    */

@@ -98,8 +98,8 @@ final class PlanKeeper {
   }
 
   /**
-   * Handles an invalid plan and keeps the current one. If the orders have named a newer plan
-   * meanwhile, that is fetched soon.
+   * Handles a plan that is invalid or unreadable, and keeps the current one. If the orders have
+   * named a newer plan meanwhile, that is fetched soon.
    */
   void refused(String version, String why, long nowNanos, Outbox out) {
     ended(nowNanos);
@@ -111,7 +111,7 @@ final class PlanKeeper {
     refusal = why;
   }
 
-  /** Handles a plan that could not be fetched or parsed. */
+  /** Handles a plan that could not be fetched. */
   void unavailable(String why, long nowNanos, Outbox out) {
     ended(nowNanos);
     log("the plan could not be fetched: " + why, out);

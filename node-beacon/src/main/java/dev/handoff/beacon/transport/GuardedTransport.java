@@ -55,8 +55,8 @@ public final class GuardedTransport implements Transport {
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailableException {
-    return guarded(() -> transport.plan(version));
+  public StoredPlan plan() throws StoreUnavailableException {
+    return guarded(transport::plan);
   }
 
   /** A broken class or library throws a linkage error on first use. */

@@ -77,20 +77,28 @@ public final class HttpTransport implements Transport {
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailableException {
+  public StoredPlan plan() throws StoreUnavailableException {
     String path = "/plans/" + URLEncoder.encode(key, StandardCharsets.UTF_8);
-    return read("GET", path, "", Plan.class);
+    return new StoredPlan(text("GET", path, ""));
   }
 
   private <T> T read(String method, String path, String body, Class<T> type)
       throws StoreUnavailableException {
     try {
+      return Json.read(text(method, path, body), type);
+    } catch (MalformedMessageException e) {
+      throw new StoreUnavailableException(method + " " + base + path + ": " + e, e);
+    }
+  }
+
+  private String text(String method, String path, String body) throws StoreUnavailableException {
+    try {
       Response answer = call(method, path, body);
       if (!answer.isOk()) {
         throw new StoreUnavailableException(refusal(path, answer));
       }
-      return Json.read(answer.body(), type);
-    } catch (IOException | MalformedMessageException e) {
+      return answer.body();
+    } catch (IOException e) {
       throw new StoreUnavailableException(method + " " + base + path + ": " + e, e);
     }
   }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The store that receives beats. Calls block, have a timeout, and may run concurrently. */
+/**
+ * The store that receives beats. Calls block, have a timeout, and may run concurrently. Every
+ * implementation, the simulated one included, passes {@code TransportContract}.
+ */
 public interface Transport {
 
   /** Replaces this node's beat, then reads its orders. */
@@ -41,12 +44,11 @@ public interface Transport {
   @Nullable Orders orders() throws StoreUnavailableException;
 
   /**
-   * Reads this node's plan.
+   * Reads this node's plan without parsing it. It may be another one than the orders name.
    *
-   * @param version the one that is wanted; another one may come back, if the store holds that
-   * @throws StoreUnavailableException if there is none, or none can be read
+   * @throws StoreUnavailableException if there is none, or the store does not answer
    */
-  Plan plan(String version) throws StoreUnavailableException;
+  StoredPlan plan() throws StoreUnavailableException;
 
   /** Result of publishing a beat. */
   sealed interface Reply {

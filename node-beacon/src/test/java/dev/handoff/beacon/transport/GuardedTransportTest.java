@@ -36,7 +36,7 @@ final class GuardedTransportTest {
 
   @Test
   void internalErrorMakesPlanUnavailable() {
-    assertThrows(StoreUnavailableException.class, () -> guarded.plan("1"));
+    assertThrows(StoreUnavailableException.class, guarded::plan);
   }
 
   @Test
@@ -64,7 +64,7 @@ final class GuardedTransportTest {
     }
 
     @Override
-    public Plan plan(String version) {
+    public StoredPlan plan() {
       throw fault;
     }
   }

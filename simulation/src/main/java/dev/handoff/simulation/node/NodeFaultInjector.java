@@ -63,7 +63,7 @@ public final class NodeFaultInjector {
       case GARBLED_BEAT -> garble();
       case EXTREME_BEAT -> writeExtremeBeat(fault);
       case FALSE_REPORT -> accusePeers();
-      case PLAN_REFUSED -> machine.link().refusals++;
+      case PLAN_REFUSED -> machine.link().transport().newerPlans++;
       case PARTITION -> {
         machine.uplink().cut++;
         machine.network().fault(fault.kind(), 1);
@@ -112,7 +112,7 @@ public final class NodeFaultInjector {
       case SLOW_CALLS -> machine.uplink().slowCallsNanos.removeLast();
       case GATEWAY_LOST -> machine.host().gatewaysLost--;
       case PROBE_BLIND -> machine.host().probesBlind--;
-      case PLAN_REFUSED -> machine.link().refusals--;
+      case PLAN_REFUSED -> machine.link().transport().newerPlans--;
       case NODE_REBOOT, GARBLED_BEAT, EXTREME_BEAT, FALSE_REPORT -> {}
       default -> service(fault, -1);
     }

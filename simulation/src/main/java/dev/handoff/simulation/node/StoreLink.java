@@ -3,6 +3,8 @@ package dev.handoff.simulation.node;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -12,10 +14,7 @@ import dev.handoff.simulation.port.Mailbox;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** How a machine's beacon reaches store and function, as the transports of the beacon do. */
 final class StoreLink {
@@ -29,8 +28,7 @@ final class StoreLink {
   private final Uplink uplink;
   private final Mailbox mailbox;
   private final Machine.Controller controller;
-  private final SeededRandom random;
-  private final Map<String, PeerBeat> seen = new HashMap<>();
+  private final SimulatedTransport transport;
 
   /** When the store last accepted a beat, and when this machine last called the function. */
   private long acceptedAtNanos;
@@ -44,11 +42,12 @@ final class StoreLink {
     this.uplink = machine.uplink();
     this.mailbox = cloud.mailbox(machine.key());
     this.controller = controller;
-    this.random = random;
+    this.transport = new SimulatedTransport(mailbox, cloud::mailbox, uplink, random);
   }
 
-  /** How many active faults make the beacon refuse plans. */
-  int refusals;
+  SimulatedTransport transport() {
+    return transport;
+  }
 
   /** The newest beacon that has found orders. */
   private long orderedBeacon = -1;
@@ -79,7 +78,8 @@ final class StoreLink {
             return;
           }
 
-          mailbox.put(beat);
+          // The orders are read in a second call, which takes its own time.
+          transport.publish(beat);
           machine.truth().arrived(beat.boot(), sequence, beat.leaving(), queue.nowNanos());
           acceptedAtNanos = queue.nowNanos();
           if (cloud.provider() != Provider.OCI && beat.urgent()) {
@@ -159,44 +159,34 @@ final class StoreLink {
   }
 
   void readPeers(Action.ReadPeers action) {
-    if (!uplink.showsPeers()) {
-      if (uplink.noticesLoss()) {
-        answer(
-            machine.beacon(), new Event.PeersUnreadable(action.reading(), "simulated: no route"));
-      }
-      return;
+    try {
+      List<PeerBeat> beats = transport.peers(action.peers());
+      answer(machine.beacon(), new Event.PeersRead(action.reading(), beats));
+    } catch (StoreUnavailableException e) {
+      fail(new Event.PeersUnreadable(action.reading(), String.valueOf(e.getMessage())));
     }
-    List<PeerBeat> beats = new ArrayList<>();
-    for (Plan.Peer peer : action.peers()) {
-      PeerBeat newest = cloud.mailbox(peer.key()).peerBeat(peer.key());
-      PeerBeat before = seen.get(peer.key());
-      // A cursor that lags behind shows what it showed before.
-      PeerBeat beat = uplink.peersLate > 0 && random.chance(0.7) ? before : newest;
-      if (beat != null) {
-        seen.put(peer.key(), beat);
-        beats.add(beat);
-      }
-    }
-    answer(machine.beacon(), new Event.PeersRead(action.reading(), beats));
   }
 
   void pollOrders(Action.PollOrders action) {
-    if (uplink.returns()) {
-      answer(machine.beacon(), new Event.OrdersPolled(action.task(), mailbox.orders()));
-    } else if (uplink.noticesLoss()) {
-      answer(machine.beacon(), new Event.OrdersPolled(action.task(), null));
+    try {
+      answer(machine.beacon(), new Event.OrdersPolled(action.task(), transport.orders()));
+    } catch (StoreUnavailableException _) {
+      fail(new Event.OrdersPolled(action.task(), null));
     }
   }
 
   void fetchPlan() {
-    Plan plan = mailbox.plan();
-    if (!uplink.returns() || plan == null) {
-      answer(machine.beacon(), new Event.PlanUnavailable("simulated: no plan"));
-    } else if (refusals > 0) {
-      answer(machine.beacon(), new Event.PlanRefused(plan.version(), "simulated: not understood"));
-    } else {
+    Event result = StoredPlan.fetch(transport);
+    if (result instanceof Event.PlanArrived(Plan plan)) {
       machine.keep(plan);
-      answer(machine.beacon(), new Event.PlanArrived(plan));
+    }
+    answer(machine.beacon(), result);
+  }
+
+  /** A call without a route either fails or gets no answer at all. */
+  private void fail(Event failure) {
+    if (uplink.noticesLoss()) {
+      answer(machine.beacon(), failure);
     }
   }
 }

@@ -79,7 +79,7 @@ public final class Mailbox {
   }
 
   /** Replaces the orders, unless such of the same or a higher revision are there. */
-  boolean order(Orders next, boolean mayCreate) {
+  public boolean order(Orders next, boolean mayCreate) {
     if (orders == null ? !mayCreate : orders.revision() >= next.revision()) {
       return false;
     }
@@ -88,7 +88,8 @@ public final class Mailbox {
     return true;
   }
 
-  void plan(Plan next) {
+  /** Replaces the plan. */
+  public void plan(Plan next) {
     plan = next;
     json.sample(next);
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.controller.port.NodeChannel;
@@ -86,12 +87,12 @@ class BeaconByOciTest {
   @Test
   void aBeaconGetsThePlanThatTheControllerMade() throws Exception {
     Plan plan = plan();
-    assertThrows(StoreUnavailableException.class, () -> beacon.plan("v1"));
+    assertThrows(StoreUnavailableException.class, beacon::plan);
 
     channel.publish(test.spec, test.node("n1"), plan);
 
-    assertEquals(plan, beacon.plan("v1"));
-    assertEquals(plan, beacon.plan("v1"));
+    assertEquals(StoredPlan.of(plan), beacon.plan());
+    assertEquals(StoredPlan.of(plan), beacon.plan());
   }
 
   @Test

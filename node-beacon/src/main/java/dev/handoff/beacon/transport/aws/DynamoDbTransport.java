@@ -5,6 +5,7 @@ import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.PeerBeats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.aws.NodeTable.Batch;
 import dev.handoff.beacon.transport.aws.NodeTable.ItemKey;
@@ -179,17 +180,12 @@ public final class DynamoDbTransport implements Transport {
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailableException {
+  public StoredPlan plan() throws StoreUnavailableException {
     String own = key.get();
     String plan = table.read(new ItemKey(CONTROLLER + own, "plan"), "plan");
     if (plan == null) {
       throw new StoreUnavailableException("table " + table.name() + " holds no plan of " + own);
     }
-    try {
-      return Json.read(plan, Plan.class);
-    } catch (MalformedMessageException e) {
-      throw new StoreUnavailableException(
-          "the plan of " + own + " is malformed: " + e.getMessage(), e);
-    }
+    return new StoredPlan(plan);
   }
 }

@@ -7,10 +7,12 @@ import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.json.Json;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +44,7 @@ public final class OciTransport implements Transport {
 
   private final OwnStream own;
   private final StoredObject<Orders> orders;
-  private final StoredObject<Plan> plan;
+  private final StoredObject<StoredPlan> plan;
   private final ControllerTrigger trigger;
   private final Function<String, PeerStream> streams;
   private final Logger log;
@@ -68,7 +70,7 @@ public final class OciTransport implements Transport {
   }
 
   /** The objects that the controller writes for this node. */
-  record ControllerObjects(StoredObject<Orders> orders, StoredObject<Plan> plan) {}
+  record ControllerObjects(StoredObject<Orders> orders, StoredObject<StoredPlan> plan) {}
 
   /**
    * Opens the transport without sending any request.
@@ -95,8 +97,11 @@ public final class OciTransport implements Transport {
     return new OciTransport(
         new OwnStream(call, stream(config.stream(), config.stream().id())),
         new ControllerObjects(
-            new StoredObject<>(call, object(bucket, cluster, node, "orders"), Orders.class),
-            new StoredObject<>(call, object(bucket, cluster, node, "plan"), Plan.class)),
+            new StoredObject<>(
+                call,
+                object(bucket, cluster, node, "orders"),
+                text -> Json.read(text, Orders.class)),
+            new StoredObject<>(call, object(bucket, cluster, node, "plan"), StoredPlan::new)),
         new ControllerTrigger(
             call,
             URI.create(function.endpoint() + "/20181201/functions/" + function.id()),
@@ -159,8 +164,8 @@ public final class OciTransport implements Transport {
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailableException {
-    Plan held = plan.read();
+  public StoredPlan plan() throws StoreUnavailableException {
+    StoredPlan held = plan.read();
     if (held == null) {
       throw new StoreUnavailableException("there is no plan of this node yet: " + plan);
     }

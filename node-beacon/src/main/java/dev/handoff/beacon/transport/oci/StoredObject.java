@@ -2,7 +2,6 @@ package dev.handoff.beacon.transport.oci;
 
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.StoreUnavailableException;
-import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +19,7 @@ final class StoredObject<T> {
 
   private final OciCall call;
   private final CachedSignatureGet query;
-  private final Class<T> type;
+  private final Parser<T> parser;
   private long readings;
   private Cached<T> cached = new Cached<>(0, null, null);
 
@@ -32,10 +31,15 @@ final class StoredObject<T> {
    */
   private record Cached<T>(long reading, @Nullable String tag, @Nullable T value) {}
 
-  StoredObject(OciCall call, URI url, Class<T> type) {
+  /** Turns the object's text into its value. */
+  interface Parser<T> {
+    T parse(String text) throws MalformedMessageException;
+  }
+
+  StoredObject(OciCall call, URI url, Parser<T> parser) {
     this.call = call;
     this.query = new CachedSignatureGet(url);
-    this.type = type;
+    this.parser = parser;
   }
 
   /**
@@ -51,7 +55,7 @@ final class StoredObject<T> {
     try {
       Response answer = call.sendCached(query, condition);
       if (answer.isOk()) {
-        T value = Json.read(answer.body(), type);
+        T value = parser.parse(answer.body());
         return end(new Cached<>(before.reading, answer.header("etag"), value));
       }
       if (answer.status() == NOT_MODIFIED) {

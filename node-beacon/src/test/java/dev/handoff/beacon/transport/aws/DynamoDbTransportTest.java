@@ -3,25 +3,22 @@ package dev.handoff.beacon.transport.aws;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromS;
 
-import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
+import dev.handoff.beacon.transport.TransportContract;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.link.BeatId;
-import dev.handoff.events.link.LinkEndpoint;
-import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.requests.AwsRequestRecorder;
 import java.net.URI;
 import java.util.List;
@@ -44,7 +41,7 @@ import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.ResourceInUseException;
 
 /** Against DynamoDB Local, with the table that the controller uses too. */
-class DynamoDbTransportTest {
+class DynamoDbTransportTest extends TransportContract {
 
   /** The test's own credentials. Its requests are not recorded. */
   private static final Credentials TEST =
@@ -81,17 +78,46 @@ class DynamoDbTransportTest {
     transport = new DynamoDbTransport(nodeClient, "nodes", () -> node);
   }
 
-  @Test
-  void pollsOrdersWithTheirPeers() throws Exception {
-    var peer =
-        new LinkPeer(
-            "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
-    Orders orders = new Orders("boot", 3, "v1", List.of(), List.of(peer));
-    assertNull(transport.orders());
+  @Override
+  protected Transport transport() {
+    return transport;
+  }
 
+  @Override
+  protected Transport cutOff() {
+    return new DynamoDbTransport(
+        client(URI.create("http://127.0.0.1:1"), TEST), "nodes", () -> node);
+  }
+
+  @Override
+  protected String storedBeat() {
+    return text(item("beat"), "beat");
+  }
+
+  @Override
+  protected void storeOrders(Orders orders) {
     put("controller/" + node, "orders", "orders", Json.write(orders));
+  }
 
-    assertEquals(orders, transport.orders());
+  @Override
+  protected void storePlan(Plan plan) {
+    put("controller/" + node, "plan", "plan", Json.write(plan));
+  }
+
+  @Override
+  protected void storeNewerPlan(Plan plan) {
+    put("controller/" + node, "plan", "plan", newer(plan));
+  }
+
+  @Override
+  protected String storePeerBeat(Beat beat) {
+    put(INSTANCES + "other", "beat", "beat", Json.write(beat));
+    return INSTANCES + "other";
+  }
+
+  @Override
+  protected String silentPeer() {
+    return INSTANCES + "silent";
   }
 
   @Test
@@ -128,7 +154,7 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void acknowledgesTheFirstBeatWithoutOrders() throws Exception {
+  void marksABeatAsWrittenByTheNode() throws Exception {
     Beat beat = Beats.beat(1, false);
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(beat));
@@ -150,14 +176,6 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void returnsControllerOrders() throws Exception {
-    Orders orders = new Orders("boot", 3, "v1", List.of());
-    put("controller/" + node, "orders", "orders", Json.write(orders));
-
-    assertEquals(new Reply.Acknowledged(orders), transport.publish(Beats.beat(1, false)));
-  }
-
-  @Test
   void ignoresOrdersUnderNodesOwnKey() throws Exception {
     Orders forged = new Orders("boot", 3, "v1", List.of());
     put(node, "beat", "orders", Json.write(forged));
@@ -165,7 +183,7 @@ class DynamoDbTransportTest {
     put(node, "plan", "plan", "{}");
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(Beats.beat(1, false)));
-    assertThrows(StoreUnavailableException.class, () -> transport.plan("v1"));
+    assertThrows(StoreUnavailableException.class, transport::plan);
   }
 
   @Test
@@ -222,17 +240,6 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void readsThePeersThatHaveABeat() throws Exception {
-    transport.publish(Beats.beat(7, false));
-
-    List<PeerBeat> beats =
-        transport.peers(
-            List.of(new Plan.Peer("a", node), new Plan.Peer("b", INSTANCES + "silent")));
-
-    assertEquals(List.of(new PeerBeat(node, "boot", 7)), beats);
-  }
-
-  @Test
   void skipsMalformedPeerBeat() throws Exception {
     transport.publish(Beats.beat(7, false));
     put(INSTANCES + "damaged", "beat", "beat", "{");
@@ -245,17 +252,9 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void readsThePlan() throws Exception {
-    Plan plan = Plans.of("v1", Plans.process("httpd", List.of("sleep", "1")));
-    put("controller/" + node, "plan", "plan", Json.write(plan));
-
-    assertEquals(plan, transport.plan("v1"));
-  }
-
-  @Test
   void reportsMissingPlan() {
     StoreUnavailableException thrown =
-        assertThrows(StoreUnavailableException.class, () -> transport.plan("v1"));
+        assertThrows(StoreUnavailableException.class, transport::plan);
 
     assertEquals("table nodes holds no plan of " + node, thrown.getMessage());
   }

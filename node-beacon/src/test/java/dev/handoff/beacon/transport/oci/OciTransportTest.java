@@ -2,11 +2,9 @@ package dev.handoff.beacon.transport.oci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.OciConfig;
@@ -14,15 +12,14 @@ import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
+import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
+import dev.handoff.beacon.transport.TransportContract;
 import dev.handoff.beacon.transport.oci.FakeOci.Call;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.link.BeatId;
-import dev.handoff.events.link.LinkEndpoint;
-import dev.handoff.events.link.LinkPeer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -39,12 +36,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the transport as built from a configuration with an API key. */
-class OciTransportTest {
+class OciTransportTest extends TransportContract {
 
   private static final String OWN = "ocid1.stream.oc1.a";
   private static final String PEER = "ocid1.stream.oc1.b";
   private static final Orders ORDERS = new Orders("boot", 3, "v1", List.of());
-  private static final Plan PLAN = Plans.of("v1", Plans.process("httpd", List.of("sleep", "1")));
 
   @TempDir Path folder;
 
@@ -65,17 +61,46 @@ class OciTransportTest {
     oci.close();
   }
 
-  @Test
-  void pollsOrdersWithTheirPeers() throws Exception {
-    var peer =
-        new LinkPeer(
-            "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
-    Orders orders = new Orders("boot", 3, "v1", List.of(), List.of(peer));
-    assertNull(transport.orders());
+  @Override
+  protected Transport transport() {
+    return transport;
+  }
 
+  @Override
+  protected Transport cutOff() {
+    oci.close();
+    return transport;
+  }
+
+  @Override
+  protected String storedBeat() {
+    return oci.messages(OWN).getLast();
+  }
+
+  @Override
+  protected void storeOrders(Orders orders) {
     oci.put("nodes/web/a/orders", Json.write(orders));
+  }
 
-    assertEquals(orders, transport.orders());
+  @Override
+  protected void storePlan(Plan plan) {
+    oci.put("nodes/web/a/plan", Json.write(plan));
+  }
+
+  @Override
+  protected void storeNewerPlan(Plan plan) {
+    oci.put("nodes/web/a/plan", newer(plan));
+  }
+
+  @Override
+  protected String storePeerBeat(Beat beat) {
+    oci.append(PEER, beat);
+    return PEER;
+  }
+
+  @Override
+  protected String silentPeer() {
+    return "ocid1.stream.oc1.c";
   }
 
   @Test
@@ -90,14 +115,6 @@ class OciTransportTest {
         call.json().getAsJsonArray("messages").get(0).getAsJsonObject().get("key").getAsString();
     assertEquals("a", FakeOci.decoded(key));
     assertTrue(call.header("authorization").contains("keyId=\"ocid1.tenancy.t/ocid1.user.u/f\""));
-  }
-
-  @Test
-  void replyContainsOrders() {
-    oci.put("nodes/web/a/orders", Json.write(ORDERS));
-
-    assertEquals(new Reply.Acknowledged(ORDERS), transport.publish(Beats.beat(1, false)));
-    assertEquals(new Reply.Acknowledged(ORDERS), transport.publish(Beats.beat(2, false)));
   }
 
   @Test
@@ -195,14 +212,6 @@ class OciTransportTest {
   }
 
   @Test
-  void readsPeersByTheirStreams() throws Exception {
-    oci.append(PEER, Beats.beat(7, false));
-
-    assertEquals(
-        List.of(new PeerBeat(PEER, "boot", 7)), transport.peers(List.of(new Plan.Peer("b", PEER))));
-  }
-
-  @Test
   void skipsInaccessiblePeerAndLogsOnce() throws Exception {
     oci.append(PEER, Beats.beat(7, false));
     List<Plan.Peer> both =
@@ -219,17 +228,9 @@ class OciTransportTest {
   }
 
   @Test
-  void readsThePlan() throws Exception {
-    oci.put("nodes/web/a/plan", Json.write(PLAN));
-
-    assertEquals(PLAN, transport.plan("v1"));
-    assertEquals(PLAN, transport.plan("v2"));
-  }
-
-  @Test
   void reportsMissingPlan() {
     StoreUnavailableException thrown =
-        assertThrows(StoreUnavailableException.class, () -> transport.plan("v1"));
+        assertThrows(StoreUnavailableException.class, transport::plan);
 
     assertEquals(
         "there is no plan of this node yet: "

@@ -31,7 +31,11 @@ class StoredObjectTest {
   @BeforeEach
   void opensTheCloud() throws IOException {
     oci = new FakeOci();
-    orders = new StoredObject<>(oci.call(), oci.object("nodes%2Fweb%2Fa%2Forders"), Orders.class);
+    orders =
+        new StoredObject<>(
+            oci.call(),
+            oci.object("nodes%2Fweb%2Fa%2Forders"),
+            text -> Json.read(text, Orders.class));
   }
 
   @AfterEach
