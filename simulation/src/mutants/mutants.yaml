@@ -24,7 +24,7 @@ controller/handover/Handovers:
     was: "Objects.requireNonNullElse(moving.moved(), c.now())"
     becomes: "c.now()"
   - name: starts services before the address has moved
-    was: "new Phase.Moving(handover, null, c.group().overlap())"
+    was: "new Phase.Moving(handover, null, c.group().overlap(), handover.arrived())"
     becomes: "new Phase.Moving(handover, null, true)"
   - name: ignores a holder that returns during the move
     was: "!phase.ordersStart() && "

@@ -123,8 +123,9 @@ final class ClusterReader {
     Fields fields = Fields.of(node, "limits", problems);
     int maxMoves = fields.integer("max-moves", Limits.DEFAULT.maxMoves());
     Duration window = fields.duration("window", Limits.DEFAULT.window());
+    Duration failbackDelay = fields.duration("failback-delay", Limits.DEFAULT.failbackDelay());
     fields.refuseUnknown();
-    return new Limits(maxMoves, window);
+    return new Limits(maxMoves, window, failbackDelay);
   }
 
   /** The values under {@code defaults}: for every group, and for the whole cluster. */
@@ -133,6 +134,11 @@ final class ClusterReader {
   private enum WhenAllFail {
     RETRY,
     STOP
+  }
+
+  private enum PlannedMove {
+    ADDRESS_FIRST,
+    STOP_FIRST
   }
 
   private Defaults defaults(Fields top) {
@@ -148,6 +154,9 @@ final class ClusterReader {
     }
     if (fields.choice("when-all-fail", WhenAllFail.RETRY) == WhenAllFail.RETRY) {
       options.add(ClusterOption.KEEP_TRYING);
+    }
+    if (fields.choice("planned-move", PlannedMove.ADDRESS_FIRST) == PlannedMove.STOP_FIRST) {
+      options.add(ClusterOption.STOP_FIRST);
     }
     fields.refuseUnknown();
     return new Defaults(meta, options);

@@ -101,6 +101,11 @@ public final class SpecChecks {
     values.number(limits.key("max-moves"), spec.limits().maxMoves(), 1, 1000);
     values.duration(
         limits.key("window"), spec.limits().window(), Duration.ofSeconds(1), Duration.ofDays(30));
+    values.duration(
+        limits.key("failback-delay"),
+        spec.limits().failbackDelay(),
+        Duration.ZERO,
+        Duration.ofDays(1));
     values.text(top.key("alerts", "alerts").key("topic"), spec.topic(), Formats.TOPIC);
     if (spec.pools().isEmpty()) {
       values.notEmpty("nodes", spec.nodes());

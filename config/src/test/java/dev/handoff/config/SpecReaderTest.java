@@ -92,7 +92,7 @@ class SpecReaderTest {
     assertEquals(new BeatSpec(Duration.ofMillis(250), Duration.ofSeconds(90)), FULL.beat());
     assertEquals(new Isolation(Duration.ofSeconds(1), Isolation.Action.REBOOT), FULL.isolation());
     assertEquals(Fencing.STOP, FULL.fence());
-    assertEquals(new Limits(5, Duration.ofDays(2)), FULL.limits());
+    assertEquals(new Limits(5, Duration.ofDays(2), Duration.ofMinutes(1)), FULL.limits());
     assertEquals(false, FULL.symmetric());
     assertEquals(false, FULL.startFailureIsFatal());
     assertEquals(true, MINIMAL.startFailureIsFatal());

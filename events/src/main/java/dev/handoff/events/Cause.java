@@ -43,6 +43,11 @@ public sealed interface Cause {
   /** The owner is healthy again, so its routes come back from their NAT gateways. */
   record FallbackEnded() implements Cause {}
 
+  /**
+   * The addresses were to go to another node first. That move has ended, and the owner serves on.
+   */
+  record CalledOff(String to, String why) implements Cause {}
+
   /** A service failed, and its monitor's {@code on-fail} asks for more than a restart. */
   record FailureDemands(String resource, String node, Monitor.OnFail onFail) implements Cause {}
 
@@ -102,7 +107,10 @@ public sealed interface Cause {
 
   /** Whether the owner keeps running its services, and only addresses are brought to it. */
   default boolean movesOnlyAddresses() {
-    return this instanceof Drift || this instanceof NewAddress || this instanceof FallbackEnded;
+    return this instanceof Drift
+        || this instanceof NewAddress
+        || this instanceof FallbackEnded
+        || this instanceof CalledOff;
   }
 
   /** Whether the stop itself was requested, and is not a side effect. */
@@ -131,6 +139,7 @@ public sealed interface Cause {
       case FirstStart _,
           NewAddress _,
           FallbackEnded _,
+          CalledOff _,
           Follows _,
           NodeStandby _,
           NodeDraining _,
@@ -170,6 +179,7 @@ public sealed interface Cause {
       case AddressRefused c -> "the cloud refused the move to " + c.node;
       case NewAddress c -> "the spec changed";
       case FallbackEnded c -> "back from the NAT gateway";
+      case CalledOff c -> "the move to " + c.to + " was called off: " + c.why;
       case Drift c -> "address found elsewhere";
     };
   }

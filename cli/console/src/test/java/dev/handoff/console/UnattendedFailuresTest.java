@@ -17,7 +17,7 @@ final class UnattendedFailuresTest {
   @Test
   void parkedGroupStillFailsOver() throws IOException {
     advance(
-        "limits: {max-moves: 1}",
+        "limits: {max-moves: 1, failback-delay: 0s}",
         "",
         """
         - stop-node: {node: a}

@@ -104,6 +104,13 @@ final class KeepalivedTest {
   }
 
   @Test
+  void preemptDelayBecomesTheFailbackDelay() {
+    String imported = KeepalivedSamples.imported("one-node-with-lvs").toString();
+
+    assertTrue(imported.contains("failback-delay: 1m"), imported);
+  }
+
+  @Test
   void reportsEveryDroppedLine() {
     List<String> places =
         KeepalivedSamples.imported("one-node-with-lvs").remarks().stream()
@@ -112,7 +119,7 @@ final class KeepalivedTest {
             .toList();
 
     assertEquals(
-        "a.conf a.conf:2 a.conf:5 a.conf:16 a.conf:19 a.conf:22 a.conf:24 eip.sh:5 eip.sh:6",
+        "a.conf a.conf:2 a.conf:5 a.conf:19 a.conf:22 a.conf:24 eip.sh:5 eip.sh:6",
         String.join(" ", places));
   }
 

@@ -1,6 +1,6 @@
 package dev.handoff.events.spec;
 
-/** The options of a cluster, each named after how it differs from Pacemaker's default. */
+/** The options of a cluster, each named after what it turns on. */
 public enum ClusterOption {
   /**
    * {@code start-failure-is-fatal: false}: a failed start is a failure like any other, and only the
@@ -13,5 +13,10 @@ public enum ClusterOption {
    */
   KEEP_TRYING,
   /** {@code stop-all-resources: true}: everything that is managed is stopped. */
-  STOP_ALL
+  STOP_ALL,
+  /**
+   * {@code planned-move: stop-first}: the old owner stops before the addresses move. By default it
+   * serves until the cloud has moved them.
+   */
+  STOP_FIRST
 }

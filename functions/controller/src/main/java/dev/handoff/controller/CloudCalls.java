@@ -41,7 +41,8 @@ final class CloudCalls {
    *
    * @param earlierUntil until when the calls of earlier attempts may land
    */
-  private record Claim(long epoch, @Nullable Instant callsMayLandUntil, Instant earlierUntil) {}
+  private record Claim(
+      long epoch, @Nullable String to, @Nullable Instant callsMayLandUntil, Instant earlierUntil) {}
 
   private final Ports ports;
   private final Trigger trigger;
@@ -150,6 +151,7 @@ final class CloudCalls {
     Claim claim = claims.get(group);
     return claim != null
         && claim.epoch() == assignment.epoch()
+        && Objects.equals(claim.to(), assignment.destination())
         && Objects.equals(claim.callsMayLandUntil(), assignment.callsMayLandUntil());
   }
 
@@ -179,13 +181,19 @@ final class CloudCalls {
       Assignment assignment = record.group(group);
       Instant earlier =
           Objects.requireNonNullElse(before.group(group).callsMayLandUntil(), Instant.EPOCH);
-      claims.put(group, new Claim(assignment.epoch(), assignment.callsMayLandUntil(), earlier));
+      claims.put(
+          group,
+          new Claim(
+              assignment.epoch(),
+              assignment.destination(),
+              assignment.callsMayLandUntil(),
+              earlier));
       List<Address> addresses = assignment.addresses(spec.group(group).orElseThrow());
-      NodeSpec owner = spec.node(Objects.requireNonNull(assignment.owner())).orElseThrow();
+      NodeSpec to = spec.node(Objects.requireNonNull(assignment.destination())).orElseThrow();
       List<Moved> moved =
           isAtAnotherNode(before.group(group), assignment)
-              ? ports.addresses().takeOver(spec, addresses, owner, undisputed)
-              : ports.addresses().move(spec, addresses, owner, undisputed);
+              ? ports.addresses().takeOver(spec, addresses, to, undisputed)
+              : ports.addresses().move(spec, addresses, to, undisputed);
       recordResults(group + ": ", moved, results);
     }
   }
@@ -223,7 +231,7 @@ final class CloudCalls {
             && before.phase() instanceof Phase.Moving moving
             && moving.retryAt() != null;
     return handover.from() != null
-        && !handover.from().equals(now.owner())
+        && !handover.from().equals(now.destination())
         && (!called || before.isThrottled());
   }
 

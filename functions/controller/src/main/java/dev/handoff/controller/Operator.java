@@ -128,6 +128,9 @@ public final class Operator {
           replyToDuplicate(cluster, found.record(), already.message());
       case OperationResult.Granted(ClusterRecord next, String message) -> {
         Commit commit = ports.store().commit(cluster, found.version(), next);
+        if (commit instanceof Commit.Committed && command instanceof OperatorCommand.Move move) {
+          yield moved(next, move, message);
+        }
         Reply reply =
             commit instanceof Commit.Conflict ? null : replyToCommit(cluster, commit, message);
         yield reply instanceof Reply.Done done
@@ -199,8 +202,30 @@ public final class Operator {
     return evaluated(cluster, message);
   }
 
+  /** The controller withdraws a move that has failed, so that it is not repeated by itself. */
+  private Reply moved(ClusterRecord granted, OperatorCommand.Move move, String message) {
+    String group = granted.spec().groupOf(move.group()).orElseThrow().name();
+    String owner = granted.group(group).owner();
+    Outcome outcome = evaluation.run(granted.spec().cluster(), Trigger.OPERATOR);
+    if (outcome instanceof Outcome.Evaluated after
+        && owner != null
+        && owner.equals(after.record().group(group).owner())
+        && after.record().constraints().stream()
+            .noneMatch(c -> c.group().equals(group) && c.kind().isMove())) {
+      String why = String.join("; ", after.troubles().stream().distinct().toList());
+      return new Reply.Refused(
+          "the move was called off, and %s stays on %s: %s"
+              .formatted(group, owner, why.isEmpty() ? "'handoff history' shows why" : why));
+    }
+    return reply(outcome, message);
+  }
+
   private Reply evaluated(String cluster, String message) {
-    return switch (evaluation.run(cluster, Trigger.OPERATOR)) {
+    return reply(evaluation.run(cluster, Trigger.OPERATOR), message);
+  }
+
+  private static Reply reply(Outcome outcome, String message) {
+    return switch (outcome) {
       case Outcome.Destroyed destroyed -> new Reply.Done(destroyed.describe());
       case Outcome.Evaluated evaluated when evaluated.troubles().isEmpty() ->
           new Reply.Done(message);
@@ -218,7 +243,7 @@ public final class Operator {
 
     record Done(String message) implements Reply {}
 
-    /** The command cannot be carried out. Nothing has changed. */
+    /** The command cannot be carried out. Nothing has changed, or the change is being undone. */
     record Refused(String why) implements Reply {}
 
     /** The state could not be read or written; try again. */

@@ -96,7 +96,7 @@ class AddedServiceTest {
     cluster.advance(1);
     cluster.node("node-a").ignoresOrders(true);
 
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
 
     assertTrue(namesWorker("node-a"));
     cluster.node("node-a").ignoresOrders(false);

@@ -87,7 +87,8 @@ enum AlertScenario {
       Specs.twoNodes()
           .resources(
               new Address.Route("default", "0.0.0.0/0", List.of("rtb-1"), false, "nat-1"),
-              Specs.service("httpd", Service.Runs.EVERYWHERE)),
+              Specs.service("httpd", Service.Runs.EVERYWHERE))
+          .limits(Limits.DEFAULT),
       cluster -> {
         cluster.actors.values().forEach(TestNode::die);
         cluster.schedule();
@@ -174,6 +175,14 @@ enum AlertScenario {
           cluster.schedule();
           cluster.advance(4);
         }
+      }),
+  MOVE_CALLED_OFF(
+      "an operator moves the group, and the cloud refuses",
+      Specs.twoNodes(),
+      cluster -> {
+        cluster.addresses.refuse("node-b");
+        cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+        cluster.advance(3);
       }),
   STORE_OUTAGE(
       "after a failover no node reaches the store, with isolation: stop",

@@ -15,6 +15,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
@@ -178,8 +179,8 @@ class EvaluationTest {
   }
 
   @Test
-  void asksTheOldOwnerToStopBeforeTheAddressMoves() {
-    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+  void stopFirstAsksTheOldOwnerToStopBeforeTheAddressMoves() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().with(ClusterOption.STOP_FIRST));
 
     cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 

@@ -26,7 +26,9 @@ class FallbackTest {
       new Address.Route("default", "0.0.0.0/0", List.of("rtb-1", "rtb-2"), false, "nat-1");
   private static final Place GATEWAY = new Place.AtFallback("nat-1");
   private static final Specs NAT =
-      Specs.twoNodes().resources(ROUTE, Specs.service("httpd", Service.Runs.ACTIVE));
+      Specs.twoNodes()
+          .resources(ROUTE, Specs.service("httpd", Service.Runs.ACTIVE))
+          .limits(Limits.DEFAULT);
 
   private static Place place(TestCluster cluster) {
     return cluster.addresses.locate(cluster.spec, List.of(ROUTE)).getFirst().place();
@@ -61,6 +63,35 @@ class FallbackTest {
     cluster.node("node-a").reboot();
     cluster.node("node-b").reboot();
     cluster.advance(50);
+    cluster.evaluate(Trigger.SCHEDULE);
+    Place early = place(cluster);
+
+    cluster.schedule();
+
+    assertEquals(GATEWAY, early);
+    assertEquals(new Place.AtNode("node-a"), place(cluster));
+  }
+
+  @Test
+  void theFirstStartLeavesARouteAtItsGatewayWhileNoNodeStarts() {
+    TestCluster cluster = new TestCluster(NAT.spec());
+    cluster.addresses.fallBack(cluster.spec, List.of(ROUTE), () -> true);
+    cluster.actors.values().forEach(node -> node.startsFail(true));
+
+    cluster.apply(cluster.spec);
+    cluster.schedule();
+    cluster.schedule();
+
+    assertEquals(GATEWAY, place(cluster));
+    assertTrue(cluster.addresses.calls().stream().noneMatch(c -> c.node().startsWith("node-")));
+  }
+
+  @Test
+  void theFirstOwnerTakesARouteFromItsGatewayOnceItHasServedForAMinute() {
+    TestCluster cluster = new TestCluster(NAT.spec());
+    cluster.addresses.fallBack(cluster.spec, List.of(ROUTE), () -> true);
+    cluster.apply(cluster.spec);
+    cluster.advance(30);
     cluster.evaluate(Trigger.SCHEDULE);
     Place early = place(cluster);
 

@@ -17,15 +17,15 @@ enum Moment {
         cluster.node("node-a").ignoresOrders(false);
       }),
   MOVING(
-      "node-a has stopped the group, and the address is on its way to node-b",
+      "node-a still serves the group, and the address is on its way to node-b",
       Phase.Moving.class,
       cluster -> {
-        moveToB(cluster);
         cluster.clock.advance(cluster.spec.beat().interval());
         cluster.actors.values().forEach(TestNode::beat);
         Killing killing = Killing.atFirst(cluster.ports, "Addresses.move", Killing.Moment.BEFORE);
         try {
-          new Evaluation(killing.ports()).run(cluster.spec.cluster(), Trigger.BEAT);
+          new Operator(killing.ports())
+              .run(cluster.spec.cluster(), new OperatorCommand.Move("web", "node-b", null));
         } catch (Killing.Killed expected) {
           // The record is in Moving, and its evaluation is dead.
         }

@@ -283,8 +283,6 @@ class MovesTest {
 
     assertEquals("node-a", cluster.owner());
     assertTrue(cluster.node("node-a").isActive("web"));
-    String why = cluster.explain("web").why().toString();
-    assertTrue(why.contains("An operator asked for node-b, which cannot run it now"), why);
   }
 
   @Test
@@ -297,7 +295,7 @@ class MovesTest {
 
     assertEquals("node-a", cluster.owner());
     assertTrue(cluster.node("node-a").isActive("web"));
-    assertEquals(Kind.AWAY, cluster.record().constraints().getFirst().kind());
+    assertTrue(cluster.record().constraints().stream().noneMatch(c -> c.kind() == Kind.AWAY));
   }
 
   @Test

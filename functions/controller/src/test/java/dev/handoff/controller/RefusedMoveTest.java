@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The cloud refuses to move an address to some nodes, or does not show it. */
 class RefusedMoveTest {
   @Test
-  void formerOwnerServesAgainAfterARefusedFailback() {
+  void ownerServesOnAfterARefusedFailback() {
     TestCluster cluster = afterRefusedFailback();
 
     assertTrue(cluster.node("node-b").isActive("web"));
     assertEquals(
-        new Cause.AddressRefused("node-a"),
+        new Cause.CalledOff("node-a", "the cloud refused it"),
         cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause());
   }
 

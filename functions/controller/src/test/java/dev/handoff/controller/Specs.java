@@ -55,7 +55,7 @@ record Specs(
         new Meta(0, new Score(200), new Score(2), Duration.ZERO),
         Isolation.IGNORE,
         Fencing.NONE,
-        Limits.DEFAULT,
+        new Limits(Limits.DEFAULT.maxMoves(), Limits.DEFAULT.window()),
         List.of(EIP, service("httpd", Service.Runs.ACTIVE)),
         List.of(),
         false,
@@ -139,7 +139,7 @@ record Specs(
     return constrained(new Constraint.ByRule("web", rule, score));
   }
 
-  private Specs constrained(Constraint constraint) {
+  Specs constrained(Constraint constraint) {
     List<Constraint> more = new ArrayList<>(constraints);
     more.add(constraint);
     return new Specs(

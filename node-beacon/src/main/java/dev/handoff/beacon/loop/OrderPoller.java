@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the orders between beats: every interval while beats are rare, and more often after a
- * nudge. A poll applies nothing. If it finds a change or fails, a beat is sent, and its reply
- * brings the orders.
+ * Reads the orders between beats: every interval while beats are rare, and more often after a nudge
+ * or while the orders are busy. A poll applies nothing. If it finds a change or fails, a beat is
+ * sent, and its reply brings the orders.
  */
 final class OrderPoller {
 
@@ -21,11 +21,23 @@ final class OrderPoller {
   /** Later polls wait for this fraction of the time since the nudge. */
   private static final int BACKOFF = 3;
 
+  /** Polls of busy orders are this many to an interval, and no closer than by default. */
+  private static final int BUSY_RATE = 20;
+
+  private static final long MIN_BUSY_DELAY_NANOS = Duration.ofMillis(100).toNanos();
+
+  /**
+   * How long the same busy orders are polled: as long as a call to the cloud may take. A handover
+   * that is stuck then costs no more than its reminders.
+   */
+  static final Duration BUSY_PERIOD = Duration.ofSeconds(15);
+
   private final BeatScheduler beats;
   private long intervalNanos = Nanos.of(BeatSpec.DEFAULT.interval());
   private @Nullable Orders known;
   private long nudgedAtNanos = Nanos.NEVER;
   private long lastReadNanos;
+  private long busyUntilNanos;
 
   /** The open poll; zero: none. */
   private long task;
@@ -40,6 +52,11 @@ final class OrderPoller {
 
   /** Notes the orders that came with a beat. An open poll is obsolete. */
   void beatAcknowledged(@Nullable Orders orders, long sentAtNanos) {
+    if (orders == null || !orders.isBusy()) {
+      busyUntilNanos = 0;
+    } else if (!orders.equals(known)) {
+      busyUntilNanos = Nanos.after(sentAtNanos, BUSY_PERIOD);
+    }
     known = orders;
     lastReadNanos = Math.max(lastReadNanos, sentAtNanos);
     task = 0;
@@ -82,6 +99,9 @@ final class OrderPoller {
             : Math.max(
                 Math.max(MIN_DELAY_NANOS, intervalNanos / FIRST_RATE),
                 (lastReadNanos - nudgedAtNanos) / BACKOFF);
+    if (task == 0 && lastReadNanos < busyUntilNanos) {
+      delayNanos = Math.min(delayNanos, Math.max(MIN_BUSY_DELAY_NANOS, intervalNanos / BUSY_RATE));
+    }
     return delayNanos < intervalNanos || beats.isQuiet()
         ? Nanos.after(lastReadNanos, Math.min(delayNanos, intervalNanos))
         : Nanos.NEVER;

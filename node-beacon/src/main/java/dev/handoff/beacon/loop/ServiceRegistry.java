@@ -189,14 +189,19 @@ final class ServiceRegistry {
         service, ResourceReport.State.STOPPING, record.failures(), null, record.onFailAction(0));
   }
 
-  /** Returns the run-everywhere services that are running. */
-  Set<String> serving() {
+  /** Returns the services that run everywhere and are up, and the others once they could start. */
+  Set<String> ready() {
     return machines.values().stream()
-        .filter(machine -> machine.spec().runs() == Service.Runs.EVERYWHERE)
-        .map(ServiceMachine::report)
-        .filter(report -> report.state() == ResourceReport.State.RUNNING)
-        .map(ResourceReport::resource)
+        .filter(ServiceRegistry::isReady)
+        .map(ServiceRegistry::name)
         .collect(Collectors.toSet());
+  }
+
+  private static boolean isReady(ServiceMachine machine) {
+    ResourceReport report = machine.report();
+    return machine.spec().runs() == Service.Runs.EVERYWHERE
+        ? report.state() == ResourceReport.State.RUNNING
+        : machine.phase().isInspected() && report.obstacle() == null;
   }
 
   /**

@@ -22,14 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param planVersion a change of the spec goes on when the nodes have its plan
  * @param settled groups that are neither starting nor stopping
  * @param failures counters by resource
- * @param serving run-everywhere services that are running; only then may the address move here
+ * @param ready services that run everywhere and are up, and others that were inspected and could
+ *     start; a move to this node may be waiting for that
  * @param silences unreachable peers, by node
  */
 record Significance(
     String planVersion,
     Map<String, GroupReport> settled,
     Map<String, Long> failures,
-    Set<String> serving,
+    Set<String> ready,
     Map<String, String> attributes,
     Map<String, Silence> silences,
     @Nullable LinkReport link) {
@@ -54,12 +55,12 @@ record Significance(
   Significance {
     settled = SortedCopy.of(settled);
     failures = SortedCopy.of(failures);
-    serving = Set.copyOf(serving);
+    ready = Set.copyOf(ready);
     attributes = SortedCopy.of(attributes);
     silences = SortedCopy.of(silences);
   }
 
-  static Significance of(Status status, Set<String> serving, Duration timeout) {
+  static Significance of(Status status, Set<String> ready, Duration timeout) {
 
     return new Significance(
         status.planVersion(),
@@ -68,7 +69,7 @@ record Significance(
             .collect(Collectors.toMap(GroupReport::group, Function.identity())),
         status.resources().stream()
             .collect(Collectors.toMap(ResourceReport::resource, ResourceReport::failures)),
-        serving,
+        ready,
         status.attributes(),
         status.missed().stream()
             .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))),
@@ -84,7 +85,7 @@ record Significance(
         || !planVersion.equals(reported.planVersion)
         || hasMore(settled, reported.settled)
         || hasMore(silences, reported.silences)
-        || !reported.serving.containsAll(serving)
+        || !reported.ready.containsAll(ready)
         || !Objects.equals(link, reported.link)
         || !attributes.equals(reported.attributes);
   }

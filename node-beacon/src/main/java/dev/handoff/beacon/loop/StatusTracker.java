@@ -51,7 +51,7 @@ final class StatusTracker {
       current = next;
       Plan plan = plans.held();
       BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
-      significance = Significance.of(current, registry.serving(), beat.timeout());
+      significance = Significance.of(current, registry.ready(), beat.timeout());
     }
   }
 

@@ -53,6 +53,36 @@ class BeatTest {
   }
 
   @Test
+  void obeysTheOrdersThatFollowBusyOnesWithoutWaitingForABeat() {
+    LoopHarness world = LoopHarness.standby(PLAN);
+    world.run(Duration.ofSeconds(20));
+    world.orders = Objects.requireNonNull(world.orders).withBusy(true);
+    world.run(Duration.ofSeconds(2));
+    world.done.clear();
+    while (world.beats().isEmpty()) {
+      world.run(LoopHarness.STEP);
+    }
+    world.run(Duration.ofMillis(50));
+
+    world.order(9, Role.ACTIVE);
+    world.run(Duration.ofMillis(200));
+
+    assertTrue(world.done.stream().anyMatch(done -> done.action() instanceof Action.Start));
+  }
+
+  @Test
+  void stopsPollingOrdersThatStayBusy() {
+    LoopHarness world = LoopHarness.active(PLAN);
+    world.orders = Objects.requireNonNull(world.orders).revised(99).withBusy(true);
+    world.run(OrderPoller.BUSY_PERIOD.plusSeconds(2));
+    world.done.clear();
+
+    world.run(Duration.ofSeconds(20));
+
+    assertTrue(world.done.stream().noneMatch(done -> done.action() instanceof Action.PollOrders));
+  }
+
+  @Test
   void repeatsAnUrgentBeatThatNoOrdersAnswer() {
     LoopHarness world = new LoopHarness();
 

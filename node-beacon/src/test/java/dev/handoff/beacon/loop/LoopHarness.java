@@ -228,7 +228,9 @@ final class LoopHarness {
 
   private void perform(Action action) {
     switch (action) {
-      case Action.ConfigureLink _, Action.SendToPeer _, Action.PollOrders _ -> {}
+      case Action.ConfigureLink _, Action.SendToPeer _ -> {}
+      case Action.PollOrders a ->
+          answer(storeDelay, new Event.OrdersPolled(a.task(), storeAway ? null : orders));
       case Action.Publish a -> publish(a);
       case Action.ReadPeers a ->
           answer(

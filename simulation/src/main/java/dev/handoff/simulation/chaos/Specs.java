@@ -154,7 +154,10 @@ final class Specs {
         new BeatSpec(Duration.ofMillis(intervalMillis), timeoutFor(rule, groups, timeout)),
         rule,
         random.chance(0.25) ? Fencing.STOP : Fencing.NONE,
-        new Limits((int) random.between(2, 5), Duration.ofMinutes(random.between(5, 40))),
+        new Limits(
+            (int) random.between(2, 5),
+            Duration.ofMinutes(random.between(5, 40)),
+            Limits.DEFAULT.failbackDelay()),
         true,
         nodes,
         groups,

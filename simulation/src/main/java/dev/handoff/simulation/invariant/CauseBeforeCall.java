@@ -5,6 +5,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -32,6 +33,11 @@ final class CauseBeforeCall implements Invariant {
                 switch (entry.details()) {
                   case ClusterEvent.HandoverBegun begun when begun.to() != null ->
                       announced.add(new Announced(begun.group(), begun.epoch(), begun.to()));
+                  // Addresses return to an old owner that cannot stop, and its hold says so.
+                  case ClusterEvent.Held(String group, Hold.StopFailed(String node))
+                      when group != null && committed.after() != null ->
+                      announced.add(
+                          new Announced(group, committed.after().group(group).epoch(), node));
                   case ClusterEvent.FallbackBegun begun -> fallenBack.add(begun.group());
                   case ClusterEvent.DriftFound drift -> drifted.add(drift.group());
                   default -> {}
@@ -49,7 +55,9 @@ final class CauseBeforeCall implements Invariant {
       return; // Guarantee 5 reports this.
     }
     Assignment group = record.group(asked.group());
-    if (!announced.contains(new Announced(asked.group(), group.epoch(), asked.node()))) {
+    // Addresses that go ahead are announced with the epoch that their node will get.
+    long epoch = group.isMovingAhead() ? group.epoch() + 1 : group.epoch();
+    if (!announced.contains(new Announced(asked.group(), epoch, asked.node()))) {
       violations.report(asked.line() + ", epoch " + group.epoch() + ", which no entry announced");
     }
     if (group.phase() instanceof Phase.Moving moving

@@ -1,12 +1,14 @@
 package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Constraint;
@@ -48,7 +50,7 @@ final class EligibleTargetOnly implements Invariant {
     unfit = unfit.or(() -> refusal(record, asked));
     if (unfit.isPresent() && isPinned(record, asked.group(), asked.node())) {
       violations.excuse(Excuse.BLOCKED_GROUP);
-    } else if (unfit.isPresent()) {
+    } else if (unfit.isPresent() && !cannotStop(record, asked)) {
       violations.report(asked.line() + ", but " + unfit.get());
       return;
     }
@@ -225,5 +227,12 @@ final class EligibleTargetOnly implements Invariant {
       }
     }
     return serves && heard;
+  }
+
+  /** An address that has gone ahead returns to an old owner whose service still runs. */
+  private static boolean cannotStop(ClusterRecord record, Fact.MoveRequested asked) {
+    Assignment group = record.group(asked.group());
+    return new Hold.StopFailed(asked.node()).equals(group.hold())
+        && group.holders().containsKey(asked.node());
   }
 }

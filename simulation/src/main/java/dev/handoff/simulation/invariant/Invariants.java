@@ -30,7 +30,8 @@ public final class Invariants {
         new NoFalsePause(),
         new NoNeedlessReboot(),
         new HeardOwnerServes(),
-        new NoNeedlessStop());
+        new NoNeedlessStop(),
+        new ProofBeforeMove());
   }
 
   /** The names of all checkers. */

@@ -199,6 +199,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
           Cause.NodeDraining _,
           Cause.NodeTerminated _,
           Cause.FallbackEnded _,
+          Cause.CalledOff _,
           Cause.Follows _,
           Cause.BetterNode _,
           Cause.NodeEligible _,

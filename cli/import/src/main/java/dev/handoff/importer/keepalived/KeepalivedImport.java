@@ -1,5 +1,6 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.events.text.Durations;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportedNames;
@@ -10,6 +11,7 @@ import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.draft.SpecWriter;
 import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.model.MalformedConfigurationException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,6 +95,13 @@ public final class KeepalivedImport {
     nodes.forEach(node -> machines.put(node, target.placeholders(node)));
     SpecWriter text = new SpecWriter(specName, "keepalived", remarks, names);
     text.head(List.of(Field.toFillIn("cluster", "imported", "the name of the cluster")));
+    // keepalived has a delay for each instance. One that is too long is the safer error.
+    routers.values().stream()
+        .map(VrrpGroup::preemptDelay)
+        .filter(Duration::isPositive)
+        .max(Duration::compareTo)
+        .map(delay -> Field.of("failback-delay", Durations.format(delay)))
+        .ifPresent(delay -> text.head(List.of(Field.of("limits", List.of(delay)))));
     text.section("nodes", machines);
     text.section("groups", groups);
     text.constraints(locations);
@@ -235,8 +244,6 @@ public final class KeepalivedImport {
           "write a probe and a location rule";
       case "notify_fifo", "notify_fifo_script", "vrrp_notify_fifo", "vrrp_notify_fifo_script" ->
           "what the reader of the FIFO does is not converted: add its addresses and services";
-      case "preempt_delay" ->
-          "a group returns at once, or never with resource-stickiness: INFINITY";
       case "user", "script_user" -> "the beacon runs checks as root";
       case "include" -> "not found: put it beside keepalived.conf";
       default ->

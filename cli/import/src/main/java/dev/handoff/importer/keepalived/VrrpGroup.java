@@ -7,6 +7,7 @@ import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remark.Kind;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,8 @@ final class VrrpGroup {
   private final NotifyScripts scripts;
   private final Map<String, Role> roles = new LinkedHashMap<>();
 
+  private long preemptDelaySeconds;
+
   private record Role(Directive instance, int priority, boolean master, boolean preempts) {}
 
   VrrpGroup(String name, Remarks remarks, Source.Finder finder) {
@@ -35,6 +38,11 @@ final class VrrpGroup {
 
   String name() {
     return name;
+  }
+
+  /** Returns the longest {@code preempt_delay} of its instances; zero: none has one. */
+  Duration preemptDelay() {
+    return Duration.ofSeconds(preemptDelaySeconds);
   }
 
   VrrpChecks checks() {
@@ -58,6 +66,11 @@ final class VrrpGroup {
     boolean master = instance.value("state", "BACKUP").equals("MASTER");
     List<Directive> nopreempt = instance.take("nopreempt");
     instance.take("preempt");
+    // keepalived allows fractions of a second, and at most 1000 s.
+    String delay = instance.value("preempt_delay", "0");
+    if (delay.matches("[0-9]{1,4}(\\.[0-9]+)?")) {
+      preemptDelaySeconds = Math.max(preemptDelaySeconds, Math.round(Double.parseDouble(delay)));
+    }
     if (master && !nopreempt.isEmpty()) {
       remarks.add(
           Kind.CHANGED,

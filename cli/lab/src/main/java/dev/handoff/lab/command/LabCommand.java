@@ -180,7 +180,10 @@ public class LabCommand extends BaseCommand {
     };
   }
 
-  /** Raises the default move limit, which interactive use would exceed in minutes. */
+  /**
+   * Raises the default move limit, which interactive use would exceed in minutes, and lets groups
+   * fail back at once.
+   */
   static ClusterSpec forInteractiveUse(ClusterSpec spec) {
     return spec.limits().equals(Limits.DEFAULT)
         ? spec.withLimits(new Limits(60, Duration.ofMinutes(1)))

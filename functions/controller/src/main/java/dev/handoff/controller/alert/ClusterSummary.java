@@ -122,7 +122,7 @@ final class ClusterSummary {
               case Phase.Waiting waiting -> "; starts on " + owner + " after " + waiting.first();
               case Phase.Moving moving when moving.moved() != null ->
                   "; waits until " + Phrases.and(assignment.otherHolders()) + " must have stopped";
-              case Phase.Moving _ -> "; its addresses are moving to " + owner;
+              case Phase.Moving _ -> "; its addresses are moving to " + assignment.destination();
               case Phase.PartiallyActive _
                   when status.isServed()
                       && RequiredResources.areStoppedBySpec(group, assignment.inactive()) ->

@@ -92,6 +92,7 @@ final class GroupAlerts {
     String from = changed.from();
     return switch (changed.cause()) {
       case Cause.Drift _ -> " back at " + changed.to() + " after at most ";
+      case Cause.CalledOff _ -> " stays on " + changed.to() + " after ";
       case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
           " again on " + changed.to() + " after ";
       case Cause _ when from == null || from.equals(changed.to()) -> " on " + changed.to() + " in ";

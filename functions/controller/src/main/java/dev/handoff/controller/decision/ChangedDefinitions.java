@@ -145,6 +145,7 @@ public final class ChangedDefinitions {
             .flatMap(s -> record.spec().groupOf(s).stream())
             .map(GroupSpec::name)
             .toList();
+    groups.forEach(group -> nodes.replaceAll((_, node) -> node.withoutSetbacks(group)));
     return record
         .withNodes(nodes)
         .withConstraints(

@@ -101,6 +101,7 @@ public final class Controller {
     if (!record.spec().constraints().isEmpty()) {
       record = ProbeChanges.apply(record, verdicts, now);
     }
+    record = Standings.update(read, record, verdicts, now);
     if (!record.constraints().isEmpty()) {
       record = Moves.withoutExpired(record, now);
     }
@@ -120,6 +121,8 @@ public final class Controller {
     Instant now = snapshot.now();
     ClusterRecord record =
         updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, verdicts, now);
+    record =
+        Fallbacks.withRoutesAtGateways(snapshot, Standings.withoutOverdueMoves(snapshot, record));
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
     int maxMoves = record.spec().limits().maxMoves();
     if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {
@@ -180,6 +183,12 @@ public final class Controller {
     ClusterRecord next = withEvents.withGroups(groups);
     if (!constraints.isEmpty() || !record.constraints().isEmpty()) {
       next = next.withConstraints(Moves.arrived(constraints, groups));
+    }
+    for (Map.Entry<String, Step> step : steps.entrySet()) {
+      GroupSpec group = record.spec().group(step.getKey()).orElseThrow();
+      for (ClusterEvent event : step.getValue().events()) {
+        next = Standings.after(event, group, record.group(group.name()), next, snapshot.now());
+      }
     }
     return new Decision(next, verdicts, steps);
   }

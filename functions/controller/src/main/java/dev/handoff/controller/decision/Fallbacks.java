@@ -41,9 +41,6 @@ import org.jspecify.annotations.Nullable;
  * switch breaks all connections.
  */
 final class Fallbacks {
-  /** How long the owner must have been healthy before the routes leave a gateway that works. */
-  private static final Duration PROBATION = Duration.ofMinutes(1);
-
   private final Snapshot snapshot;
   private final ClusterRecord record;
   private final Map<String, LivenessVerdict> verdicts;
@@ -73,6 +70,25 @@ final class Fallbacks {
     return held.hold() instanceof Hold.AllSilent && !held.maintenance()
         ? after(snapshot, nothing, Map.of())
         : nothing;
+  }
+
+  /**
+   * A gateway serves the routes of a new group already. They stay there until a node has proved
+   * itself, as at every later return.
+   */
+  static ClusterRecord withRoutesAtGateways(Snapshot snapshot, ClusterRecord record) {
+    return record.withEachGroup(group -> {
+      Assignment assignment = record.group(group.name());
+      boolean served =
+          assignment.epoch() == 0
+              && assignment.fallback() == null
+              && !group.fallbackRoutes().isEmpty()
+              && group.fallbackRoutes().stream()
+                  .allMatch(r -> snapshot.places().get(r.name()) instanceof Place.AtFallback);
+      return served
+          ? assignment.withFallback(new Fallback(State.ARRIVED, snapshot.now(), null))
+          : assignment;
+    });
   }
 
   /**
@@ -191,7 +207,7 @@ final class Fallbacks {
     // After a hold, a dead owner counts as alive until it has had a whole timeout to report.
     Instant grace = record.graceSince();
     Duration timeout = record.timingOf(Objects.requireNonNull(assignment.owner())).timeout();
-    return !now.isBefore(healthySince.plus(PROBATION))
+    return !now.isBefore(healthySince.plus(record.spec().limits().failbackDelay()))
         && (grace == null || Duration.between(grace, now).abs().compareTo(timeout) >= 0)
         && recentMoves().size() < record.spec().limits().maxMoves();
   }

@@ -153,6 +153,7 @@ final class NodeStatusUpdate {
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
             .withIsolated(isolated);
+    next = newBoot ? next.withStandings(Map.of()) : next;
     // The only beat of a very short boot may still be on its way. It would look like a reboot.
     String former = beat.attributes().get(Beat.FORMER_BOOT);
     return newBoot && former != null && !former.equals(beat.boot())

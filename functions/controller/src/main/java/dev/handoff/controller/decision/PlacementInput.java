@@ -142,7 +142,7 @@ final class PlacementInput {
    * also stays if its owner is unreadable, or if it is parked.
    */
   private Stay stay(Assignment assignment) {
-    if (assignment.phase().handoverUnderWay() != null) {
+    if (assignment.phase().handoverUnderWay() != null && !assignment.isMovingAhead()) {
       return Stay.HANDED_OVER;
     }
     if (isUnreadable(assignment.owner())) {

@@ -30,6 +30,7 @@ public final class PlacementPreview {
 
   private final Map<String, LivenessVerdict> verdicts;
   private final Instant now;
+  private final Placed wanted;
   private final ClusterRecord record;
   private final PlacementProblem problem;
   private final PlacementResult placed;
@@ -41,9 +42,10 @@ public final class PlacementPreview {
       ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     this.verdicts = verdicts;
     this.now = now;
-    this.record = Moves.inForce(asked, verdicts, now);
-    this.problem = LastResort.problem(record, verdicts, now);
-    this.placed = Placement.place(problem);
+    this.wanted = Placed.of(asked, verdicts, now);
+    this.record = wanted.inForce();
+    this.problem = wanted.problem();
+    this.placed = wanted.result();
   }
 
   /** Returns the preview of the current state. */
@@ -82,6 +84,14 @@ public final class PlacementPreview {
   /** Returns the best node that may run the whole group. */
   public Optional<String> node(String group) {
     return placed.unit(group).filter(UnitPlacement::complete).flatMap(UnitPlacement::node);
+  }
+
+  /**
+   * Returns why a group that serves does not move to {@link #node} yet; empty: nothing delays it.
+   */
+  public Optional<String> awaitedProof(String group) {
+    return new ProvenMoves(wanted.asked(), verdicts, now)
+        .awaited(wanted, record.spec().group(group).orElseThrow());
   }
 
   /** Returns the node of a resource, which may be all that runs of its group; empty: none. */

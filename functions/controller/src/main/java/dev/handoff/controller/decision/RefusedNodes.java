@@ -29,7 +29,7 @@ final class RefusedNodes {
    * @return the step; if the node is passed over now, one after which placement runs again at once
    */
   static Step note(String group, Step step, List<OperatorConstraint> constraints, Instant now) {
-    String owner = step.next().owner();
+    String owner = step.next().destination();
     if (owner == null) {
       return step;
     }

@@ -12,8 +12,6 @@ import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.placement.Placement;
-import dev.handoff.placement.PlacementProblem;
-import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.PlacementResult.MemberPlacement;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
@@ -31,20 +29,17 @@ final class TargetSelection {
 
   static Map<String, PlacementDecision> choose(
       ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
-    ClusterRecord record =
-        asked.constraints().isEmpty() && asked.members().isEmpty()
-            ? asked
-            : Moves.inForce(asked, verdicts, now);
-    PlacementProblem problem = LastResort.problem(record, verdicts, now);
-    PlacementResult result = Placement.place(problem);
+    Placed wanted = Placed.of(asked, verdicts, now);
+    Placed proven = new ProvenMoves(asked, verdicts, now).restrict(wanted);
+    ClusterRecord record = proven.inForce();
     Map<String, PlacementDecision> choices = new TreeMap<>();
     for (GroupSpec group : record.spec().groups()) {
-      UnitPlacement placed = result.unit(group.name()).orElseThrow();
+      UnitPlacement placed = proven.unit(group);
       String best = placed.node().orElse(null);
       List<String> reasons =
           placed.complete()
               ? List.of()
-              : Placement.explain(problem, group.name())
+              : Placement.explain(wanted.problem(), group.name())
                   .map(explanation ->
                       IneligibilityReasons.lines(record, verdicts, explanation, null))
                   .orElseThrow();

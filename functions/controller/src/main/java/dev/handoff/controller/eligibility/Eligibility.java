@@ -86,6 +86,15 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     return Optional.empty();
   }
 
+  /** Returns a service of which the node does not know yet whether it runs, or could start. */
+  Optional<String> uninspected() {
+    return group.services().stream()
+        .filter(service -> group.requires(service.name()))
+        .filter(service -> state(service).orElse(State.UNKNOWN) == State.UNKNOWN)
+        .map(Service::name)
+        .findFirst();
+  }
+
   /** Whether a location of minus infinity names the node. It need not have the services then. */
   public static boolean isForbidden(ClusterRecord record, GroupSpec group, String node) {
     return record
@@ -162,7 +171,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     boolean settled =
         owns
             && beat.boot().equals(now.ownerBoot())
-            && (handover == null || handover.cause().movesOnlyAddresses());
+            && (handover == null || now.isMovingAhead() || handover.cause().movesOnlyAddresses());
     List<Service> exclusive = group.exclusiveServices();
     boolean runs =
         exclusive.isEmpty()

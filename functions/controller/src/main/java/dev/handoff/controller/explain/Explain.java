@@ -87,6 +87,9 @@ public final class Explain {
       why.add(service.sentence(group.name()) + ".");
     }
     why.add(where());
+    preview
+        .awaitedProof(group.name())
+        .ifPresent(wait -> why.add("It serves, so it moves only later: " + wait + "."));
     if (record.deletion() != null) {
       why.add(
           "The cluster is being destroyed: "
@@ -138,7 +141,11 @@ public final class Explain {
     }
     Phase.Handover underWay = assignment().phase().handoverUnderWay();
     if (underWay != null) {
-      String to = owner == null ? " is being stopped" : " is moving to " + owner;
+      String to =
+          owner == null
+              ? " is being stopped"
+              : " is moving to "
+                  + (assignment().isMovingAhead() ? assignment().destination() : owner);
       return name + to + " (" + underWay.cause().describe() + ").";
     }
     if (belongs == null) {

@@ -28,13 +28,13 @@ final class AddressCheck {
   /** Returns the next step of a move; empty: the cloud shows every address at the owner. */
   static Optional<Step> pending(HandoverContext c, Assignment now, Phase.Moving phase) {
     List<Address> addresses = now.addresses(c.group());
-    Place owner = new Place.AtNode(Objects.requireNonNull(now.owner()));
+    Place owner = new Place.AtNode(Objects.requireNonNull(now.destination()));
     // A move to another node is called off just after its call, and the cloud still shows the
     // address here. So a read counts only once this handover has made its own call.
     String from = phase.handover().from();
     boolean mayBeStale =
         from != null
-            && !from.equals(now.owner())
+            && !from.equals(now.destination())
             && phase.retryAt() == null
             && phase.moved() == null;
     if (addresses.stream()
@@ -47,7 +47,7 @@ final class AddressCheck {
     }
     Instant soon = c.now().plus(RETRY_DELAY);
     List<ClusterEvent> refusals =
-        Moved.refusals(c.record(), c.group().name(), addresses, now.owner(), c.results());
+        Moved.refusals(c.record(), c.group().name(), addresses, now.destination(), c.results());
     if (!refusals.isEmpty()) {
       var refused = new Phase.Moving(phase.handover(), refusals.toString(), phase.overlap());
       Assignment next = answered(c, now).in(refused.retryingAt(soon));
@@ -80,7 +80,7 @@ final class AddressCheck {
    * first.
    */
   static boolean awaitsRead(HandoverContext c, Assignment now) {
-    Place owner = new Place.AtNode(Objects.requireNonNull(now.owner()));
+    Place owner = new Place.AtNode(Objects.requireNonNull(now.destination()));
     return now.isAccepted()
         && now.addresses(c.group()).stream()
             .map(address -> c.places().get(address.name()))

@@ -115,8 +115,12 @@ final class HandoverStart {
             .anyMatch(s -> s.state() != State.RUNNING && !now.inactive().contains(s.resource()));
   }
 
-  /** Begins the handover to the best node, once that node can take groups. */
-  static Step begin(HandoverContext c, Assignment now, Cause cause) {
+  /**
+   * Begins the handover to the best node, once that node can take groups.
+   *
+   * @param ahead the move that has just brought the addresses there; null: they have yet to move
+   */
+  static Step begin(HandoverContext c, Assignment now, Cause cause, @Nullable Handover ahead) {
     String to = c.placement().node();
     if (to != null && !c.verdict(to).canTakeGroups()) {
       return c.waitFor(to, now);
@@ -146,15 +150,21 @@ final class HandoverStart {
       moves.add(c.now());
       moves = moves.subList(Math.max(0, moves.size() - limits.maxMoves()), moves.size());
     }
-    Handover handover = new Handover(from(c, now, former), cause, c.now(), detectionTime(c, now));
+    Handover fresh = new Handover(from(c, now, former), cause, c.now(), detectionTime(c, now));
+    boolean announced = ahead != null && ahead.cause().equals(cause);
+    Handover handover = ahead == null ? fresh : (announced ? ahead : fresh).arrivedAt(c.now());
     Assignment next =
         now.handedTo(
                 to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, now, handover))
             .withMoves(moves)
             .withAwaitingProbes(awaitingProbes(c, now))
             .withInactive(to == null ? List.of() : c.placement().inactive());
-    var begun =
-        new ClusterEvent.HandoverBegun(c.group().name(), handover.from(), to, next.epoch(), cause);
+    List<ClusterEvent> begun =
+        announced && next.epoch() == now.epoch() + 1
+            ? List.of()
+            : List.of(
+                new ClusterEvent.HandoverBegun(
+                    c.group().name(), handover.from(), to, next.epoch(), cause));
     if (Sequencing.concernsOthers(c.cluster(), c.group().name(), handover)) {
       return new Step.Advance(next, begun);
     }
@@ -166,7 +176,7 @@ final class HandoverStart {
         && now.ordersStart(to, Objects.requireNonNull(next.ownerBoot()))) {
       return new Step.Advance(next.in(new Phase.Moving(handover, null, true)), begun);
     }
-    return Handovers.release(c, Holders.withoutClear(c, next), handover).after(List.of(begun));
+    return Handovers.release(c, Holders.withoutClear(c, next), handover).after(begun);
   }
 
   /** An owner's plan may still omit a new service. A former owner must probe it like any node. */

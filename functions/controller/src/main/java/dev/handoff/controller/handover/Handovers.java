@@ -62,9 +62,13 @@ public final class Handovers {
     if (!now.otherHolders().isEmpty() && !now.isRestored()) {
       now = Holders.withoutClear(c, withTimeToStop(c, now));
     }
+    Optional<Step> ahead = AddressesFirst.step(c, now);
+    if (ahead.isPresent()) {
+      return ahead.get();
+    }
     Optional<Cause> cause = HandoverStart.cause(c, now);
     if (cause.isPresent()) {
-      return HandoverStart.begin(c, now, cause.get());
+      return HandoverStart.begin(c, now, cause.get(), null);
     }
     if (now.owner() != null && c.placement().node() == null) {
       return new Step.WaitForNode(now); // The unreachable owner keeps the group.
@@ -121,9 +125,11 @@ public final class Handovers {
     if (first != null) {
       return new Step.Advance(next.in(new Phase.Waiting(handover, first)));
     }
-    Phase.Moving moving = new Phase.Moving(handover, null, c.group().overlap());
+    Phase.Moving moving = new Phase.Moving(handover, null, c.group().overlap(), handover.arrived());
     next = next.in(moving);
-    return next.addresses(c.group()).isEmpty() ? start(c, next, moving) : move(c, next, moving);
+    return handover.arrived() != null || next.addresses(c.group()).isEmpty()
+        ? start(c, next, moving)
+        : move(c, next, moving);
   }
 
   /**
@@ -132,8 +138,9 @@ public final class Handovers {
    * harmless.
    */
   static Step move(HandoverContext c, Assignment now, Phase.Moving phase) {
-    if (!c.verdict(now.owner()).canTakeGroups() || mayHaveStoppedUnheard(c, now)) {
-      return c.waitFor(now.owner(), now.in(phase));
+    String to = now.in(phase).destination();
+    if (!c.verdict(to).canTakeGroups() || mayHaveStoppedUnheard(c, to)) {
+      return c.waitFor(to, now.in(phase));
     }
     Instant bound = c.now().plus(c.lateBound());
     Instant due = phase.retryAt() == null ? now.callsMayLandUntil() : phase.retryAt();
@@ -159,8 +166,8 @@ public final class Handovers {
    * The owner has lost the store, and keeps its group because no other node may take it. But it
    * claims no failsafe mode, so its last beat is outdated, and it may have stopped its services.
    */
-  private static boolean mayHaveStoppedUnheard(HandoverContext c, Assignment now) {
-    return c.verdict(now.owner()) instanceof LivenessVerdict.Alive owner
+  private static boolean mayHaveStoppedUnheard(HandoverContext c, @Nullable String node) {
+    return c.verdict(node) instanceof LivenessVerdict.Alive owner
         && owner.heardBy() != null
         && c.verdicts().values().stream()
             .flatMap(peer -> peer.heard().map(Beat::link).stream())
@@ -169,7 +176,8 @@ public final class Handovers {
 
   private static Step fence(HandoverContext c, Assignment now, String node, Handover handover) {
     if (c.cluster().fence() == Fencing.NONE) {
-      return c.hold(now, new Hold.StopFailed(node));
+      return AddressesFirst.returnIfAhead(
+          c, c.hold(now, new Hold.StopFailed(node)), node, handover);
     }
     boolean reported = now.hold() instanceof Hold.FenceRefused held && held.node().equals(node);
     return switch (c.fences().get(node)) {
@@ -207,6 +215,9 @@ public final class Handovers {
   }
 
   private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
+    if (phase.handover().addressesTo() != null) {
+      return AddressesFirst.returning(c, now, phase);
+    }
     if (!phase.ordersStart() && !Holders.inState(c, now, Clearance.UNCLEAN).isEmpty()) {
       // A holder that counted as stopped is back.
       return new Step.Advance(now.in(HandoverStart.releasing(c, now, phase.handover())));

@@ -231,11 +231,7 @@ final class MoveAndBan {
   }
 
   private static boolean isMove(OperatorConstraint constraint) {
-    return switch (constraint.kind()) {
-      case PREFER, MOVE, AWAY -> true;
-      case DRAIN -> false;
-      case BAN, START_FAILED, ADDRESS_REFUSED -> false;
-    };
+    return constraint.kind().isMove();
   }
 
   private static boolean isBanOn(OperatorConstraint constraint, String node) {

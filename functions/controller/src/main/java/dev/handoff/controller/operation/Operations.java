@@ -207,7 +207,9 @@ public final class Operations {
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((name, known) ->
         node == null || node.equals(name)
-            ? known.withFailures(forgiven(known.failures(), resources))
+            ? known
+                .withFailures(forgiven(known.failures(), resources))
+                .withoutSetbacks(group.name())
             : known);
     List<OperatorConstraint> left =
         request.without(

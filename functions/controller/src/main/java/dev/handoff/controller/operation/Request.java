@@ -93,6 +93,7 @@ final class Request {
       Optional<String> node = after.node(name);
       if (group.managed() && !node.equals(before)) {
         text.append("; ").append(consequence(next, after, name));
+        after.awaitedProof(name).ifPresent(wait -> text.append(" later: ").append(wait));
       }
     }
     return text.toString();

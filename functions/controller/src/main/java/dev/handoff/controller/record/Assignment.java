@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +116,18 @@ public record Assignment(
   /** Whether this boot of a node is ordered to run the group. */
   public boolean ordersStart(String node, String boot) {
     return node.equals(owner) && boot.equals(ownerBoot) && phase.ordersStart() && !isRestored();
+  }
+
+  /** Returns the node at which the addresses belong now; null: none. */
+  public @Nullable String destination() {
+    return phase instanceof Phase.Moving moving && moving.handover().addressesTo() != null
+        ? moving.handover().addressesTo()
+        : owner;
+  }
+
+  /** Whether the addresses are on their way to the next owner, while the present one serves. */
+  public boolean isMovingAhead() {
+    return phase.ordersStart() && !Objects.equals(destination(), owner);
   }
 
   /** Whether the cloud has throttled every call of the last attempt, so that nothing has moved. */

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param probes the last journaled values of probes, by name
  * @param formerPlans null: the node has confirmed the current spec
  * @param isolated null: its last beat reports no isolation
+ * @param standings what this boot has shown for each group, by the name of the group
  */
 public record NodeRecord(
     Presence presence,
@@ -35,7 +36,8 @@ public record NodeRecord(
     List<String> endedBoots,
     Map<String, String> probes,
     @Nullable FormerPlans formerPlans,
-    @Nullable Isolated isolated) {
+    @Nullable Isolated isolated,
+    Map<String, Standing> standings) {
 
   /** A beat is assumed to be at most two reboots late. */
   public static final int MAX_ENDED_BOOTS = 2;
@@ -47,6 +49,7 @@ public record NodeRecord(
     failures = SortedCopy.of(failures);
     endedBoots = List.copyOf(endedBoots);
     probes = SortedCopy.of(probes);
+    standings = SortedCopy.of(standings);
   }
 
   /** Creates the record of a node that has confirmed the spec, and has no known earlier boots. */
@@ -55,7 +58,7 @@ public record NodeRecord(
       boolean standby,
       @Nullable LastBeat lastBeat,
       Map<String, Failures> failures) {
-    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null, null);
+    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null, null, Map.of());
   }
 
   public Failures failures(String resource) {
@@ -81,7 +84,7 @@ public record NodeRecord(
 
   public NodeRecord present(Presence now) {
     return new NodeRecord(
-        now, standby, lastBeat, failures, endedBoots, probes, formerPlans, isolated);
+        now, standby, lastBeat, failures, endedBoots, probes, formerPlans, isolated, standings);
   }
 
   /**
@@ -90,7 +93,15 @@ public record NodeRecord(
    */
   public NodeRecord withLastBeat(@Nullable LastBeat newest) {
     return new NodeRecord(
-        presence, standby, newest, failures, endedBy(newest), probes, formerPlans, isolated);
+        presence,
+        standby,
+        newest,
+        failures,
+        endedBy(newest),
+        probes,
+        formerPlans,
+        isolated,
+        standings);
   }
 
   private List<String> endedBy(@Nullable LastBeat newest) {
@@ -115,22 +126,30 @@ public record NodeRecord(
             .limit(MAX_ENDED_BOOTS)
             .toList();
     return new NodeRecord(
-        presence, standby, lastBeat, failures, ended, probes, formerPlans, isolated);
+        presence, standby, lastBeat, failures, ended, probes, formerPlans, isolated, standings);
   }
 
   public NodeRecord withProbes(Map<String, String> values) {
     return new NodeRecord(
-        presence, standby, lastBeat, failures, endedBoots, values, formerPlans, isolated);
+        presence,
+        standby,
+        lastBeat,
+        failures,
+        endedBoots,
+        values,
+        formerPlans,
+        isolated,
+        standings);
   }
 
   public NodeRecord withFormerPlans(@Nullable FormerPlans plans) {
     return new NodeRecord(
-        presence, standby, lastBeat, failures, endedBoots, probes, plans, isolated);
+        presence, standby, lastBeat, failures, endedBoots, probes, plans, isolated, standings);
   }
 
   public NodeRecord withIsolated(@Nullable Isolated newer) {
     return new NodeRecord(
-        presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, newer);
+        presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, newer, standings);
   }
 
   /** Whether its beats arrive, but isolation keeps it from running an exclusive service. */
@@ -143,14 +162,36 @@ public record NodeRecord(
     return formerPlans != null && formerPlans.mayRunDropped();
   }
 
+  public Standing standing(String group) {
+    return standings.getOrDefault(group, Standing.NONE);
+  }
+
+  public NodeRecord withStandings(Map<String, Standing> all) {
+    Map<String, Standing> kept = new TreeMap<>(all);
+    kept.values().removeIf(Standing.NONE::equals);
+    return new NodeRecord(
+        presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, isolated, kept);
+  }
+
+  public NodeRecord withStanding(String group, Standing standing) {
+    Map<String, Standing> all = new TreeMap<>(standings);
+    all.put(group, standing);
+    return withStandings(all);
+  }
+
+  /** Returns a copy in which no failed move of the group delays the next one. */
+  public NodeRecord withoutSetbacks(String group) {
+    return withStanding(group, standing(group).forgiven());
+  }
+
   public NodeRecord withStandby(boolean wanted) {
     return new NodeRecord(
-        presence, wanted, lastBeat, failures, endedBoots, probes, formerPlans, isolated);
+        presence, wanted, lastBeat, failures, endedBoots, probes, formerPlans, isolated, standings);
   }
 
   public NodeRecord withFailures(Map<String, Failures> newer) {
     return new NodeRecord(
-        presence, standby, lastBeat, newer, endedBoots, probes, formerPlans, isolated);
+        presence, standby, lastBeat, newer, endedBoots, probes, formerPlans, isolated, standings);
   }
 
   /**

@@ -45,6 +45,11 @@ public record OperatorConstraint(String group, String node, Kind kind, @Nullable
      */
     ADDRESS_REFUSED;
 
+    /** Whether it comes from an operator's move. */
+    public boolean isMove() {
+      return this == PREFER || this == MOVE || this == AWAY;
+    }
+
     /** Whether the controller has set it after a failure, so that a cleanup ends it. */
     public boolean isFailure() {
       return this == START_FAILED || this == ADDRESS_REFUSED;

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *                     ▼             └───────────┴───────────┴──────────────┘
  *           Stopped or Waiting      an address is found elsewhere
  * </pre>
+ *
+ * <p>A planned move begins in Moving under the old epoch, while the old owner serves. Its new epoch
+ * begins when the addresses have arrived.
  */
 public sealed interface Phase {
 
@@ -95,8 +98,33 @@ public sealed interface Phase {
    * @param from the node that the group leaves; null: none
    * @param begun when the handover was committed
    * @param detect how long the failure had lasted by then, as far as that is known
+   * @param addressesTo the node that gets the addresses in place of the owner: the next owner, or
+   *     the former one if it cannot stop; null: the owner gets them
+   * @param arrived when the cloud showed the addresses at the owner, if they went ahead of it
    */
-  record Handover(@Nullable String from, Cause cause, Instant begun, Duration detect) {}
+  record Handover(
+      @Nullable String from,
+      Cause cause,
+      Instant begun,
+      Duration detect,
+      @Nullable String addressesTo,
+      @Nullable Instant arrived) {
+
+    /** Creates a handover whose addresses have yet to move to the owner. */
+    public Handover(@Nullable String from, Cause cause, Instant begun, Duration detect) {
+      this(from, cause, begun, detect, null, null);
+    }
+
+    /** Returns a copy whose addresses are to move to this node; null: to the owner. */
+    public Handover sendingAddressesTo(@Nullable String node) {
+      return new Handover(from, cause, begun, detect, node, null);
+    }
+
+    /** Returns a copy whose addresses have reached the owner. */
+    public Handover arrivedAt(Instant time) {
+      return new Handover(from, cause, begun, detect, null, time);
+    }
+  }
 
   /** Whether the owner's order in this phase is to run the group. */
   default boolean ordersStart() {

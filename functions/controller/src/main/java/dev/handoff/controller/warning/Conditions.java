@@ -164,7 +164,7 @@ public final class Conditions {
                   String.join(", ", now.otherHolders())
                       + " may still run it; if that machine is off, remove it from the spec");
           case Phase.Moving _, Phase.Starting _ ->
-              List.of("its handover to " + owner + " has not finished");
+              List.of("its handover to " + now.destination() + " has not finished");
           case Phase.Settled _ when owner != null && record.node(owner).isKnownToBeGone() ->
               List.of(owner + " is offline");
           case Phase.Settled _ ->

@@ -478,7 +478,8 @@ class LivenessTest {
             Samples.spec("c", 2),
             Map.of(
                 "n1",
-                new NodeRecord(presence, false, known, Map.of(), ended, Map.of(), null, null)),
+                new NodeRecord(
+                    presence, false, known, Map.of(), ended, Map.of(), null, null, Map.of())),
             Map.of(),
             List.of(),
             false,

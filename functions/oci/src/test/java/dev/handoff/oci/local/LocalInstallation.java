@@ -154,7 +154,7 @@ public final class LocalInstallation implements AutoCloseable {
     return """
     cluster: %s
     beat: {interval: 1s, timeout: 5s}
-    limits: {max-moves: 5, window: 1h}
+    limits: {max-moves: 5, window: 1h, failback-delay: 0s}
     nodes:
     %sgroups:
       vip:

@@ -69,7 +69,8 @@ final class GatewayPair {
   }
 
   private static String forTest(String spec) {
-    return spec.replaceFirst("(?m)^cluster: .*", "cluster: netns\nlimits: {max-moves: 1000}");
+    return spec.replaceFirst(
+        "(?m)^cluster: .*", "cluster: netns\nlimits: {max-moves: 1000, failback-delay: 0s}");
   }
 
   void boot() throws Exception {

@@ -1,0 +1,157 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.eligibility.Proof;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Standing;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Notice;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Keeps the {@link Standing} of each node: since when it is ready, and which moves to it failed.
+ */
+final class Standings {
+
+  private Standings() {}
+
+  /**
+   * Returns the record with what the newest beats show.
+   *
+   * @param read the record before these beats
+   */
+  static ClusterRecord update(
+      ClusterRecord read,
+      ClusterRecord record,
+      Map<String, LivenessVerdict> verdicts,
+      Instant now) {
+    if (record.spec().limits().failbackDelay().isZero()) {
+      return record;
+    }
+    Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
+    nodes.replaceAll((name, node) -> {
+      LivenessVerdict verdict = verdicts.get(name);
+      if (verdict == null || verdict instanceof LivenessVerdict.Unreadable) {
+        return node;
+      }
+      Beat beat = verdict.heard().orElse(null);
+      // A probe that comes and goes must not pull a group back each time.
+      boolean probesAreSteady = node.probes().equals(read.node(name).probes());
+      Map<String, Standing> standings = new TreeMap<>();
+      for (GroupSpec group : record.spec().groups()) {
+        Standing before = node.standing(group.name());
+        Instant since =
+            probesAreSteady ? Objects.requireNonNullElse(before.readySince(), now) : now;
+        boolean ready = beat != null && Proof.isReady(new Eligibility(record, group, beat));
+        // A wrong clock may have written the time.
+        standings.put(
+            group.name(), before.readySince(ready ? Collections.min(List.of(since, now)) : null));
+      }
+      return node.withStandings(standings);
+    });
+    return record.withNodes(nodes);
+  }
+
+  /**
+   * Gives up on the planned moves whose addresses the cloud has not moved in time. The setback
+   * makes placement leave each group with its owner, which calls the move off. A group that may not
+   * stay goes on trying, and so does one whose owner is about to be taken away.
+   */
+  static ClusterRecord withoutOverdueMoves(Snapshot snapshot, ClusterRecord record) {
+    ClusterRecord next = record;
+    for (GroupSpec group : record.spec().groups()) {
+      Assignment assignment = record.group(group.name());
+      if (assignment.isMovingAhead() && isOverdue(snapshot, group, assignment)) {
+        Notice notice = record.noticeOf(Objects.requireNonNull(assignment.owner()));
+        if (notice == null || !notice.isFinal()) {
+          String to = Objects.requireNonNull(assignment.destination());
+          next = setBack(next, group.name(), to, snapshot.now());
+        }
+      }
+    }
+    return next;
+  }
+
+  private static boolean isOverdue(Snapshot snapshot, GroupSpec group, Assignment assignment) {
+    if (!(assignment.phase() instanceof Phase.Moving moving)
+        || moving.retryAt() == null
+        || moving.refusal() != null
+        || snapshot.now().isBefore(moving.handover().begun().plus(snapshot.lateBound()))) {
+      return false;
+    }
+    Place target = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
+    List<Place> missing =
+        assignment.addresses(group).stream()
+            .map(a -> snapshot.places().getOrDefault(a.name(), new Place.Unreadable("not asked")))
+            .filter(place -> !place.equals(target))
+            .toList();
+    // A call that the cloud has accepted has probably moved the address, although no read shows it.
+    return assignment.isAccepted()
+        ? !snapshot.now().isBefore(moving.retryAt())
+            && !missing.stream().allMatch(Place.Unreadable.class::isInstance)
+        : !missing.isEmpty();
+  }
+
+  /**
+   * Returns the record after an event of a group's step.
+   *
+   * @param before the group before that step
+   */
+  static ClusterRecord after(
+      ClusterEvent event, GroupSpec group, Assignment before, ClusterRecord record, Instant now) {
+    String name = group.name();
+    return switch (event) {
+      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.StartFailed(String node)) ->
+          setBack(record, name, node, now);
+      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.ServiceFailed failed)
+          when isFailedStart(failed, group, before) ->
+          setBack(record, name, failed.node(), now);
+      case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
+          withoutMoveTo(record, name, to);
+      case ClusterEvent.OwnerChanged served ->
+          record.withNode(served.to(), record.node(served.to()).withoutSetbacks(name));
+      default -> record;
+    };
+  }
+
+  /** A service that runs everywhere needs no pause: the node shows by running it that it can. */
+  private static boolean isFailedStart(
+      Cause.ServiceFailed failed, GroupSpec group, Assignment before) {
+    return (failed.failCount() >= ResourceReport.FATAL || before.phase() instanceof Phase.Starting)
+        && group.exclusiveServices().stream().anyMatch(s -> s.name().equals(failed.resource()));
+  }
+
+  private static ClusterRecord setBack(
+      ClusterRecord record, String group, String node, Instant now) {
+    if (record.spec().node(node).isEmpty()) {
+      return record;
+    }
+    NodeRecord known = record.node(node);
+    Standing paused = known.standing(group).setBack(now, record.spec().limits().window());
+    return withoutMoveTo(record.withNode(node, known.withStanding(group, paused)), group, node);
+  }
+
+  /** An operator's move that has failed is withdrawn, or it would be tried again at some time. */
+  private static ClusterRecord withoutMoveTo(ClusterRecord record, String group, String node) {
+    return record.withConstraints(
+        record.constraints().stream()
+            .filter(c ->
+                !(c.group().equals(group) && c.kind() == (c.isOn(node) ? Kind.MOVE : Kind.AWAY)))
+            .toList());
+  }
+}

@@ -1,0 +1,40 @@
+package dev.handoff.controller.record;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the present boot of a node has shown about its fitness for one group.
+ *
+ * @param readySince when an evaluation first saw the node ready, without a break since; null: it is
+ *     not ready, or the spec has no failback delay
+ * @param setbacks how many moves to the node have failed in a row
+ * @param pausedUntil until then a group that serves does not move there; null: there is no setback
+ */
+public record Standing(@Nullable Instant readySince, int setbacks, @Nullable Instant pausedUntil) {
+
+  public static final Standing NONE = new Standing(null, 0, null);
+
+  /** With the default window of an hour, the longest pause is 32 hours. */
+  private static final int MAX_DOUBLINGS = 5;
+
+  public Standing readySince(@Nullable Instant since) {
+    return new Standing(since, setbacks, pausedUntil);
+  }
+
+  public boolean isPaused(Instant now) {
+    return pausedUntil != null && now.isBefore(pausedUntil);
+  }
+
+  /** Returns a copy with one more setback, whose pause is twice that of the one before. */
+  public Standing setBack(Instant now, Duration firstPause) {
+    Duration pause = firstPause.multipliedBy(1L << Math.min(setbacks, MAX_DOUBLINGS));
+    return isPaused(now) ? this : new Standing(readySince, setbacks + 1, now.plus(pause));
+  }
+
+  /** Returns a copy without setbacks. */
+  public Standing forgiven() {
+    return new Standing(readySince, 0, null);
+  }
+}
