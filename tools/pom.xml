@@ -23,6 +23,10 @@
       <artifactId>console</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>simulation</artifactId>
+    </dependency>
+    <dependency>
       <!-- An acceptance run starts commands on its instances. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>ssm</artifactId>

@@ -143,11 +143,6 @@
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
-    <dependency>
-      <!-- handoff replay plays a journal in the simulation. -->
-      <groupId>dev.handoff</groupId>
-      <artifactId>simulation</artifactId>
-    </dependency>
   </dependencies>
 
   <build>

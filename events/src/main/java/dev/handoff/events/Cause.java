@@ -62,17 +62,6 @@ public sealed interface Cause {
     public Operator(String command) {
       this(command, null, null);
     }
-
-    /** Whether this names the given move or ban. The stored command line has no lifetime. */
-    public boolean isResultOf(OperatorCommand given) {
-      OperatorCommand plain =
-          switch (given) {
-            case OperatorCommand.Move c -> new OperatorCommand.Move(c.group(), c.node(), null);
-            case OperatorCommand.Ban c -> new OperatorCommand.Ban(c.group(), c.node(), null);
-            default -> given;
-          };
-      return plain.describe().equals(command);
-    }
   }
 
   /**

@@ -9,7 +9,6 @@ import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.UserAccounts;
 import dev.handoff.console.doctor.DoctorCommand;
 import dev.handoff.console.drill.DrillCommand;
-import dev.handoff.console.replay.ReplayCommand;
 import dev.handoff.console.status.DashboardCommand;
 import dev.handoff.console.status.ExplainCommand;
 import dev.handoff.console.status.FailcountCommand;
@@ -138,8 +137,7 @@ public final class Subcommands {
     return List.of(
         new Entry(ValidateCommand.class, () -> new ValidateCommand()),
         new Entry(DoctorCommand.class, () -> new DoctorCommand(target())),
-        new Entry(DrillCommand.class, () -> new DrillCommand(target())),
-        new Entry(ReplayCommand.class, () -> new ReplayCommand(terminal())));
+        new Entry(DrillCommand.class, () -> new DrillCommand(target())));
   }
 
   private List<Entry> other() {

@@ -155,10 +155,7 @@ final class HandoffTest {
         "move web --lifetime never",
         "destroy",
         "destroy --addresses release",
-        "maintenance perhaps",
-        "replay",
-        "replay --journal journal.jsonl",
-        "replay --journal journal.jsonl --spec new.yaml --silence perhaps"
+        "maintenance perhaps"
       })
   void wrongUsageIsExitCode2(String line) {
     String[] args = line.isEmpty() ? new String[0] : line.split(" ", -1);

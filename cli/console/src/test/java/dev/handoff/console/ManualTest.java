@@ -85,8 +85,7 @@ final class ManualTest {
     "status --wat, --watch",
     "doctor --sta, --stack",
     "history --ki, --kind",
-    "expl, explain",
-    "replay --rec, --recorded-spec"
+    "expl, explain"
   })
   @Requires(Tool.BASH)
   void bashCompletes(String typed, String whole) throws Exception {

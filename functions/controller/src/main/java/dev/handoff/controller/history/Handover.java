@@ -83,11 +83,6 @@ public record Handover(
     return from != null && cause.isUnplanned();
   }
 
-  /** Returns whether the group, or a part of it, started on the new owner. */
-  public boolean reachedItsNode() {
-    return outcome == Outcome.MOVED || outcome == Outcome.INCOMPLETE;
-  }
-
   /** Returns a one-line summary. */
   public String describe() {
     String what =

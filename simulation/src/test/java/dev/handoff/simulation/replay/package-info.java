@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.simulation.replay;
-
-import org.jspecify.annotations.NullMarked;
