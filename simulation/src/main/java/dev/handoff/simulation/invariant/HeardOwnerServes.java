@@ -139,6 +139,7 @@ final class HeardOwnerServes implements Invariant {
     NodeGroundTruth owner = truth.node(stop.node());
     if (record == null
         || record.spec().beat().link() == null
+        || owner.isTakenAway()
         || !owner.isExclusive(stop.service())) {
       return;
     }

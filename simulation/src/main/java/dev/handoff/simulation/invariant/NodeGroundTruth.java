@@ -41,6 +41,7 @@ public final class NodeGroundTruth {
   private long leftNanos = Long.MIN_VALUE;
   private boolean forgotten;
   private boolean leaving;
+  private boolean takenAway;
   private final Set<String> failing = new HashSet<>();
   private boolean reportLost;
   private boolean falseFailures;
@@ -171,6 +172,15 @@ public final class NodeGroundTruth {
 
   boolean isLeaving() {
     return leaving;
+  }
+
+  /** Notes that the machine is about to lose its power for good, which no beacon has decided. */
+  public void takenAway() {
+    takenAway = true;
+  }
+
+  boolean isTakenAway() {
+    return takenAway;
   }
 
   /** A beat with this node's credentials has reported failures that did not happen. */

@@ -6,6 +6,7 @@ import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.invariant.Violation;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,13 @@ class HeardOwnerCheckerTest extends ScriptedCluster {
     begin("a", FaultKind.LINK_CUT);
 
     assertEquals(List.of(), brokenByAStop());
+  }
+
+  @Test
+  void servicesThatEndWithTheirMachineAreNoViolation() {
+    Objects.requireNonNull(machines.get("a")).lose();
+
+    assertEquals(List.of(), history.violations());
   }
 
   private List<String> brokenByAStop() {
