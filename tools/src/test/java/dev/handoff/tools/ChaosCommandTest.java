@@ -1,17 +1,22 @@
 package dev.handoff.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.simulation.chaos.ScenarioGenerator;
+import dev.handoff.simulation.chaos.Settings;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 final class ChaosCommandTest {
@@ -20,106 +25,84 @@ final class ChaosCommandTest {
   private int exitCode;
 
   @Test
-  void printsHoursFailoversFaultsAndViolations() {
-    String output = run("--seed", "1", "--seeds", "3");
+  void printsFaultsAndHandoversByKindOfSettings() {
+    long seed = seedWith(Settings.DEFAULTS);
+
+    String output = run("--seed", Long.toString(seed), "--seeds", "1");
 
     assertEquals(ExitCode.DONE, exitCode, output);
-    for (String figure : new String[] {"simulated", "failovers", "faults", "violations  0"}) {
-      assertTrue(output.contains(figure), output);
-    }
+    assertTrue(output.matches("(?s).*\n  defaults +\\d+ +\\d+  two nodes.*"), output);
+    assertTrue(output.contains("violations  0"), output);
   }
 
   @Test
-  void sameSeedsGiveSameOutput() {
-    assertEquals(run("--seed", "7", "--seeds", "3"), run("--seed", "7", "--seeds", "3"));
+  void aBudgetOfTimeTakesFreshSeedsAndNamesTheFirst() {
+    // A fresh seed may find a violation, so only the beginning of each run is looked at.
+    assertNotEquals(firstLine("--minutes", "1"), firstLine("--minutes", "1"));
+    assertTrue(firstLine("--minutes", "1").matches("first seed  \\d+"));
   }
 
   @Test
-  void printsJson() {
-    String last = run("--seeds", "2", "--json").lines().toList().getLast();
+  void endsWhenItsTimeIsUpAndRunsOnlyTheChosenSettings() {
+    List<String> lines =
+        run("--minutes=0.00001", "--seed=1", "--settings=defaults", "--jobs=1", "--json")
+            .lines()
+            .toList();
 
-    JsonObject result = JsonParser.parseString(last).getAsJsonObject();
-    assertEquals("result", result.get("event").getAsString());
-    assertTrue(result.get("ok").getAsBoolean(), last);
-    assertEquals(2, result.get("worlds").getAsInt());
+    JsonObject result = JsonParser.parseString(lines.getLast()).getAsJsonObject();
+    assertEquals(1, JsonParser.parseString(lines.getFirst()).getAsJsonObject().get("seed").getAsInt());
+    assertEquals(1, result.get("worlds").getAsInt());
+    assertEquals(Set.of("defaults"), result.getAsJsonObject("settings").keySet());
   }
 
   @Test
-  void runsOnlyCalmSeeds() {
-    String output = run("--seeds", "4", "--seed", "1009", "--calm");
-
-    assertEquals(ExitCode.DONE, exitCode, output);
-    assertTrue(output.startsWith("runs        1, seeds 1009 to 1009"), output);
-  }
-
-  @Test
-  void rejectsRangeWithoutCalmSeeds() {
-    run("--seeds", "4", "--seed", "1010", "--calm");
-
-    assertEquals(ExitCode.BAD_INPUT, exitCode);
-    assertTrue(err.toString().contains("none of these seeds is calm"), err.toString());
-  }
-
-  @Test
-  void runsOnlyDenseSeeds() {
-    String output = run("--seeds", "2", "--seed", "1009", "--dense");
-
-    assertEquals(ExitCode.DONE, exitCode, output);
-    assertTrue(output.startsWith("runs        1, seeds 1010 to 1010"), output);
-  }
-
-  @Test
-  void calmAndDenseAreMutuallyExclusive() {
-    run("--seeds", "4", "--calm", "--dense");
-
-    assertEquals(ExitCode.BAD_INPUT, exitCode);
-    assertTrue(err.toString().contains("exclude each other"), err.toString());
-  }
-
-  @Test
-  void rejectsZeroSeeds() {
-    run("--seeds", "0");
-
-    assertEquals(ExitCode.BAD_INPUT, exitCode);
-    assertTrue(err.toString().contains("at least 1"), err.toString());
-  }
-
-  @Test
-  void runsOnlySeedsWithLinkFaults() {
-    long seed =
-        LongStream.range(2, 100)
-            .filter(s -> ScenarioGenerator.isDense(s) && !ScenarioGenerator.isLinked(s - 1))
-            .filter(s -> ScenarioGenerator.draw(s).hasLinkFaults())
-            .findFirst()
-            .orElseThrow();
-
-    String output = run("--seeds", "2", "--seed", Long.toString(seed - 1), "--link-faults");
-
-    assertTrue(output.startsWith("runs        1, seeds %d to %d".formatted(seed, seed)), output);
-  }
-
-  @Test
-  void skipsSeedsWithALink() {
-    long linked = LongStream.range(1, 100).filter(ScenarioGenerator::isLinked).min().orElseThrow();
-
-    run("--seeds", "1", "--seed", Long.toString(linked), "--no-link");
+  void rejectsSeedsOfWhichNoneHasTheChosenSettings() {
+    run("--seeds", "1", "--seed", Long.toString(seedWith(Settings.INIT)), "--settings", "slow");
 
     assertEquals(ExitCode.BAD_INPUT, exitCode);
     assertTrue(err.toString().contains("none of these seeds matches"), err.toString());
   }
 
-  @Test
-  void runsOnlySeedsWithTheGivenNumberOfNodes() {
-    int nodes = ScenarioGenerator.draw(1010).specs().getFirst().nodes().size();
-
-    run("--seeds", "1", "--seed", "1010", "--nodes", Integer.toString(nodes % 5 + 1));
+  @ParameterizedTest
+  @CsvSource({
+    "--json, either --minutes or --seeds",
+    "--minutes 1 --seeds 1, either --minutes or --seeds",
+    "--minutes 0, more than 0",
+    "--seeds 0, at least 1",
+    "--minutes 1 --pools --cloud oci, --pools needs",
+    "--minutes 1 --pools --settings init, --pools needs"
+  })
+  void rejectsWrongOptions(String options, String message) {
+    run(options.split(" ", -1));
 
     assertEquals(ExitCode.BAD_INPUT, exitCode);
-    assertTrue(err.toString().contains("none of these seeds matches"), err.toString());
+    assertTrue(err.toString().contains(message), err.toString());
+  }
+
+  private static long seedWith(Settings settings) {
+    return LongStream.range(1, 100).filter(s -> Settings.of(s) == settings).min().orElseThrow();
+  }
+
+  /** Ends the command by an exception as soon as it prints, which is before it simulates. */
+  private String firstLine(String... args) {
+    StringWriter first =
+        new StringWriter() {
+          @Override
+          public void flush() {
+            if (toString().endsWith("\n")) {
+              throw new IllegalStateException("enough");
+            }
+          }
+        };
+    run(first, args);
+    return first.toString().strip();
   }
 
   private String run(String... args) {
-    StringWriter out = new StringWriter();
+    return run(new StringWriter(), args);
+  }
+
+  private String run(StringWriter out, String... args) {
     CommandLine line = Tools.commandLine(System.getenv());
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));

@@ -23,10 +23,10 @@ import java.util.stream.LongStream;
 public final class Chaos {
 
   /**
-   * Results are reported in order, so workers must be able to run ahead of a slow simulation. One
-   * with a thousand clusters takes as long as about seventy others.
+   * Results are reported in order, so workers must be able to run ahead of a slow simulation. A
+   * calm one takes as long as some dozen others.
    */
-  private static final int AHEAD = 128;
+  private static final int AHEAD = 32;
 
   private final Provider provider;
   private final Set<PlantedBug> bugs;

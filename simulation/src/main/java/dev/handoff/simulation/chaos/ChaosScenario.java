@@ -54,11 +54,4 @@ public record ChaosScenario(
   ChaosScenario repairing(boolean byOperator) {
     return new ChaosScenario(seed, provider, specs, faults, safetyNanos, lost, byOperator);
   }
-
-  /** Whether a fault strikes the peer link of a cluster that has at least two nodes. */
-  public boolean hasLinkFaults() {
-    return faults.stream()
-        .anyMatch(
-            fault -> fault.kind().isOfLink() && specs.get(fault.cluster()).nodes().size() > 1);
-  }
 }

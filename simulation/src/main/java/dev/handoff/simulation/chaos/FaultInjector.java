@@ -1,6 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.controller.Operator;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -14,6 +15,7 @@ import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,10 @@ final class FaultInjector {
   private final Map<String, AutoScaling> pools;
   private final Functions functions;
   private final List<Active> active = new ArrayList<>();
+
+  /** By the name of its cluster, the fault that waits for a change of phase. */
+  private final Map<String, Fault> aimed = new HashMap<>();
+
   private boolean over;
 
   FaultInjector(
@@ -50,6 +56,7 @@ final class FaultInjector {
   }
 
   void begin() {
+    cloud.history().watch(this::observe);
     schedule(scenario.faults().iterator());
   }
 
@@ -62,10 +69,47 @@ final class FaultInjector {
           .at(
               fault.atNanos(),
               () -> {
-                begin(fault);
+                due(fault);
                 schedule(faults);
               });
     }
+  }
+
+  private void due(Fault fault) {
+    Fault next = fault.phases() == 0 ? fault : aimed.put(pool(fault).current().cluster(), fault);
+    if (next != null) {
+      begin(next);
+    }
+  }
+
+  private void observe(Fact fact) {
+    Fault waiting = aimed.get(fact.cluster());
+    if (waiting == null || !(fact instanceof Fact.Committed commit) || !commit.changesAPhase()) {
+      return;
+    }
+    if (waiting.phases() > 1) {
+      aimed.put(fact.cluster(), waiting.afterPhases(waiting.phases() - 1));
+    } else {
+      aimed.remove(fact.cluster());
+      // The function that commits has not yet had the store's reply, nor acted on it.
+      cloud.queue().after(0, () -> begin(waiting));
+    }
+  }
+
+  /** Returns a fault as it begins now: with its node, and ending by the time that all faults do. */
+  private Fault resolved(Fault planned, ClusterSpec spec) {
+    long nowNanos = cloud.queue().nowNanos();
+    Fault fault =
+        planned
+            .at(nowNanos)
+            .lasting(Math.min(planned.lastingNanos(), scenario.safetyNanos() - nowNanos));
+    if (fault.node() != Fault.OWNER) {
+      return fault;
+    }
+    ClusterRecord record = cloud.history().truth(spec.cluster()).record();
+    String owner = record == null ? null : record.group(spec.groups().getFirst().name()).owner();
+    int index = spec.nodes().stream().map(NodeSpec::name).toList().indexOf(String.valueOf(owner));
+    return fault.on(fault.cluster(), Math.max(0, index));
   }
 
   /** Ends all faults now. */
@@ -75,11 +119,12 @@ final class FaultInjector {
     cloud.faults().clear();
   }
 
-  private void begin(Fault fault) {
+  private void begin(Fault planned) {
     if (over) {
       return;
     }
-    ClusterSpec spec = pool(fault).current();
+    ClusterSpec spec = pool(planned).current();
+    Fault fault = resolved(planned, spec);
     String description = description(fault, spec);
     cloud.history().emit(new Fact.FaultBegan(spec.cluster(), fault, description));
     Active begun = new Active(fault, description, inject(fault, spec));

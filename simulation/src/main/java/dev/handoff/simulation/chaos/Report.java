@@ -4,7 +4,9 @@ import dev.handoff.simulation.invariant.RunStatistics;
 import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The results of the simulations of many seeds.
@@ -16,6 +18,7 @@ import java.util.List;
  * @param clusterTime virtual time of all clusters together
  * @param digest a hash of all histories, in the order of their seeds
  * @param tally of all of them
+ * @param bySettings the same for each kind of settings that was played
  * @param broken the results that have violations, in the order of their seeds
  */
 public record Report(
@@ -26,6 +29,7 @@ public record Report(
     Duration clusterTime,
     long digest,
     RunStatistics tally,
+    Map<Settings, RunStatistics> bySettings,
     List<Result> broken) {
 
   public Report {
@@ -50,6 +54,7 @@ public record Report(
   static final class Builder {
 
     private final RunStatistics tally = new RunStatistics();
+    private final Map<Settings, RunStatistics> bySettings = new EnumMap<>(Settings.class);
     private final List<Result> broken = new ArrayList<>();
     private long first;
     private long last;
@@ -67,13 +72,15 @@ public record Report(
       clusterTime = clusterTime.plus(lasted.multipliedBy(result.scene().specs().size()));
       digest = digest * 31 + result.digest();
       tally.add(result.tally());
+      bySettings.computeIfAbsent(Settings.of(last), _ -> new RunStatistics()).add(result.tally());
       if (!result.violations().isEmpty()) {
         broken.add(result);
       }
     }
 
     Report build() {
-      return new Report(first, last, worlds, simulated, clusterTime, digest, tally, broken);
+      return new Report(
+          first, last, worlds, simulated, clusterTime, digest, tally, bySettings, broken);
     }
   }
 }

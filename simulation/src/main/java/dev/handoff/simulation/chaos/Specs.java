@@ -34,9 +34,10 @@ import java.util.stream.IntStream;
 /** Random specs, all of which {@code handoff validate} would accept. */
 final class Specs {
 
-  /** Beat intervals in milliseconds; long ones make hours cheap, short ones make them dense. */
-  private static final List<Integer> INTERVALS =
-      List.of(500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 30_000, 60_000);
+  /** Beat intervals in milliseconds. */
+  private static final List<Integer> INTERVALS = List.of(500, 1_000, 2_000, 2_000, 5_000);
+
+  private static final List<Integer> SLOW_INTERVALS = List.of(10_000, 20_000, 30_000, 60_000);
 
   /**
    * From this interval on, a private IP has no prefix, so the machine's own tools add it. The
@@ -48,7 +49,7 @@ final class Specs {
   private static final List<Integer> THRESHOLDS = List.of(1, 2, 3, 1_000_000);
 
   private static final String PING = "ping";
-  private static final int FIRST_ADDRESS = 11;
+  static final int FIRST_ADDRESS = 11;
 
   private final SeededRandom random;
   private final Provider provider;
@@ -70,13 +71,28 @@ final class Specs {
                 Isolation.Action.REBOOT));
   }
 
-  static ClusterSpec draw(String cluster, Provider provider, SeededRandom random) {
-    return new Specs(random, provider, random.pick(INTERVALS)).draw(cluster);
-  }
-
-  /** Generates a spec with the longest interval. */
-  static ClusterSpec calm(String cluster, Provider provider, SeededRandom random) {
-    return new Specs(random, provider, INTERVALS.getLast()).draw(cluster);
+  /**
+   * Returns a spec of a kind of settings.
+   *
+   * @param linked whether it has a link in any case
+   */
+  static ClusterSpec draw(
+      Settings settings, boolean linked, String cluster, Provider provider, SeededRandom random) {
+    long intervalMillis =
+        switch (settings) {
+          case DEFAULTS, INIT, ISOLATION -> BeatSpec.DEFAULT.interval().toMillis();
+          case VARIED -> random.pick(INTERVALS);
+          case SLOW -> random.pick(SLOW_INTERVALS);
+          case CALM -> SLOW_INTERVALS.getLast();
+        };
+    Specs specs = new Specs(random, provider, intervalMillis);
+    return switch (settings) {
+      case DEFAULTS, INIT, ISOLATION -> {
+        ClusterSpec pair = UsualSpecs.pair(settings, cluster, specs, random);
+        yield linked || settings == Settings.INIT ? pair.withLink(LinkSpec.DEFAULT) : pair;
+      }
+      case VARIED, SLOW, CALM -> linked ? withLink(specs.draw(cluster)) : specs.draw(cluster);
+    };
   }
 
   /** Adds the slowest valid link, because each datagram costs time. */
@@ -141,7 +157,7 @@ final class Specs {
   }
 
   private ClusterSpec draw(String cluster) {
-    List<NodeSpec> nodes = nodes(cluster);
+    List<NodeSpec> nodes = nodes(cluster, random.pick(List.of(2, 2, 2, 3, 3, 3, 4, 5, 1)));
     List<GroupSpec> groups =
         IntStream.rangeClosed(1, random.pick(List.of(1, 1, 1, 2, 3)))
             .mapToObj(i -> group(cluster, "group" + i, i))
@@ -164,7 +180,7 @@ final class Specs {
         constraints(nodes, groups),
         probing ? List.of(probe(Duration.ofMillis(intervalMillis))) : List.of(),
         random.fork("last node").chance(0.6) ? List.of(ClusterOption.KEEP_TRYING) : List.of(),
-        id("arn:aws:sns:eu-central-1:000000000000:", "onstopic", "alerts"));
+        topic());
   }
 
   /** Returns the wanted beat timeout, or a longer one if isolation needs that. */
@@ -187,8 +203,11 @@ final class Specs {
     };
   }
 
-  private List<NodeSpec> nodes(String cluster) {
-    int count = random.pick(List.of(2, 2, 2, 2, 3, 3, 4, 5, 1));
+  String topic() {
+    return id("arn:aws:sns:eu-central-1:000000000000:", "onstopic", "alerts");
+  }
+
+  List<NodeSpec> nodes(String cluster, int count) {
     return IntStream.range(0, count)
         .mapToObj(i -> {
           String name = "node-" + (char) ('a' + i);
@@ -227,7 +246,7 @@ final class Specs {
         name, resources, meta, GroupSpec.TargetRole.STARTED, true, random.chance(0.3));
   }
 
-  private Address address(String cluster, String name, int number) {
+  Address address(String cluster, String name, int number) {
     return switch (random.below(4)) {
       case 0 ->
           new Address.Route(

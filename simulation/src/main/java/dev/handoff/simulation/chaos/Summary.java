@@ -55,7 +55,7 @@ public final class Summary {
         String.format(
             Locale.ROOT,
             "faults      %,d of %d kinds",
-            tally.faults().values().stream().mapToLong(Long::longValue).sum(),
+            tally.faultCount(),
             tally.faults().size()));
     tally
         .faults()
@@ -72,6 +72,18 @@ public final class Summary {
               excuse.key(),
               excuse.invariant()));
     }
+    lines.add("settings       faults  handovers");
+    report
+        .bySettings()
+        .forEach((settings, its) ->
+            lines.add(
+                String.format(
+                    Locale.ROOT,
+                    "  %-9s %,9d  %,9d  %s",
+                    settings.key(),
+                    its.faultCount(),
+                    its.failovers(),
+                    settings.describe())));
     lines.add(String.format(Locale.ROOT, "violations  %,d", report.violations().size()));
     return lines;
   }

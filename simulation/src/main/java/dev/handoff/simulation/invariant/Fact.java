@@ -77,6 +77,17 @@ public sealed interface Fact {
       return function == 0;
     }
 
+    /** Whether a group has entered another phase. */
+    public boolean changesAPhase() {
+      ClusterRecord old = before;
+      return old != null
+          && after != null
+          && after.groups().entrySet().stream()
+              .anyMatch(group ->
+                  old.group(group.getKey()).phase().getClass()
+                      != group.getValue().phase().getClass());
+    }
+
     /** Entries of history that were committed with it. */
     public List<JournalEntry> entries() {
       List<JournalEntry> fresh = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** All facts of a simulation, passed to the checkers as they happen. */
@@ -21,6 +22,7 @@ public final class History {
   private final Map<String, GroundTruth> truths = new HashMap<>();
   private final Map<String, List<Invariant>> checkers = new HashMap<>();
   private final Map<String, Violation> violations = new HashMap<>();
+  private final List<Consumer<Fact>> watchers = new ArrayList<>();
   private final List<Line> lines = new ArrayList<>();
   private final RunStatistics tally = new RunStatistics();
 
@@ -45,6 +47,11 @@ public final class History {
     return Objects.requireNonNull(truths.get(cluster), cluster);
   }
 
+  /** Passes every further fact, of any cluster, to a watcher that is no checker. */
+  public void watch(Consumer<Fact> watcher) {
+    watchers.add(watcher);
+  }
+
   /** Records a fact. */
   public void emit(Fact fact) {
     String line = fact.line();
@@ -59,6 +66,7 @@ public final class History {
       }
     }
     tally.see(fact);
+    watchers.forEach(watcher -> watcher.accept(fact));
     if (fact instanceof Fact.FaultChange problem && problem.fault().kind().isGlobal()) {
       checkers.keySet().forEach(cluster -> show(fact, cluster));
     } else {

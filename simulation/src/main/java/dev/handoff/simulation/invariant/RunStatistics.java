@@ -65,6 +65,11 @@ public final class RunStatistics {
     return faults;
   }
 
+  /** Returns the number of faults of all kinds. */
+  public long faultCount() {
+    return faults.values().stream().mapToLong(Long::longValue).sum();
+  }
+
   /** Returns how often a checker accepted something only because of this exception. */
   public long excuses(Excuse excuse) {
     return excuses.getOrDefault(excuse, 0L);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** One of the few simulations that have as many clusters as a company. */
+/** A simulation that has as many clusters as a company. */
 @Slow
 class CrowdTest {
 
@@ -15,7 +15,7 @@ class CrowdTest {
 
   @Test
   void aThousandClustersAtOnceKeepEveryGuarantee() {
-    ChaosScenario scenario = ScenarioGenerator.draw(SEED);
+    ChaosScenario scenario = ScenarioGenerator.crowd(SEED);
     Result result = new Chaos(Set.of(), 1).simulate(scenario, false);
 
     assertEquals(1_000, scenario.specs().size());

@@ -9,7 +9,6 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.world.SeededRandom;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +21,7 @@ class SpecsTest {
   @EnumSource
   void generatesOnlySpecsThatTheControllerAccepts(Provider provider) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      ClusterSpec spec = Specs.draw("cluster1", provider, new SeededRandom(seed));
+      ClusterSpec spec = ScenarioGenerator.draw(seed, provider).specs().getFirst();
       assertEquals(List.of(), SpecChecks.problems(spec), "seed " + seed + ": " + spec);
     }
   }
@@ -31,7 +30,7 @@ class SpecsTest {
   @EnumSource
   void aBeaconAcceptsThePlanOfEverySpec(Provider provider) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      ClusterSpec spec = Specs.draw("cluster1", provider, new SeededRandom(seed));
+      ClusterSpec spec = ScenarioGenerator.draw(seed, provider).specs().getFirst();
       Plan plan = Plans.of(spec, spec.nodes().getLast(), NodeSpec::name);
       assertEquals(List.of(), PlanChecks.problems(plan), "seed " + seed + ": " + spec);
     }

@@ -18,7 +18,7 @@ class HistoryTest {
 
   private static final long CROWD = 5754;
 
-  private final List<ClusterSpec> specs = ScenarioGenerator.draw(CROWD).specs().subList(0, 3);
+  private final List<ClusterSpec> specs = ScenarioGenerator.crowd(CROWD).specs().subList(0, 3);
   private final List<Witness> witnesses = new ArrayList<>();
   private final History history = new History(new EventQueue(), true, this::checkers);
 

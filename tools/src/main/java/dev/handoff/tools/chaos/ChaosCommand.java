@@ -10,6 +10,7 @@ import dev.handoff.simulation.chaos.ChaosScenario;
 import dev.handoff.simulation.chaos.Report;
 import dev.handoff.simulation.chaos.Result;
 import dev.handoff.simulation.chaos.ScenarioGenerator;
+import dev.handoff.simulation.chaos.Settings;
 import dev.handoff.simulation.chaos.Summary;
 import dev.handoff.simulation.chaos.Trace;
 import dev.handoff.simulation.fault.Provider;
@@ -18,6 +19,7 @@ import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,62 +30,45 @@ import picocli.CommandLine.Option;
     name = "chaos",
     description = {
       "Simulate random faults and check the guarantees.",
-      "Each seed defines one simulation and gives the same result on every machine. The"
+      "Each seed defines one short simulation and gives the same result on every machine. The"
           + " exit code is 1 if a guarantee is violated."
     },
-    footer = "handoff chaos --seeds 100 --dense")
+    footer = {"handoff chaos --minutes 10", "handoff chaos --seed 4711 --seeds 1"})
 public final class ChaosCommand extends BaseCommand {
 
   private static final int MAX_TRACES = 3;
 
+  /** Fresh seeds begin below this, so that they are short enough to be typed. */
+  private static final long FRESH_SEEDS = 1_000_000_000_000L;
+
   @Option(
-      names = "--seeds",
-      required = true,
+      names = "--minutes",
       paramLabel = "N",
-      description = "The number of simulations to run.")
-  private int seeds;
+      description =
+          "Run simulations for so many minutes. Shrinking a failed one takes additional time.")
+  private @Nullable Double minutes;
+
+  @Option(names = "--seeds", paramLabel = "N", description = "Run so many seeds.")
+  private @Nullable Integer seeds;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
-      defaultValue = "1",
-      description = "The first seed. Default: ${DEFAULT-VALUE}.")
-  private long first;
+      description = "The first seed. Default: a fresh one with --minutes, and otherwise 1.")
+  private @Nullable Long seed;
 
   @Option(
-      names = "--calm",
+      names = "--settings",
+      paramLabel = "KIND",
       description =
-          "Run only the simulations that last for weeks or have a thousand clusters. That"
-              + " is about one in sixteen.")
-  private boolean calm;
-
-  @Option(
-      names = "--dense",
-      description = "Run only the short simulations with many faults. They find the most bugs.")
-  private boolean dense;
-
-  @Option(
-      names = "--link-faults",
-      description = "Run only the simulations with faults of the peer link. That is about a third.")
-  private boolean linkFaults;
-
-  @Option(
-      names = "--no-link",
-      description = "Run only the simulations without a peer link. They are faster.")
-  private boolean noLink;
+          "Run only the seeds with one kind of settings: defaults, init, isolation, varied, slow"
+              + " or calm.")
+  private @Nullable Settings settings;
 
   @Option(
       names = "--pools",
-      description =
-          "Run only the simulations in which a pool replaces nodes. That is about a quarter.")
+      description = "Run only the seeds in which a pool replaces nodes: one in seven on AWS.")
   private boolean pools;
-
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      description =
-          "Run only the simulations in which every cluster has so many nodes, from 1 to 5.")
-  private @Nullable Integer nodes;
 
   @Option(
       names = "--jobs",
@@ -105,30 +90,25 @@ public final class ChaosCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    if (seeds < 1 || jobs < 1) {
-      throw usageError("--seeds and --jobs are at least 1");
-    }
-    if (nodes != null && (nodes < 1 || nodes > 5)) {
-      throw usageError("--nodes is from 1 to 5");
-    }
-    if (linkFaults && noLink) {
-      throw usageError("--link-faults and --no-link exclude each other");
-    }
-    if (calm && dense) {
-      throw usageError("--calm and --dense exclude each other");
-    }
-    if ((linkFaults || noLink || pools || nodes != null) && selectedSeeds().findAny().isEmpty()) {
+    checkOptions();
+    long first = firstSeed();
+    if (selectedSeeds(first).findFirst().isEmpty()) {
       throw usageError("none of these seeds matches the options: raise --seeds");
     }
-    if (selectedSeeds().findAny().isEmpty()) {
-      throw usageError(
-          dense
-              ? "none of these seeds is dense: fifteen of sixteen are"
-              : "none of these seeds is calm: about one of sixteen is");
+    if (minutes != null) {
+      // Printed at once, so that a run that is killed can be repeated.
+      out().println(json ? JsonLine.now("start").with("seed", first) : "first seed  " + first);
     }
     Chaos chaos = new Chaos(cloud, Set.of(), jobs);
     ProgressReporter progress = new ProgressReporter(err(), System::nanoTime);
-    Report report = chaos.run(selectedSeeds().iterator(), result -> onResult(result, progress));
+    long beganNanos = System.nanoTime();
+    Report report =
+        chaos.run(
+            selectedSeeds(first).iterator(),
+            result -> {
+              note(result, progress);
+              return hasTimeLeft(Duration.ofNanos(System.nanoTime() - beganNanos));
+            });
     report.broken().stream().limit(MAX_TRACES).forEach(result -> printTraces(chaos, result));
     if (report.broken().size() > MAX_TRACES) {
       report.broken().stream().skip(MAX_TRACES).forEach(this::printBriefly);
@@ -141,22 +121,44 @@ public final class ChaosCommand extends BaseCommand {
     return report.broken().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private LongStream selectedSeeds() {
-    return LongStream.range(first, first + seeds)
-        .filter(seed -> !calm || !ScenarioGenerator.isDense(seed))
-        .filter(seed -> !dense || ScenarioGenerator.isDense(seed))
-        .filter(seed -> !noLink || !ScenarioGenerator.isLinked(seed))
-        .filter(seed -> matches(ScenarioGenerator.draw(seed, cloud)));
+  private void checkOptions() {
+    if ((minutes == null) == (seeds == null)) {
+      throw usageError("give either --minutes or --seeds");
+    }
+    if (minutes != null && !(minutes > 0)) {
+      throw usageError("--minutes is more than 0");
+    }
+    if ((seeds != null && seeds < 1) || jobs < 1) {
+      throw usageError("--seeds and --jobs are at least 1");
+    }
+    if (pools && (cloud != Provider.AWS || (settings != null && !settings.mayHaveAPool()))) {
+      throw usageError("--pools needs --cloud aws, and other --settings than init or calm");
+    }
   }
 
-  private boolean matches(ChaosScenario scenario) {
-    return (!linkFaults || scenario.hasLinkFaults())
-        && (!pools || !scenario.specs().getFirst().pools().isEmpty())
-        && scenario.specs().stream()
-            .allMatch(spec -> nodes == null || spec.nodes().size() == nodes);
+  private long firstSeed() {
+    if (seed != null) {
+      return seed;
+    }
+    return minutes == null ? 1 : ThreadLocalRandom.current().nextLong(FRESH_SEEDS);
   }
 
-  private boolean onResult(Result result, ProgressReporter progress) {
+  private boolean hasTimeLeft(Duration used) {
+    return minutes == null || used.toMillis() < minutes * Duration.ofMinutes(1).toMillis();
+  }
+
+  private LongStream selectedSeeds(long first) {
+    return LongStream.iterate(first, next -> next + 1)
+        .limit(seeds == null ? Long.MAX_VALUE : seeds)
+        .filter(next -> settings == null || Settings.of(next) == settings)
+        .filter(next -> !pools || hasAPool(ScenarioGenerator.draw(next, cloud)));
+  }
+
+  private static boolean hasAPool(ChaosScenario scenario) {
+    return !scenario.specs().getFirst().pools().isEmpty();
+  }
+
+  private void note(Result result, ProgressReporter progress) {
     simulated = simulated.plusNanos(result.nanos());
     if (!result.violations().isEmpty()) {
       broken++;
@@ -166,7 +168,6 @@ public final class ChaosCommand extends BaseCommand {
     progress.report(() ->
         "at seed %d: %,d hours so far, %d simulations failed"
             .formatted(result.scene().seed(), simulated.toHours(), broken));
-    return true;
   }
 
   private void printTraces(Chaos chaos, Result result) {
@@ -212,6 +213,15 @@ public final class ChaosCommand extends BaseCommand {
     for (Excuse excuse : Excuse.values()) {
       exceptions.with(excuse.key(), report.tally().excuses(excuse));
     }
+    JsonBuilder bySettings = new JsonBuilder();
+    report
+        .bySettings()
+        .forEach((kind, its) ->
+            bySettings.with(
+                kind.key(),
+                new JsonBuilder()
+                    .with("faults", its.faultCount())
+                    .with("handovers", its.failovers())));
     return JsonLine.now("result")
         .with("ok", report.broken().isEmpty())
         .with("worlds", report.worlds())
@@ -221,6 +231,7 @@ public final class ChaosCommand extends BaseCommand {
         .with("functions", report.tally().evaluations())
         .with("faults", faults)
         .with("exceptions", exceptions)
+        .with("settings", bySettings)
         .with("violations", report.violations().size());
   }
 }

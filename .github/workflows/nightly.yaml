@@ -1,0 +1,30 @@
+# Simulates fresh seeds on both clouds. docs/engineering/long-run.md says how to read the result.
+name: Nightly simulation
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  chaos:
+    runs-on: ubuntu-24.04
+    # The rest is for the build, and for shrinking what has failed.
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        cloud: [aws, oci]
+    steps:
+      - uses: actions/checkout@v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5.0.0
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: ./handoff chaos --minutes 30 --cloud ${{ matrix.cloud }}

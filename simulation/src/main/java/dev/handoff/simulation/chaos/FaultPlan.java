@@ -1,0 +1,213 @@
+package dev.handoff.simulation.chaos;
+
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.fault.Provider;
+import dev.handoff.simulation.world.SeededRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Draws the faults of one scenario. Each uses only some kinds of faults, but more often: with all
+ * kinds together, faults would mask each other's effects (Groce et al., "Swarm Testing", 2012).
+ */
+final class FaultPlan {
+
+  /** What every cluster meets sooner or later. An operator's command includes a drain. */
+  private static final Set<FaultKind> EVERYDAY =
+      EnumSet.of(
+          FaultKind.NODE_CRASH,
+          FaultKind.NODE_REBOOT,
+          FaultKind.NODE_LEAVE,
+          FaultKind.PARTITION,
+          FaultKind.SLOW_CALLS,
+          FaultKind.SERVICE_CRASH,
+          FaultKind.SERVICE_FAILS,
+          FaultKind.STORE_SLOW,
+          FaultKind.CLOUD_SLOW,
+          FaultKind.OPERATOR);
+
+  /** So many times more often than another kind of its scenario is an everyday kind drawn. */
+  private static final int EVERYDAY_WEIGHT = 3;
+
+  /** The share of faults that wait for a handover to change its phase. */
+  private static final double AIMED = 0.25;
+
+  /** A handover has up to four changes of phase. */
+  private static final int PHASES = 4;
+
+  /** Faults of a node's way to the store. Node and controller may judge them differently. */
+  private static final List<FaultKind> OF_CONTACT =
+      List.of(
+          FaultKind.CUT,
+          FaultKind.REPLIES_LOST,
+          FaultKind.SLOW_NETWORK,
+          FaultKind.SLOW_CALLS,
+          FaultKind.PARTITION);
+
+  /**
+   * Faults that end a node's lease, and faults that may then delay its stop. By chance the two
+   * would rarely meet.
+   */
+  private static final Set<FaultKind> CUTTING_OFF =
+      EnumSet.of(FaultKind.CUT, FaultKind.PARTITION, FaultKind.REPLIES_LOST);
+
+  private static final Set<FaultKind> DELAYING_A_STOP =
+      EnumSet.of(
+          FaultKind.BEACON_CRASH,
+          FaultKind.BEACON_RESTARTS,
+          FaultKind.BEACON_STALLS,
+          FaultKind.NODE_STALLS,
+          FaultKind.STOP_HANGS,
+          FaultKind.DISK_FAILS);
+
+  private final List<ClusterSpec> specs;
+  private final Provider provider;
+  private final long endNanos;
+  private final SeededRandom random;
+  private final List<Fault> faults = new ArrayList<>();
+
+  /**
+   * Begins an empty plan.
+   *
+   * @param length the time by which all faults have ended
+   */
+  FaultPlan(List<ClusterSpec> specs, Provider provider, Duration length, SeededRandom random) {
+    this.specs = specs;
+    this.provider = provider;
+    this.endNanos = length.toNanos();
+    this.random = random;
+  }
+
+  /** Returns the faults in the order of their time. */
+  List<Fault> faults() {
+    return faults.stream().sorted(Comparator.comparingLong(Fault::atNanos)).toList();
+  }
+
+  /**
+   * Adds one long fault of the node that serves. Among short faults, a cluster that waits for ever
+   * would look like one that needs a little longer.
+   */
+  void lasting(Duration from, Duration length) {
+    List<FaultKind> ofNodes =
+        possibleKinds().filter(kind -> kind.isNodeFault() && !kind.isOfLink()).toList();
+    FaultKind kind = random.pick(random.chance(0.5) ? OF_CONTACT : ofNodes);
+    faults.add(fault(kind, from.toNanos()).lasting(length.toNanos()).on(0, Fault.OWNER));
+  }
+
+  /** Adds faults from this time to the end. */
+  void scatter(Duration from, Duration meanGap) {
+    List<FaultKind> kinds = kinds();
+    long atNanos = from.toNanos();
+    while (atNanos < endNanos) {
+      Fault fault = fault(random.pick(kinds), atNanos);
+      if (random.chance(AIMED)) {
+        faults.add(fault.afterPhases(1 + random.below(PHASES)));
+      } else {
+        faults.add(fault);
+        addCompanions(fault, kinds);
+      }
+      atNanos += random.between(0, random.chance(0.2) ? beatNanos(fault) : 2 * meanGap.toNanos());
+    }
+  }
+
+  /** Adds the faults of a pool from this time to the end. */
+  void replaceMembers(Duration from, Duration meanGap) {
+    List<FaultKind> kinds =
+        Stream.of(FaultKind.values())
+            .filter(kind -> kind.isOfPool() && (kind == FaultKind.REPLACED || random.chance(0.7)))
+            .toList();
+    for (long atNanos = from.toNanos() + random.between(0, meanGap.toNanos());
+        atNanos < endNanos;
+        atNanos += random.between(0, 2 * meanGap.toNanos())) {
+      faults.add(fault(random.pick(kinds), atNanos));
+    }
+  }
+
+  private Stream<FaultKind> possibleKinds() {
+    return Stream.of(FaultKind.values())
+        .filter(kind -> kind.happensAt(provider) && !kind.isOfPool());
+  }
+
+  /** Returns the kinds of this scenario, each as often as its weight says. */
+  private List<FaultKind> kinds() {
+    List<FaultKind> kinds = new ArrayList<>();
+    double rareShare = 0.05 + 0.3 * random.fraction();
+    double linkShare = specs.getFirst().beat().link() == null ? 0 : 0.4;
+    for (FaultKind kind : possibleKinds().toList()) {
+      boolean everyday = EVERYDAY.contains(kind);
+      if (random.chance(everyday ? 0.5 : kind.isOfLink() ? linkShare : rareShare)) {
+        kinds.addAll(Collections.nCopies(everyday ? EVERYDAY_WEIGHT : 1, kind));
+      }
+    }
+    if (kinds.contains(FaultKind.RESTORE)) {
+      // After a restore, only the beats of all nodes show what runs; see
+      // docs/explanation/guarantees.md.
+      kinds.remove(FaultKind.STORE_THROTTLES);
+      kinds.remove(FaultKind.CURSORS_EXPIRE);
+    }
+    return kinds.isEmpty() ? List.of(FaultKind.NODE_CRASH) : kinds;
+  }
+
+  private void addCompanions(Fault fault, List<FaultKind> kinds) {
+    if (CUTTING_OFF.contains(fault.kind())) {
+      addDuringLease(fault, kinds);
+    }
+    if (fault.kind() == FaultKind.SPEC_CHANGE && random.chance(0.6)) {
+      faults.add(missing(fault));
+    }
+  }
+
+  /** Adds further faults of a node that is cut off, while its lease runs out. */
+  private void addDuringLease(Fault cut, List<FaultKind> kinds) {
+    long timeoutNanos = specs.get(cut.cluster()).beat().timeout().toNanos();
+    for (FaultKind kind : kinds) {
+      long atNanos = cut.atNanos() + random.between(0, timeoutNanos);
+      if (DELAYING_A_STOP.contains(kind) && atNanos < endNanos && random.chance(0.25)) {
+        faults.add(fault(kind, atNanos).on(cut.cluster(), cut.node()));
+      }
+    }
+  }
+
+  /** Returns a fault by which a node misses a change of the spec, or the change back. */
+  private Fault missing(Fault change) {
+    FaultKind kind =
+        random.pick(List.of(FaultKind.PARTITION, FaultKind.CUT, FaultKind.PLAN_REFUSED));
+    long beatNanos = beatNanos(change);
+    long appliedNanos = random.chance(0.3) ? change.atNanos() : change.untilNanos();
+    long atNanos =
+        Math.clamp(appliedNanos + random.between(0, 3 * beatNanos) - 2 * beatNanos, 0, endNanos);
+    long lastingNanos = Math.min(random.between(beatNanos, 30 * beatNanos), endNanos - atNanos);
+    return new Fault(
+        kind, atNanos, lastingNanos, change.cluster(), change.node(), 1, random.next());
+  }
+
+  /** Most faults last for about a timeout, which is four beats by default, and some far longer. */
+  private Fault fault(FaultKind kind, long atNanos) {
+    int cluster = random.below(specs.size());
+    ClusterSpec spec = specs.get(cluster);
+    long beatNanos = spec.beat().interval().toNanos();
+    long longestNanos = beatNanos * random.pick(List.of(4, 4, 4, 10, 10, 10, 10, 25, 25, 80));
+    long lastingNanos = Math.min(random.between(beatNanos / 4, longestNanos), endNanos - atNanos);
+    double strength =
+        switch (kind) {
+          case FUNCTION_KILLED -> 0.02 + 0.3 * random.fraction();
+          case FUNCTION_FROZEN -> 0.01 + 0.1 * random.fraction();
+          case NODE_CLOCK_DRIFT, NODE_CLOCK_JUMP, RESTORE -> random.fraction();
+          default -> random.chance(0.3) ? 1 : 0.05 + 0.9 * random.fraction();
+        };
+    int node = random.below(spec.nodes().size());
+    return new Fault(kind, atNanos, lastingNanos, cluster, node, strength, random.next());
+  }
+
+  private long beatNanos(Fault fault) {
+    return specs.get(fault.cluster()).beat().interval().toNanos();
+  }
+}

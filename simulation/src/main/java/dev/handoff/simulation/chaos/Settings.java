@@ -1,0 +1,60 @@
+package dev.handoff.simulation.chaos;
+
+import dev.handoff.simulation.world.SeededRandom;
+import java.util.Locale;
+
+/**
+ * The kinds of clusters that are simulated. Most simulations have the settings that most people
+ * run, because a bug there hurts most people.
+ */
+public enum Settings {
+  DEFAULTS(340, "two nodes with the defaults"),
+  INIT(220, "two nodes as init writes them, with a link"),
+  ISOLATION(200, "two nodes with default beats and isolation"),
+  VARIED(200, "one to five nodes, any settings, beats of 0.5 to 5 s"),
+  SLOW(39, "the same with beats of 10 to 60 s"),
+  CALM(1, "days with beats of 60 s and hours between faults");
+
+  private static final int SEEDS = 1_000;
+
+  /** How many of {@value #SEEDS} seeds have these settings. */
+  private final int share;
+
+  private final String description;
+
+  Settings(int share, String description) {
+    this.share = share;
+    this.description = description;
+  }
+
+  /** Returns the settings of a seed's scenario, on any cloud. */
+  public static Settings of(long seed) {
+    int lot = new SeededRandom(seed).fork("settings").below(SEEDS);
+    for (Settings settings : values()) {
+      lot -= settings.share;
+      if (lot < 0) {
+        return settings;
+      }
+    }
+    throw new IllegalStateException("the shares do not add up to " + SEEDS);
+  }
+
+  /** Whether beats are at most 5 s apart. */
+  public boolean hasUsualBeats() {
+    return this != SLOW && this != CALM;
+  }
+
+  /** Whether the nodes may come from a pool. For a pool, init writes the defaults. */
+  public boolean mayHaveAPool() {
+    return this != INIT && this != CALM;
+  }
+
+  /** Returns the name on the command line and in the summary of a run. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public String describe() {
+    return description;
+  }
+}
