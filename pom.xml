@@ -645,6 +645,24 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- With this file, .ci/test runs the module's tests without Maven. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <skip>${packages.skip}</skip>
+              <outputFile>${project.build.directory}/test-class-path</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- .ci/test reads the flags and the excluded variables from here, and repeats the other settings. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>

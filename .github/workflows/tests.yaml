@@ -28,9 +28,14 @@ jobs:
           cache: maven
       - run: ./mvnw --batch-mode verify
 
+  # The tests on booted machines and Debian trees have a runner of their own.
   full:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [machines, rest]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     # The tools are Debian 12's. GitHub mounts Docker's socket into the container, so the LocalStack tests run.
     container:
       image: buildpack-deps:bookworm-scm
@@ -50,9 +55,11 @@ jobs:
           init-shell: none
       # The checkout belongs to the runner's user, and tests have a home without a .gitconfig.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4.6.2
         with:
-          name: test-reports
-          path: "**/target/surefire-reports/"
+          name: test-reports-${{ matrix.part }}
+          path: |
+            **/target/surefire-reports/
+            target/test-logs/

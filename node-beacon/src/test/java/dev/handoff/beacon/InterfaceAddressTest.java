@@ -16,6 +16,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import org.slf4j.Logger;
 
 /** A whole beacon and an address on an interface of the kernel's. */
 @Requires({Tool.ROOT, Tool.IPROUTE2})
+@HostNetwork
 class InterfaceAddressTest {
 
   private static final String NIC = "ho" + ProcessHandle.current().pid() + "x";

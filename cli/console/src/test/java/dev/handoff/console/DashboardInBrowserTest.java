@@ -12,6 +12,7 @@ import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.scenario.ScenarioTarget;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.openqa.selenium.Keys;
  * target/dashboard}.
  */
 @Requires({Tool.CHROMIUM, Tool.CHROMEDRIVER})
+@HostNetwork
 final class DashboardInBrowserTest {
 
   private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;

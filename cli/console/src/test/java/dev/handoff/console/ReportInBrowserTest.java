@@ -7,6 +7,7 @@ import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.status.dashboard.SimulatedClient;
 import dev.handoff.status.report.HandoverReport;
 import dev.handoff.status.report.ReportPage;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Requires({Tool.CHROMIUM, Tool.CHROMEDRIVER})
+@HostNetwork
 final class ReportInBrowserTest {
 
   @Test

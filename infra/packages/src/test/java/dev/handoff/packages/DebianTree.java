@@ -55,15 +55,23 @@ public final class DebianTree implements Machine {
    * archives stay in apt's cache, so that they can be installed again without a network.
    */
   static DebianTree with(String packages, String name) throws IOException, InterruptedException {
-    Path pristine = pristine();
+    return copy(installed(packages), name);
+  }
+
+  private static Path installed(String packages) throws IOException, InterruptedException {
+    // Most lists begin with systemd, which is then installed only once.
+    Path parent =
+        packages.startsWith(BootedDebian.SYSTEMD + " ")
+            ? installed(BootedDebian.SYSTEMD)
+            : pristine();
     String base = "debian-%s-%08x".formatted(suite(), packages.hashCode());
     once(
         base,
         () -> {
-          Result installed = copy(pristine, base).run("sh", "-ec", INSTALL, packages);
+          Result installed = copy(parent, base).run("sh", "-ec", INSTALL, packages);
           assertTrue(installed.code() == 0, () -> "apt failed: " + end(installed.said()));
         });
-    return copy(Built.folder().resolve(base), name);
+    return Built.folder().resolve(base);
   }
 
   private static Path pristine() throws IOException, InterruptedException {

@@ -35,6 +35,7 @@ final class ContinuousIntegrationTest {
     Program lint =
         Program.of(
             Tool.SHELLCHECK,
+            ".ci/run",
             ".ci/install-tools",
             ".ci/build-image",
             ".ci/sign-release",

@@ -9,6 +9,7 @@ import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Uses real addresses on loopback. Other interfaces are tested in network namespaces. */
 @Requires({Tool.ROOT, Tool.IPROUTE2})
+@HostNetwork
 class AddressDriverTest {
 
   private static final Service VIP =

@@ -9,6 +9,7 @@ import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.slf4j.helpers.NOPLogger;
 
 /** The kernel's own lifetimes of addresses, on loopback. */
 @Requires({Tool.ROOT, Tool.IPROUTE2})
+@HostNetwork
 class AddressLifetimesTest {
 
   private static final Service VIP =

@@ -11,6 +11,7 @@ import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * loopback.
  */
 @Requires({Tool.ROOT, Tool.RESOURCE_AGENTS, Tool.NGINX, Tool.APACHE, Tool.CURL, Tool.IPROUTE2})
+@HostNetwork
 class UpstreamAgentsTest {
 
   private static final Duration LONG = Duration.ofSeconds(20);

@@ -3,6 +3,7 @@ package dev.handoff.beacon.linux;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests kernel errors. The address tests cover successful calls. */
 @Requires(Tool.ROOT)
+@HostNetwork
 class RtnetlinkTest {
 
   private static final int NO_SUCH_DEVICE = 19;

@@ -11,6 +11,7 @@ import dev.handoff.beacon.transport.HttpCall.CallLimits;
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@HostNetwork
 class StoreSocketsTest {
 
   private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");

@@ -1,10 +1,14 @@
 package dev.handoff.packages.network;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.packages.Built;
 import dev.handoff.packages.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,17 +43,25 @@ final class Namespaces {
   private final String middle = id + "-net";
   private final List<String> namespaces = new ArrayList<>();
 
-  /** Connects this process to the bridges. */
+  /** This machine can have the addresses only once, so the JVMs of the tests take turns. */
+  private final FileChannel turn;
+
+  private Namespaces() throws IOException {
+    turn = FileChannel.open(Built.folder().resolve("namespaces.lock"), CREATE, WRITE);
+    turn.lock();
+  }
+
+  /** Connects this process to the bridges. Mark the test with {@code @HostNetwork}. */
   static Namespaces create() throws IOException, InterruptedException {
-    sweep();
-    assertTrue(
-        Programs.run("ip", "addr").orFail().said().lines().noneMatch(l -> l.contains(" 10.77.")),
-        "this machine has an address in 10.77.0.0/16 already");
     Namespaces wires = new Namespaces();
-    Programs.Result made = Programs.run("ip", "netns", "add", wires.middle);
-    assertTrue(made.code() == 0, () -> "this root may not make namespaces: " + made.said());
-    wires.namespaces.add(wires.middle);
     try {
+      sweep();
+      assertTrue(
+          Programs.run("ip", "addr").orFail().said().lines().noneMatch(l -> l.contains(" 10.77.")),
+          "this machine has an address in 10.77.0.0/16 already");
+      Programs.Result made = Programs.run("ip", "netns", "add", wires.middle);
+      assertTrue(made.code() == 0, () -> "this root may not make namespaces: " + made.said());
+      wires.namespaces.add(wires.middle);
       wires.bridge("data");
       wires.bridge("mgmt");
       wires.inMiddle("addr", "add", GATEWAY + "/24", "dev", "data");
@@ -175,5 +187,6 @@ final class Namespaces {
     for (String namespace : namespaces.reversed()) {
       remove(namespace);
     }
+    turn.close();
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the first test
 @Requires({Tool.ROOT, Tool.IPROUTE2, Tool.NGINX, Tool.UTIL_LINUX})
+@HostNetwork
 class NetworkNamespacesTest {
 
   /** The spec's node timeout, plus time for a decision. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.packages.InstalledNode;
+import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 @SuppressWarnings("NullAway.Init") // set before the test
 @Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
+@HostNetwork
 class WithoutATraceTest {
   private static final Map<String, Integer> MACHINES = Map.of("node-a", 11, "node-b", 12);
 
