@@ -103,6 +103,39 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
+  void aStopKillsWhatAUnitLeavesBehind() throws Exception {
+    serve(define("jobs", "KillMode=process\nExecStart=\nExecStart=sh -c 'sleep 999 & exec sleep 998'"));
+
+    order(Role.STANDBY);
+    await(Progress.STANDBY);
+
+    assertFalse(node.isPopulated("jobs.service"));
+    assertEquals(0, failures());
+  }
+
+  @Test
+  void aStandbyKillsWhatAnEarlierStopHasLeftBehind() throws Exception {
+    Service left = define("left", "KillMode=none");
+    node.sh("systemctl start left; systemctl stop left");
+
+    standBy(left);
+
+    assertFalse(node.isPopulated("left.service"));
+  }
+
+  @Test
+  void aUnitCannotRefuseTheClustersStarts() throws Exception {
+    standBy(define("limited", "[Unit]\nStartLimitIntervalSec=1h\nStartLimitBurst=1\nRefuseManualStart=yes"));
+    node.await("the drop-in", () -> !node.show("limited", "DropInPaths").isEmpty());
+    order(Role.ACTIVE);
+    await(Progress.ACTIVE);
+
+    crash("limited");
+
+    assertEquals(1, failures());
+  }
+
+  @Test
   void theEndOfTheLeaseKillsThePartsOfAUnit() throws Exception {
     serveUntilTheBeaconIsLost(
         wrapperOf("hung-part", "ExecStop=sleep infinity\nTimeoutStopSec=infinity"));

@@ -46,6 +46,15 @@ final class ClusterUnits {
       Before=handoff-services.target
       """;
 
+  /** Turns off the settings by which systemd would refuse or undo what the cluster decides. */
+  private static final String OBEY =
+      """
+      StartLimitIntervalSec=0
+      RefuseManualStart=no
+      RefuseManualStop=no
+      StopWhenUnneeded=no
+      """;
+
   /** Unit type suffixes. A name without one is a service. */
   private static final Pattern KIND =
       Pattern.compile(
@@ -192,14 +201,15 @@ final class ClusterUnits {
         """
         [Service]
         Restart=no
+        RestartForceExitStatus=
         ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%s'
         """
             .formatted(flags.failed(unit));
     String service = fullName(unit).endsWith(".service") ? ofServices : "";
     return switch (use) {
       case NEEDED -> ORDER;
-      case EVERYWHERE -> ORDER + service;
-      case EXCLUSIVE -> ORDER + "ConditionPathExists=!" + flags.standby(unit) + "\n" + service;
+      case EVERYWHERE -> ORDER + OBEY + service;
+      case EXCLUSIVE -> ORDER + OBEY + "ConditionPathExists=!" + flags.standby(unit) + "\n" + service;
     };
   }
 

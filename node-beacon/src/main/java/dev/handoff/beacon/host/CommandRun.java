@@ -31,6 +31,13 @@ final class CommandRun {
         return Tail.lastLines(output);
       }
 
+      /** Returns the text of the first line that begins with "warning: "; empty if none does. */
+      String warning() {
+        String label = "warning: ";
+        return output.lines().filter(line -> line.startsWith(label)).findFirst()
+            .map(line -> Tail.lastLines(line.substring(label.length()))).orElse("");
+      }
+
       String describe() {
         return ExitStatusText.of(code) + (output.isEmpty() ? "" : ": " + Reason.of(output));
       }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ final class SystemdDriver implements ServiceDriver {
   private final ClusterUnits units;
   private final LongConsumer down;
   private final Map<String, Run> runs = new ConcurrentHashMap<>();
+
+  /** Services that were found neither running nor stopped: "inactive" does not settle that. */
+  private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates a driver that watches running units.
@@ -102,13 +106,19 @@ final class SystemdDriver implements ServiceDriver {
       watch(service, task);
       return new InspectionResult.Runs();
     }
-    return shown.unit().isDown() ? stopped(service) : new InspectionResult.InTransition();
+    if (shown.unit().isDown() && !hasLeftovers(service, shown.unit())) {
+      return stopped(service);
+    }
+    unsettled.add(service.name());
+    return new InspectionResult.InTransition();
   }
 
   @Override
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     restoreDropIns();
-    return systemctl.isDown(unit(service), task) ? stopped(service) : inspect(service, task);
+    return !unsettled.contains(service.name()) && systemctl.isDown(unit(service), task)
+        ? stopped(service)
+        : inspect(service, task);
   }
 
   @Override
@@ -122,6 +132,7 @@ final class SystemdDriver implements ServiceDriver {
   }
 
   private InspectionResult stopped(Service service) {
+    unsettled.remove(service.name());
     units.flags().foundStopped(unit(service));
     return new InspectionResult.IsStopped();
   }
@@ -166,7 +177,7 @@ final class SystemdDriver implements ServiceDriver {
     TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
     cancelTimer.run();
     return stopped instanceof TaskResult.Ok || systemctl.isDown(unit, new Task(0))
-        ? awaitParts(unit, task)
+        ? awaitParts(service, task)
         : stopped;
   }
 
@@ -174,15 +185,35 @@ final class SystemdDriver implements ServiceDriver {
    * A target, or {@code postgresql.service} on Debian, has its processes in units with {@code
    * PartOf=}. It is down at once, while they still stop. The next owner would start beside them.
    */
-  private TaskResult awaitParts(String unit, Task task) throws InterruptedException {
-    for (String part : systemctl.show(unit, new Task(0)).unit().parts()) {
+  private TaskResult awaitParts(Service service, Task task) throws InterruptedException {
+    UnitProperties whole = systemctl.show(unit(service), new Task(0)).unit();
+    for (String part : whole.parts()) {
       task.onKill(() -> Task.inBackground(() -> kill(part)));
       TaskResult stopped = systemctl.run(new Task(0), part, "stop");
       if (!(stopped instanceof TaskResult.Ok) && !systemctl.isDown(part, new Task(0))) {
         return stopped;
       }
+      awaitLeftovers(service, systemctl.show(part, new Task(0)).unit());
     }
+    awaitLeftovers(service, whole);
     return TaskResult.OK;
+  }
+
+  /**
+   * With {@code KillMode=process}, as in Debian's cron.service, a unit is inactive while its jobs
+   * run on. They may finish until the stop times out, which kills the task and so the unit. Until
+   * then the service is stopping, so no other node starts it and the kill timer still covers it.
+   */
+  private static void awaitLeftovers(Service service, UnitProperties unit)
+      throws InterruptedException {
+    while (hasLeftovers(service, unit)) {
+      Thread.sleep(UnitWatch.POLL);
+    }
+  }
+
+  /** What a service that runs everywhere leaves behind is in no other node's way. */
+  private static boolean hasLeftovers(Service service, UnitProperties unit) {
+    return service.runs() != Service.Runs.EVERYWHERE && unit.hasProcesses();
   }
 
   private void kill(String unit) throws InterruptedException {

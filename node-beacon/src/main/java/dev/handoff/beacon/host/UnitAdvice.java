@@ -29,6 +29,11 @@ final class UnitAdvice {
                   unit.text("Restart"), dropIns.substring(ours + ClusterUnits.FILE.length())));
     }
     if (service.runs() != Service.Runs.EVERYWHERE) {
+      if (List.of("process", "none").contains(unit.text("KillMode"))) {
+        warnings.add(
+            "KillMode=%s leaves processes behind: a stop waits for them, and kills them at stop-timeout"
+                .formatted(unit.text("KillMode")));
+      }
       for (String trigger : unit.triggers()) {
         warnings.add(
             "%s can start it while the cluster does not manage it: disable that if it is not needed"

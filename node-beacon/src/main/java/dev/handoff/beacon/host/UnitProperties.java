@@ -1,5 +1,8 @@
 package dev.handoff.beacon.host;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,7 +19,7 @@ record UnitProperties(Map<String, String> values) {
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
           + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
-          + "BindsTo,Id";
+          + "BindsTo,Id,ControlGroup,KillMode";
 
   UnitProperties {
     values = Map.copyOf(values);
@@ -37,6 +40,22 @@ record UnitProperties(Map<String, String> values) {
   /** Returns whether the unit is stopped and not in transition. */
   boolean isDown() {
     return text("ActiveState").equals("inactive") || text("ActiveState").equals("failed");
+  }
+
+  /** Asks the kernel whether the unit's control group, or one below it, has a process. */
+  boolean hasProcesses() {
+    String group = text("ControlGroup");
+    // The second is the place of the unified hierarchy on a system that also has the old ones.
+    for (String root : List.of("/sys/fs/cgroup", "/sys/fs/cgroup/unified")) {
+      try {
+        return !group.isEmpty()
+            && Files.readString(Path.of(root, group, "cgroup.events")).contains("populated 1");
+      } catch (IOException _) {
+        // The group is gone, or is in the other place.
+      }
+    }
+    // With only the old hierarchies, a group can be removed only if it is empty.
+    return Files.exists(Path.of("/sys/fs/cgroup/systemd", group, "cgroup.procs"));
   }
 
   boolean isActive() {

@@ -61,9 +61,14 @@ class ClusterUnitsTest {
         # Written by handoff-beacon, see handoff-beacon(8).
         [Unit]
         Before=handoff-services.target
+        StartLimitIntervalSec=0
+        RefuseManualStart=no
+        RefuseManualStop=no
+        StopWhenUnneeded=no
         ConditionPathExists=!%1$s/handoff/standby/haproxy.service
         [Service]
         Restart=no
+        RestartForceExitStatus=
         ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%1$s/handoff/failed/haproxy.service'
         """
             .formatted(run),

@@ -39,6 +39,13 @@ class CommandDriverTest {
   }
 
   @Test
+  void aMonitorThatPassesMayGiveAWarning() throws Exception {
+    Service service = commands("true", "true", "echo fine; echo warning: nearly full");
+
+    assertEquals(new TaskResult.Ok("nearly full"), driver.check(service, new Task(1)));
+  }
+
+  @Test
   void startsFindsChecksAndStops() throws Exception {
     Service service = flag();
     assertEquals(new InspectionResult.IsStopped(), driver.inspect(service, new Task(1)));
