@@ -50,7 +50,8 @@ final class ChaosCommandTest {
             .toList();
 
     JsonObject result = JsonParser.parseString(lines.getLast()).getAsJsonObject();
-    assertEquals(1, JsonParser.parseString(lines.getFirst()).getAsJsonObject().get("seed").getAsInt());
+    assertEquals(
+        1, JsonParser.parseString(lines.getFirst()).getAsJsonObject().get("seed").getAsInt());
     assertEquals(1, result.get("worlds").getAsInt());
     assertEquals(Set.of("defaults"), result.getAsJsonObject("settings").keySet());
   }

@@ -104,7 +104,9 @@ class SharedMachineTest extends SingleNodeCase {
 
   @Test
   void aStopKillsWhatAUnitLeavesBehind() throws Exception {
-    serve(define("jobs", "KillMode=process\nExecStart=\nExecStart=sh -c 'sleep 999 & exec sleep 998'"));
+    serve(
+        define(
+            "jobs", "KillMode=process\nExecStart=\nExecStart=sh -c 'sleep 999 & exec sleep 998'"));
 
     order(Role.STANDBY);
     await(Progress.STANDBY);
@@ -125,7 +127,10 @@ class SharedMachineTest extends SingleNodeCase {
 
   @Test
   void aUnitCannotRefuseTheClustersStarts() throws Exception {
-    standBy(define("limited", "[Unit]\nStartLimitIntervalSec=1h\nStartLimitBurst=1\nRefuseManualStart=yes"));
+    standBy(
+        define(
+            "limited",
+            "[Unit]\nStartLimitIntervalSec=1h\nStartLimitBurst=1\nRefuseManualStart=yes"));
     node.await("the drop-in", () -> !node.show("limited", "DropInPaths").isEmpty());
     order(Role.ACTIVE);
     await(Progress.ACTIVE);

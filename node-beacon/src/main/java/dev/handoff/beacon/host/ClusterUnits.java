@@ -209,7 +209,8 @@ final class ClusterUnits {
     return switch (use) {
       case NEEDED -> ORDER;
       case EVERYWHERE -> ORDER + OBEY + service;
-      case EXCLUSIVE -> ORDER + OBEY + "ConditionPathExists=!" + flags.standby(unit) + "\n" + service;
+      case EXCLUSIVE ->
+          ORDER + OBEY + "ConditionPathExists=!" + flags.standby(unit) + "\n" + service;
     };
   }
 

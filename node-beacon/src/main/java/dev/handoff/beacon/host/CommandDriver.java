@@ -53,7 +53,9 @@ final class CommandDriver implements ServiceDriver {
   public TaskResult check(Service service, Task task) throws InterruptedException {
     return switch (commands.run(kind(service).monitor(), task)) {
       case Result.Exited r ->
-          r.code() == 0 ? new TaskResult.Ok(r.warning()) : new TaskResult.Failed("monitor " + r.describe());
+          r.code() == 0
+              ? new TaskResult.Ok(r.warning())
+              : new TaskResult.Failed("monitor " + r.describe());
       case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.why());
     };
   }

@@ -34,8 +34,12 @@ final class CommandRun {
       /** Returns the text of the first line that begins with "warning: "; empty if none does. */
       String warning() {
         String label = "warning: ";
-        return output.lines().filter(line -> line.startsWith(label)).findFirst()
-            .map(line -> Tail.lastLines(line.substring(label.length()))).orElse("");
+        return output
+            .lines()
+            .filter(line -> line.startsWith(label))
+            .findFirst()
+            .map(line -> Tail.lastLines(line.substring(label.length())))
+            .orElse("");
       }
 
       String describe() {

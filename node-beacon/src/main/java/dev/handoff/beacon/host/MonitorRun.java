@@ -91,7 +91,8 @@ final class MonitorRun {
   /** A command must exit with 0. */
   static TaskResult command(Check.Command check, Task task) throws InterruptedException {
     return switch (CommandRun.run(check.command(), task)) {
-      case Result.Exited r -> r.code() == 0 ? new TaskResult.Ok(r.warning()) : new TaskResult.Failed(r.describe());
+      case Result.Exited r ->
+          r.code() == 0 ? new TaskResult.Ok(r.warning()) : new TaskResult.Failed(r.describe());
       case Result.NotRun r -> new TaskResult.Unknown("cannot be run: " + r.why());
     };
   }

@@ -53,10 +53,7 @@ public final class Summary {
             tally.alerts()));
     lines.add(
         String.format(
-            Locale.ROOT,
-            "faults      %,d of %d kinds",
-            tally.faultCount(),
-            tally.faults().size()));
+            Locale.ROOT, "faults      %,d of %d kinds", tally.faultCount(), tally.faults().size()));
     tally
         .faults()
         .forEach((kind, count) ->

@@ -17,26 +17,6 @@ import java.util.List;
  */
 final class UsualSpecs {
 
-  private static final String PAIR =
-      """
-      cluster: %s
-      alerts: {topic: "%s"}
-      nodes: {node-a: {instance: i-1}, node-b: {instance: i-2}}
-      groups:
-        group1:
-          resources:
-            group1-service1: {%s}
-      %s
-      """;
-
-  /** The settings of docs/explanation/split-brain.md. */
-  private static final String ISOLATION =
-      """
-      beat: {interval: 2s, timeout: %dms}
-      isolation: {after: 4s, do: %s}
-      %s
-      """;
-
   private UsualSpecs() {}
 
   /**
@@ -51,17 +31,33 @@ final class UsualSpecs {
         address.onMachine().stream()
             .map(service -> service.stopTimeout().multipliedBy(2))
             .reduce(Duration.ofSeconds(10), Duration::plus);
+    // These are the settings of docs/explanation/split-brain.md.
     String isolation =
-        ISOLATION.formatted(
-            timeout.toMillis(),
-            random.chance(0.15) ? "reboot" : "stop",
-            random.chance(0.4) ? "fence: stop" : "");
+        """
+        beat: {interval: 2s, timeout: %dms}
+        isolation: {after: 4s, do: %s}
+        %s
+        """
+            .formatted(
+                timeout.toMillis(),
+                random.chance(0.15) ? "reboot" : "stop",
+                random.chance(0.4) ? "fence: stop" : "");
     String yaml =
-        PAIR.formatted(
-            cluster,
-            parts.topic(),
-            service(settings, random),
-            settings == Settings.ISOLATION ? isolation : "");
+        """
+        cluster: %s
+        alerts: {topic: "%s"}
+        nodes: {node-a: {instance: i-1}, node-b: {instance: i-2}}
+        groups:
+          group1:
+            resources:
+              group1-service1: {%s}
+        %s
+        """
+            .formatted(
+                cluster,
+                parts.topic(),
+                service(settings, random),
+                settings == Settings.ISOLATION ? isolation : "");
     SpecResult result = SpecReader.read("the usual spec", yaml);
     if (!(result instanceof SpecResult.Valid valid)) {
       throw new IllegalStateException(result + " for\n" + yaml);
