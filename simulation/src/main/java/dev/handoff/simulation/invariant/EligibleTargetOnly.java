@@ -50,7 +50,9 @@ final class EligibleTargetOnly implements Invariant {
     unfit = unfit.or(() -> refusal(record, asked));
     if (unfit.isPresent() && isPinned(record, asked.group(), asked.node())) {
       violations.excuse(Excuse.BLOCKED_GROUP);
-    } else if (unfit.isPresent() && !cannotStop(record, asked)) {
+    } else if (unfit.isPresent() && cannotStop(record, asked)) {
+      violations.excuse(Excuse.CANNOT_STOP);
+    } else if (unfit.isPresent()) {
       violations.report(asked.line() + ", but " + unfit.get());
       return;
     }
