@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.simulation.chaos.Settings;
+import dev.handoff.simulation.chaos.SettingsKind;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ final class ChaosCommandTest {
 
   @Test
   void printsFaultsAndHandoversByKindOfSettings() {
-    long seed = seedWith(Settings.DEFAULTS);
+    long seed = seedWith(SettingsKind.DEFAULTS);
 
     String output = run("--seed", Long.toString(seed), "--seeds", "1");
 
@@ -58,7 +58,7 @@ final class ChaosCommandTest {
 
   @Test
   void rejectsSeedsOfWhichNoneHasTheChosenSettings() {
-    run("--seeds", "1", "--seed", Long.toString(seedWith(Settings.INIT)), "--settings", "slow");
+    run("--seeds", "1", "--seed", Long.toString(seedWith(SettingsKind.INIT)), "--settings", "slow");
 
     assertEquals(ExitCode.BAD_INPUT, exitCode);
     assertTrue(err.toString().contains("none of these seeds matches"), err.toString());
@@ -80,8 +80,8 @@ final class ChaosCommandTest {
     assertTrue(err.toString().contains(message), err.toString());
   }
 
-  private static long seedWith(Settings settings) {
-    return LongStream.range(1, 100).filter(s -> Settings.of(s) == settings).min().orElseThrow();
+  private static long seedWith(SettingsKind settings) {
+    return LongStream.range(1, 100).filter(s -> SettingsKind.of(s) == settings).min().orElseThrow();
   }
 
   /** Ends the command by an exception as soon as it prints, which is before it simulates. */

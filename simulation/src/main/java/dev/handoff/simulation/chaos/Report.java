@@ -29,7 +29,7 @@ public record Report(
     Duration clusterTime,
     long digest,
     RunStatistics tally,
-    Map<Settings, RunStatistics> bySettings,
+    Map<SettingsKind, RunStatistics> bySettings,
     List<Result> broken) {
 
   public Report {
@@ -54,7 +54,7 @@ public record Report(
   static final class Builder {
 
     private final RunStatistics tally = new RunStatistics();
-    private final Map<Settings, RunStatistics> bySettings = new EnumMap<>(Settings.class);
+    private final Map<SettingsKind, RunStatistics> bySettings = new EnumMap<>(SettingsKind.class);
     private final List<Result> broken = new ArrayList<>();
     private long first;
     private long last;
@@ -72,7 +72,9 @@ public record Report(
       clusterTime = clusterTime.plus(lasted.multipliedBy(result.scene().specs().size()));
       digest = digest * 31 + result.digest();
       tally.add(result.tally());
-      bySettings.computeIfAbsent(Settings.of(last), _ -> new RunStatistics()).add(result.tally());
+      bySettings
+          .computeIfAbsent(SettingsKind.of(last), _ -> new RunStatistics())
+          .add(result.tally());
       if (!result.violations().isEmpty()) {
         broken.add(result);
       }

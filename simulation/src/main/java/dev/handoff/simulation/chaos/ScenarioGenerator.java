@@ -55,11 +55,11 @@ public final class ScenarioGenerator {
     return draw(seed, Provider.AWS);
   }
 
-  /** Returns the scenario of a seed, which has the {@linkplain Settings#of settings} of it. */
+  /** Returns the scenario of a seed, which has the {@linkplain SettingsKind#of settings} of it. */
   public static ChaosScenario draw(long seed, Provider provider) {
     ScenarioGenerator generator = new ScenarioGenerator(seed, provider);
-    Settings settings = Settings.of(seed);
-    return settings == Settings.CALM ? generator.calm() : generator.paced(settings);
+    SettingsKind settings = SettingsKind.of(seed);
+    return settings == SettingsKind.CALM ? generator.calm() : generator.paced(settings);
   }
 
   /** Returns a scenario on AWS with as many clusters as a company has: {@value #CROWD}. */
@@ -77,15 +77,16 @@ public final class ScenarioGenerator {
   }
 
   private ChaosScenario unpaced(int clusters, Duration length, Duration meanGap) {
-    List<ClusterSpec> specs = specs(Settings.CALM, clusters);
+    List<ClusterSpec> specs = specs(SettingsKind.CALM, clusters);
     FaultPlan plan = new FaultPlan(specs, provider, length, random.fork("faults"));
     plan.scatter(FIRST_FAULT, meanGap);
     return new ChaosScenario(
         seed, provider, specs, plan.faults(), length.toNanos(), lost(specs), true);
   }
 
-  private ChaosScenario paced(Settings settings) {
-    int clusters = settings == Settings.VARIED ? random.pick(List.of(1, 1, 1, 1, 1, 1, 2, 3)) : 1;
+  private ChaosScenario paced(SettingsKind settings) {
+    int clusters =
+        settings == SettingsKind.VARIED ? random.pick(List.of(1, 1, 1, 1, 1, 1, 2, 3)) : 1;
     List<ClusterSpec> specs = specs(settings, clusters);
     boolean pooled = !specs.getFirst().pools().isEmpty();
     Duration beat =
@@ -107,8 +108,8 @@ public final class ScenarioGenerator {
         seed, provider, specs, faults, length.toNanos(), lost(specs), random.chance(0.6));
   }
 
-  private List<ClusterSpec> specs(Settings settings, int clusters) {
-    boolean open = settings != Settings.DEFAULTS && settings != Settings.INIT;
+  private List<ClusterSpec> specs(SettingsKind settings, int clusters) {
+    boolean open = settings != SettingsKind.DEFAULTS && settings != SettingsKind.INIT;
     boolean linked = open && clusters < CROWD && random.chance(LINKED);
     boolean pooled = random.chance(POOLED) && provider == Provider.AWS && settings.mayHaveAPool();
     return IntStream.rangeClosed(1, clusters)

@@ -77,7 +77,11 @@ final class Specs {
    * @param linked whether it has a link in any case
    */
   static ClusterSpec draw(
-      Settings settings, boolean linked, String cluster, Provider provider, SeededRandom random) {
+      SettingsKind settings,
+      boolean linked,
+      String cluster,
+      Provider provider,
+      SeededRandom random) {
     long intervalMillis =
         switch (settings) {
           case DEFAULTS, INIT, ISOLATION -> BeatSpec.DEFAULT.interval().toMillis();
@@ -89,7 +93,7 @@ final class Specs {
     return switch (settings) {
       case DEFAULTS, INIT, ISOLATION -> {
         ClusterSpec pair = UsualSpecs.pair(settings, cluster, specs, random);
-        yield linked || settings == Settings.INIT ? pair.withLink(LinkSpec.DEFAULT) : pair;
+        yield linked || settings == SettingsKind.INIT ? pair.withLink(LinkSpec.DEFAULT) : pair;
       }
       case VARIED, SLOW, CALM -> linked ? withLink(specs.draw(cluster)) : specs.draw(cluster);
     };

@@ -24,7 +24,7 @@ final class UsualSpecs {
    *
    * @param parts gives the nodes, the address and the topic the ids of the simulated cloud
    */
-  static ClusterSpec pair(Settings settings, String cluster, Specs parts, SeededRandom random) {
+  static ClusterSpec pair(SettingsKind settings, String cluster, Specs parts, SeededRandom random) {
     Address address = parts.address(cluster, "group1-address1", Specs.FIRST_ADDRESS);
     // An address on an interface has to be stopped too, within the timeout.
     Duration timeout =
@@ -57,7 +57,7 @@ final class UsualSpecs {
                 cluster,
                 parts.topic(),
                 service(settings, random),
-                settings == Settings.ISOLATION ? isolation : "");
+                settings == SettingsKind.ISOLATION ? isolation : "");
     SpecResult result = SpecReader.read("the usual spec", yaml);
     if (!(result instanceof SpecResult.Valid valid)) {
       throw new IllegalStateException(result + " for\n" + yaml);
@@ -69,15 +69,15 @@ final class UsualSpecs {
   }
 
   /** For a proxy, init writes that it runs everywhere. */
-  private static String service(Settings settings, SeededRandom random) {
+  private static String service(SettingsKind settings, SeededRandom random) {
     String kind =
-        settings == Settings.INIT || random.chance(0.6)
+        settings == SettingsKind.INIT || random.chance(0.6)
             ? "type: systemd, unit: group1-service1"
             : "type: process, command: [/usr/bin/group1-service1]";
     String more =
-        settings == Settings.ISOLATION
+        settings == SettingsKind.ISOLATION
             ? ", stop-timeout: 5s"
-            : random.chance(settings == Settings.INIT ? 0.5 : 0.2) ? ", runs: everywhere" : "";
+            : random.chance(settings == SettingsKind.INIT ? 0.5 : 0.2) ? ", runs: everywhere" : "";
     return kind + ", monitor: {tcp: 80}" + more;
   }
 }

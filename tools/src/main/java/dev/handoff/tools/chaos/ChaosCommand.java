@@ -10,7 +10,7 @@ import dev.handoff.simulation.chaos.ChaosScenario;
 import dev.handoff.simulation.chaos.Report;
 import dev.handoff.simulation.chaos.Result;
 import dev.handoff.simulation.chaos.ScenarioGenerator;
-import dev.handoff.simulation.chaos.Settings;
+import dev.handoff.simulation.chaos.SettingsKind;
 import dev.handoff.simulation.chaos.Summary;
 import dev.handoff.simulation.chaos.Trace;
 import dev.handoff.simulation.fault.Provider;
@@ -63,7 +63,7 @@ public final class ChaosCommand extends BaseCommand {
       description =
           "Run only the seeds with one kind of settings: defaults, init, isolation, varied, slow"
               + " or calm.")
-  private @Nullable Settings settings;
+  private @Nullable SettingsKind settings;
 
   @Option(
       names = "--pools",
@@ -150,7 +150,7 @@ public final class ChaosCommand extends BaseCommand {
   private LongStream selectedSeeds(long first) {
     return LongStream.iterate(first, next -> next + 1)
         .limit(seeds == null ? Long.MAX_VALUE : seeds)
-        .filter(next -> settings == null || Settings.of(next) == settings)
+        .filter(next -> settings == null || SettingsKind.of(next) == settings)
         .filter(next -> !pools || hasAPool(ScenarioGenerator.draw(next, cloud)));
   }
 

@@ -7,7 +7,7 @@ import java.util.Locale;
  * The kinds of clusters that are simulated. Most simulations have the settings that most people
  * run, because a bug there hurts most people.
  */
-public enum Settings {
+public enum SettingsKind {
   DEFAULTS(340, "two nodes with the defaults"),
   INIT(220, "two nodes as init writes them, with a link"),
   ISOLATION(200, "two nodes with default beats and isolation"),
@@ -22,15 +22,15 @@ public enum Settings {
 
   private final String description;
 
-  Settings(int share, String description) {
+  SettingsKind(int share, String description) {
     this.share = share;
     this.description = description;
   }
 
   /** Returns the settings of a seed's scenario, on any cloud. */
-  public static Settings of(long seed) {
+  public static SettingsKind of(long seed) {
     int lot = new SeededRandom(seed).fork("settings").below(SEEDS);
-    for (Settings settings : values()) {
+    for (SettingsKind settings : values()) {
       lot -= settings.share;
       if (lot < 0) {
         return settings;
