@@ -16,6 +16,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Notice;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,9 @@ import java.util.TreeMap;
  * Keeps the {@link Standing} of each node: since when it is ready, and which moves to it failed.
  */
 final class Standings {
+
+  /** The least time that the cloud gets for a planned move. The owner serves meanwhile. */
+  private static final Duration MIN_PATIENCE = Duration.ofSeconds(10);
 
   private Standings() {}
 
@@ -88,10 +92,13 @@ final class Standings {
   }
 
   private static boolean isOverdue(Snapshot snapshot, GroupSpec group, Assignment assignment) {
+    // A busy API server needs 2 s to answer, although none of its calls lands late. The late bound
+    // alone would call off a move that is about to succeed.
+    Duration patience = Collections.max(List.of(MIN_PATIENCE, snapshot.lateBound()));
     if (!(assignment.phase() instanceof Phase.Moving moving)
         || moving.retryAt() == null
         || moving.refusal() != null
-        || snapshot.now().isBefore(moving.handover().begun().plus(snapshot.lateBound()))) {
+        || snapshot.now().isBefore(moving.handover().begun().plus(patience))) {
       return false;
     }
     Place target = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
