@@ -49,6 +49,12 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- Keeps the controller's state out of the checkers. -->
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- The contract of the beacon's transports. -->
           <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>
@@ -83,11 +89,6 @@
           <groupId>dev.handoff</groupId>
           <artifactId>events</artifactId>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

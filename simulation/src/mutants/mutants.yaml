@@ -239,6 +239,9 @@ controller/liveness/Liveness:
     was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
     becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new LivenessVerdict.Silent(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
 controller/Controller:
+  - name: never ends maintenance by its lifetime
+    was: "if (until == null || now.isBefore(until)) {"
+    becomes: "if (true) {"
   - name: moves when every node is silent
     was: "if (allSilent(verdicts)) {"
     becomes: "if (false) {"
@@ -250,6 +253,9 @@ controller/selection/PlacementInput:
     was: "if (isUnreadable(assignment.owner())) {"
     becomes: "if (false) {"
 controller/selection/Moves:
+  - name: never ends a ban by its lifetime
+    was: "constraint -> !constraint.isOver(now)"
+    becomes: "constraint -> constraint.kind() == Kind.BAN || !constraint.isOver(now)"
   - name: constraints never end
     was: "return left.size() == record.constraints().size() ? record : record.withConstraints(left);"
     becomes: "return record;"
@@ -398,3 +404,15 @@ controller/liveness/LinkEvidence:
   - name: link - failsafe ignores new orders
     was: "order -> hasCarriedOut(beat, order)"
     becomes: "order -> true"
+controller/operation/MoveAndBan:
+  - name: grants a ban, but does not store it
+    was: "request.resetMoveLimit(name).withConstraints(constraints),"
+    becomes: "request.resetMoveLimit(name),"
+controller/operation/Operations:
+  - name: grants standby, but does not store it
+    was: "record.node(node).withStandby(wanted)"
+    becomes: "record.node(node).withStandby(false)"
+controller/evaluation/OutboxFlush:
+  - name: removes a destroyed cluster before its alerts are sent
+    was: "cleared.isDestroyed() && cleared.outbox().isEmpty() && "
+    becomes: "cleared.isDestroyed() && "

@@ -1,7 +1,6 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.controller.port.Pools.Hook;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Notice;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -185,7 +184,7 @@ final class AutoScaling {
             cloud, spec.cluster(), node.name(), random.fork(node.name()), functions, machines);
     machines.put(node.name(), machine);
     places.set(place, node);
-    truth().launched(node.name());
+    truth().launched(node);
     after(upTo(Duration.ofSeconds(45)), machine::powerOn);
     Entry entry = cloud.instances().launch(spec.cluster(), node, now(), random.chance(0.15));
     tell(entry, "is launched");
@@ -222,8 +221,8 @@ final class AutoScaling {
   }
 
   /** Returns what keeps the pool and the record from being at rest; each is a line. */
-  List<String> problems(ClusterRecord record) {
-    List<String> members = names(record.spec().nodes());
+  List<String> problems(ClusterSpec inForce) {
+    List<String> members = names(inForce.nodes());
     List<String> wanted = names(places);
     boolean atRest = busy.isEmpty() && wanted.stream().noneMatch(truth()::isTerminated);
     return atRest && members.equals(wanted)

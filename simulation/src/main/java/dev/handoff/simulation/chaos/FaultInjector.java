@@ -1,7 +1,6 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.controller.evaluation.Operator;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -12,6 +11,7 @@ import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.node.NodeFaultInjector;
 import dev.handoff.simulation.port.Cloud;
+import dev.handoff.simulation.port.RecordStore;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ final class FaultInjector {
   }
 
   void begin() {
-    scenario.specs().forEach(spec -> cloud.history().watch(spec.cluster(), this::observe));
+    cloud.records().watchPhases(this::phaseChanged);
     schedule(scenario.faults().iterator());
   }
 
@@ -86,15 +86,15 @@ final class FaultInjector {
     }
   }
 
-  private void observe(Fact fact) {
-    Fault waiting = aimed.get(fact.cluster());
-    if (waiting == null || !(fact instanceof Fact.Committed commit) || !commit.changesAPhase()) {
+  private void phaseChanged(String cluster) {
+    Fault waiting = aimed.get(cluster);
+    if (waiting == null) {
       return;
     }
     if (waiting.phases() > 1) {
-      aimed.put(fact.cluster(), waiting.afterPhases(waiting.phases() - 1));
+      aimed.put(cluster, waiting.afterPhases(waiting.phases() - 1));
     } else {
-      aimed.remove(fact.cluster());
+      aimed.remove(cluster);
       // The function that commits has not yet had the store's reply, nor acted on it.
       cloud.queue().after(0, () -> begin(waiting));
     }
@@ -110,8 +110,8 @@ final class FaultInjector {
     if (fault.node() != Fault.OWNER) {
       return fault;
     }
-    ClusterRecord record = cloud.history().truth(spec.cluster()).record();
-    String owner = record == null ? null : record.group(spec.groups().getFirst().name()).owner();
+    RecordStore.Row row = cloud.records().row(spec.cluster());
+    String owner = row == null ? null : row.record().group(spec.groups().getFirst().name()).owner();
     int index = spec.nodes().stream().map(NodeSpec::name).toList().indexOf(String.valueOf(owner));
     return fault.on(fault.cluster(), Math.max(0, index));
   }

@@ -211,11 +211,13 @@ public final class Functions implements Machine.Controller {
     if (!parsed(text).equals(command)) {
       throw new IllegalStateException("a command changes in a JSON round trip: " + text);
     }
+    long number = invocations + 1;
     cloud
         .history()
         .emit(
             new Fact.Commanded(
                 cluster,
+                number,
                 command,
                 command instanceof OperatorCommand.Apply ? "applies a spec" : command.toString()));
     long givenNanos = cloud.queue().nowNanos();
@@ -225,7 +227,7 @@ public final class Functions implements Machine.Controller {
         ports -> {
           Operator.Reply reply = new Operator(ports).run(cluster, command, "somebody");
           if (reply instanceof Operator.Reply.Done) {
-            cloud.history().emit(new Fact.Granted(cluster, command, givenNanos));
+            cloud.history().emit(new Fact.Granted(cluster, number, command, givenNanos));
           }
           answer.accept(reply);
           return "";

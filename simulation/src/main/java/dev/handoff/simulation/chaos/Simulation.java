@@ -3,9 +3,6 @@ package dev.handoff.simulation.chaos;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -19,11 +16,11 @@ import dev.handoff.simulation.invariant.Convergence;
 import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.invariant.GroundTruth;
 import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.Intent;
 import dev.handoff.simulation.invariant.Invariants;
 import dev.handoff.simulation.invariant.Violation;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
-import dev.handoff.simulation.port.RecordStore;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -237,7 +234,8 @@ final class Simulation {
           boolean late = passed.compareTo(bound(spec)) > 0;
           if (problems.isEmpty() || late) {
             open.remove(spec.cluster());
-            if (isUndecided(spec)) {
+            if (Convergence.isUndecided(
+                history.truth(spec.cluster()), node -> isAlive(spec, node))) {
               undecided.add(spec.cluster());
             }
           }
@@ -272,47 +270,13 @@ final class Simulation {
   }
 
   private boolean isInForce(ClusterSpec spec) {
-    RecordStore.Row row = cloud.records().row(spec.cluster());
-    return row != null && row.record().spec().declared().equals(spec.declared());
+    Intent intent = history.truth(spec.cluster()).intent();
+    return intent != null && intent.spec().declared().equals(spec.declared());
   }
 
   /** A paused function may carry out a command minutes after it was given. */
   private boolean mayComeLate() {
     return scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_FROZEN);
-  }
-
-  /**
-   * Whether a converged cluster may still change: an operator constraint will expire, a group is
-   * parked, a live node has not reported yet or is still off after a fence, or a group waits for a
-   * lost node that is not yet known to be lost.
-   */
-  private boolean isUndecided(ClusterSpec spec) {
-    RecordStore.Row row = cloud.records().row(spec.cluster());
-    return row != null
-        && (row.record().constraints().stream().anyMatch(constraint -> constraint.until() != null)
-            || anyIsParked(row.record())
-            || anyIsMistaken(row.record()));
-  }
-
-  private static boolean anyIsParked(ClusterRecord record) {
-    return record.groups().values().stream()
-        .anyMatch(group -> group.hold() instanceof Hold.MoveLimitReached);
-  }
-
-  private boolean anyIsMistaken(ClusterRecord record) {
-    return record.spec().nodes().stream()
-        .map(NodeSpec::name)
-        .anyMatch(node -> {
-          NodeRecord.Presence presence = record.node(node).presence();
-          return isAlive(record.spec(), node)
-              ? presence != NodeRecord.Presence.PRESENT || isOff(record.spec(), node)
-              : presence == NodeRecord.Presence.PRESENT;
-        });
-  }
-
-  private boolean isOff(ClusterSpec spec, String node) {
-    Machine machine = machines.getOrDefault(spec.cluster(), Map.of()).get(node);
-    return machine != null && !machine.isOn();
   }
 
   private static boolean forgetsFailures(ClusterSpec spec) {
@@ -331,18 +295,13 @@ final class Simulation {
   }
 
   private List<String> problems(ClusterSpec spec) {
-    RecordStore.Row row = cloud.records().row(spec.cluster());
-    if (row == null) {
-      return List.of("the cluster is gone");
-    }
-    List<String> ofPool = pool(spec).problems(row.record());
+    GroundTruth truth = history.truth(spec.cluster());
+    Intent intent = truth.intent();
+    List<String> ofPool = intent == null ? List.of() : pool(spec).problems(intent.spec());
     return !ofPool.isEmpty()
         ? ofPool
         : Convergence.problems(
-            row.record(),
-            history.truth(spec.cluster()),
-            node -> isAlive(spec, node),
-            address -> place(spec, address));
+            truth, node -> isAlive(spec, node), address -> place(spec, address), queue.nowNanos());
   }
 
   private boolean isAlive(ClusterSpec spec, String node) {

@@ -90,13 +90,15 @@ final class Blame {
     return services.stream().map(NodeGroundTruth::instance).anyMatch(instance::equals);
   }
 
+  /**
+   * Notes that another spec than the client's was in force until now, or that the record was
+   * restored.
+   */
+  void specChanged() {
+    specChangedNanos = queue.nowNanos();
+  }
+
   private void note(Fact.Committed commit) {
-    if (commit.isRestore()
-        || commit.before() == null
-        || commit.after() == null
-        || !commit.before().spec().declared().equals(commit.after().spec().declared())) {
-      specChangedNanos = queue.nowNanos();
-    }
     for (JournalEntry entry : commit.entries()) {
       if (entry.details() instanceof ClusterEvent.HandoverBegun begun
           && begun.group().equals(group.name())) {
@@ -165,7 +167,7 @@ final class Blame {
       return OutageCause.OTHER_ACTION;
     }
     if (handover.to() == null
-        && (intent.bars(group.name(), server).isPresent()
+        && (intent.mayBar(group.name(), server)
             || !(handover.cause() instanceof Cause.NodeSilent))) {
       return OutageCause.GROUP_BARRED;
     }

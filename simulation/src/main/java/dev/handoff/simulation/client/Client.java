@@ -92,9 +92,13 @@ public final class Client {
     blame.observe(fact);
     if (fact instanceof Fact.Led) {
       place = null;
-    } else if (fact instanceof Fact.Committed commit) {
-      specInForce =
-          commit.after() != null && commit.after().spec().declared().equals(spec.declared());
+    } else if (fact instanceof Fact.Stored) {
+      Intent intent = truth.intent();
+      boolean inForce = intent != null && intent.spec().declared().equals(spec.declared());
+      if (!inForce || !specInForce || fact instanceof Fact.Restored) {
+        blame.specChanged();
+      }
+      specInForce = inForce;
     }
   }
 
@@ -146,7 +150,7 @@ public final class Client {
         working.stream()
             .filter(node -> node.health().canManage(services))
             .map(Machine::name)
-            .filter(node -> !intent.maintenance() && intent.bars(group.name(), node).isEmpty())
+            .filter(node -> !intent.maintenance() && !intent.mayBar(group.name(), node))
             .toList();
     boolean unhindered = !spares.isEmpty() && !cloud.faults().any(FaultKind::delaysAHandover);
     boolean withOwner =

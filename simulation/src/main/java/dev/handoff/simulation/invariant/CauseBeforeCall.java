@@ -39,10 +39,8 @@ final class CauseBeforeCall implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       // The backup may be of any earlier moment.
-      case Fact.Committed commit when commit.isRestore() ->
-          replacedNanos.replaceAll((_, _) -> Long.MAX_VALUE);
-      case Fact.Committed commit ->
-          commit.entries().forEach(entry -> note(entry.details(), violations));
+      case Fact.Restored _ -> replacedNanos.replaceAll((_, _) -> Long.MAX_VALUE);
+      case Fact.Committed commit -> commit.events().forEach(event -> note(event, violations));
       case Fact.MoveRequested call ->
           check(new Destination(call.group(), call.node()), call.view(), call.line(), violations);
       case Fact.FallbackRequested call ->

@@ -26,7 +26,7 @@ final class CloudTrouble {
       if (fault.kind().delaysAHandover()) {
         untilNanos = Math.max(untilNanos, endNanos);
       }
-    } else if (fact instanceof Fact.Committed commit && commit.isRestore()) {
+    } else if (fact instanceof Fact.Restored) {
       untilNanos = Math.max(untilNanos, nowNanos);
       alertsUntilNanos = Math.max(alertsUntilNanos, nowNanos);
     }

@@ -20,6 +20,7 @@ public enum Excuse {
   MAY_RUN_ELSEWHERE("served-during-faults"),
   KEPT_DOWN("served-during-faults"),
   FALSE_REPORT("no-move-without-reason"),
+  EARLY_DEADLINE("no-move-without-reason"),
   TOPIC_REFUSES("no-alert-lost"),
   RESTORED_RECORD("no-alert-lost"),
   OVERTAKEN_BEAT("no-move-without-reason");

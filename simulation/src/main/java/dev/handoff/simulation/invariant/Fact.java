@@ -1,16 +1,16 @@
 package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.evaluation.Trigger;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Orders;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.text.Durations;
 import dev.handoff.simulation.fault.Fault;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An event that really happened in the simulation. */
@@ -67,97 +67,49 @@ public sealed interface Fact {
     }
   }
 
+  /** The cluster's record has changed. No checker learns what is in it. */
+  sealed interface Stored extends Fact {}
+
   /**
-   * The store accepted a record.
+   * The store has accepted a commit.
    *
-   * @param before null: there was none
-   * @param after null: it was removed
-   * @param function that wrote it; zero: a restore from backup
+   * @param view of the function that has written it
+   * @param entries for the journal, which were committed with it
    */
   record Committed(
       String cluster,
       long version,
-      @Nullable ClusterRecord before,
-      @Nullable ClusterRecord after,
-      long function)
-      implements Fact {
-
-    /** Whether the controller has derived the record from the one before it. */
-    public boolean continuesItsRecord() {
-      return before != null
-          && after != null
-          && !isRestore()
-          && before.incarnation().equals(after.incarnation());
+      FunctionView view,
+      List<JournalEntry> entries,
+      @Nullable String line)
+      implements Stored {
+    public List<ClusterEvent> events() {
+      return entries.stream().map(JournalEntry::details).toList();
     }
 
-    /** Whether a person restored the record from a backup. */
-    public boolean isRestore() {
-      return function == 0;
+    /** Whether it begins a new record, which knows nothing of an earlier one. */
+    public boolean creates() {
+      return entries.stream()
+          .anyMatch(e ->
+              e.details() instanceof ClusterEvent.SpecApplied applied && applied.created() != null);
     }
+  }
 
-    /** Whether a group has entered another phase. */
-    public boolean changesAPhase() {
-      ClusterRecord old = before;
-      return old != null
-          && after != null
-          && after.groups().entrySet().stream()
-              .anyMatch(group ->
-                  old.group(group.getKey()).phase().getClass()
-                      != group.getValue().phase().getClass());
-    }
+  /**
+   * A person has restored the record from a backup.
+   *
+   * @param version of the commit that is back; zero: the backup is older than the cluster
+   */
+  record Restored(String cluster, long version, @Nullable String line) implements Stored {}
 
-    /** Entries of history that were committed with it. */
-    public List<JournalEntry> entries() {
-      List<JournalEntry> fresh = new ArrayList<>();
-      if (after != null && !after.outbox().isEmpty()) {
-        long from = before == null ? 0 : before.alerting().nextEntry();
-        after.outbox().stream().filter(e -> e.number() >= from).forEach(fresh::add);
-      }
-      return fresh;
-    }
+  /** A function has removed the record of a destroyed cluster. */
+  record Removed(String cluster, @Nullable String line) implements Stored {}
 
+  /** The store has accepted new orders for a node. */
+  record Ordered(String cluster, String node, Orders orders, FunctionView view) implements Fact {
     @Override
     public @Nullable String line() {
-      if (after == null) {
-        return "commit " + version + " by function " + function + ": removed";
-      }
-      List<String> parts = new ArrayList<>();
-      after
-          .groups()
-          .forEach((name, group) -> {
-            var old = before == null ? null : before.groups().get(name);
-            if (old == null
-                || old.epoch() != group.epoch()
-                || !Objects.equals(old.owner(), group.owner())
-                || old.phase().getClass() != group.phase().getClass()
-                || !Objects.equals(old.hold(), group.hold())
-                || !old.holders().keySet().equals(group.holders().keySet())) {
-              parts.add(
-                  "%s epoch %d owner %s %s, holders %s%s"
-                      .formatted(
-                          name,
-                          group.epoch(),
-                          group.owner(),
-                          group.phase().getClass().getSimpleName(),
-                          group.holders().keySet(),
-                          group.hold() == null ? "" : " held: " + group.hold().describe()));
-            }
-          });
-      after
-          .nodes()
-          .forEach((name, node) ->
-              node.failures()
-                  .forEach((resource, failures) -> {
-                    int was = before == null ? 0 : before.node(name).failures(resource).count();
-                    if (was != failures.count()) {
-                      parts.add(
-                          "%s on %s: %d failures".formatted(resource, name, failures.count()));
-                    }
-                  }));
-      entries().forEach(entry -> parts.add("#" + entry.number() + " " + entry.details()));
-      return parts.isEmpty()
-          ? null
-          : "commit %d by function %d: %s".formatted(version, function, String.join("; ", parts));
+      return null;
     }
   }
 
@@ -189,6 +141,13 @@ public sealed interface Fact {
 
   /** The cloud changed where an address (or one table of it) points. */
   record Led(String cluster, String slot, String where) implements Fact {
+    /** Returns the parts of an address that the cloud moves one by one. */
+    public static List<String> slots(Address address) {
+      return address instanceof Address.Route route
+          ? route.tables().stream().map(table -> table + " " + route.destination()).toList()
+          : List.of(address.displayName());
+    }
+
     @Override
     public String line() {
       return "cloud  " + slot + " points to " + (where.isEmpty() ? "nothing" : where);
@@ -268,6 +227,19 @@ public sealed interface Fact {
     }
   }
 
+  /**
+   * The topic has not taken an alert.
+   *
+   * @param refused true: it has said so; false: it has not answered
+   */
+  record Undelivered(String cluster, Alert alert, boolean refused, FunctionView view)
+      implements Fact {
+    @Override
+    public @Nullable String line() {
+      return null;
+    }
+  }
+
   /** The journal stored a new entry. */
   record Appended(String cluster, JournalEntry entry) implements Fact {
     @Override
@@ -276,8 +248,9 @@ public sealed interface Fact {
     }
   }
 
-  /** An operator gave a command. */
-  record Commanded(String cluster, OperatorCommand command, String words) implements Fact {
+  /** An operator gave a command to the function with this number. */
+  record Commanded(String cluster, long function, OperatorCommand command, String words)
+      implements Fact {
     @Override
     public String line() {
       return "person " + words;
@@ -285,7 +258,8 @@ public sealed interface Fact {
   }
 
   /** An operator was told that a command is done, which was given at that time. */
-  record Granted(String cluster, OperatorCommand command, long givenNanos) implements Fact {
+  record Granted(String cluster, long function, OperatorCommand command, long givenNanos)
+      implements Fact {
     @Override
     public @Nullable String line() {
       return null;

@@ -1,14 +1,15 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.LastBeat;
-import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The real state of one cluster, and since when the controller could have known it. The latter
- * follows from the beats and the grace window that the record has committed. So do the nodes that
- * are {@linkplain #writeOff written off}.
+ * follows from what the functions have read. No checker sees the controller's record: they have the
+ * machines, the cloud, the stored beats and orders, and the {@link Ledger}.
  */
 public final class GroundTruth {
 
@@ -36,6 +37,13 @@ public final class GroundTruth {
   /** The time in which an evaluation learns that a node has a new plan, even after a pause. */
   static final Duration CONFIRMATION = Duration.ofMinutes(4);
 
+  /**
+   * A function's wall clock is right within the first time, or during a fault within the second.
+   */
+  private static final Duration CLOCK_ERROR = Duration.ofSeconds(1);
+
+  private static final Duration WRONG_CLOCK_ERROR = Duration.ofMinutes(10);
+
   private final ClusterSpec spec;
   private final Map<String, NodeGroundTruth> nodes = new HashMap<>();
   private final Map<String, Seen> seen = new HashMap<>();
@@ -44,8 +52,14 @@ public final class GroundTruth {
   private final Set<String> noticed = new HashSet<>();
   private final Set<String> terminated = new HashSet<>();
   private long clocksWrongNanos = Long.MIN_VALUE / 2;
-  private @Nullable ClusterRecord record;
-  private @Nullable Intent intent;
+  private final Map<String, NodeSpec> instances = new HashMap<>();
+  private final Map<String, String> interfaceBySlot = new HashMap<>();
+  private final Map<Long, OperatorCommand> commandByFunction = new HashMap<>();
+  private final Map<Long, Ledger> ledgerByVersion = new HashMap<>();
+  private @Nullable Ledger ledger;
+  private @Nullable Ledger formerLedger;
+  private long storedNanos;
+  private long replannedNanos = Long.MIN_VALUE / 2;
   private boolean promisedOnce;
   private BeatSpec slowestBeat;
   private Duration longestStop = Duration.ZERO;
@@ -55,16 +69,16 @@ public final class GroundTruth {
 
   private final NavigableSet<Long> specChanges = new TreeSet<>();
 
-  /** When the record last got another start of its grace window, in nanoseconds. */
+  /** When the cluster was created or restored, or its last hold ended, in nanoseconds. */
   private long graceBeganNanos;
 
-  /** A node's last beat, and when it was first committed. */
-  private record Seen(LastBeat beat, long atNanos) {}
+  /** A node's last beat, and when an evaluation that had read it first committed. */
+  private record Seen(Beat beat, long atNanos) {}
 
   public GroundTruth(ClusterSpec spec) {
     this.spec = spec;
     this.slowestBeat = spec.beat();
-    spec.nodes().forEach(node -> machines.add(node.name()));
+    spec.nodes().forEach(this::launched);
   }
 
   /** Returns the initial spec, which operators may have replaced since. */
@@ -83,8 +97,20 @@ public final class GroundTruth {
   }
 
   /** A pool has launched a machine. */
-  public void launched(String node) {
-    machines.add(node);
+  public void launched(NodeSpec node) {
+    machines.add(node.name());
+    instances.put(node.name(), node);
+  }
+
+  /** Returns a machine that exists or has existed; empty: there never was one of this name. */
+  Optional<NodeSpec> instance(String name) {
+    return Optional.ofNullable(instances.get(name));
+  }
+
+  /** Whether the cloud sends an address to this machine. */
+  boolean pointsTo(Address address, String node) {
+    String nic = instance(node).map(NodeSpec::networkInterface).orElse("");
+    return Fact.Led.slots(address).stream().allMatch(slot -> nic.equals(interfaceBySlot.get(slot)));
   }
 
   /** The cloud has announced that it takes a machine away. */
@@ -107,45 +133,103 @@ public final class GroundTruth {
     return terminated.contains(node);
   }
 
-  /** The record as it is committed; null: there is none. */
-  public @Nullable ClusterRecord record() {
-    return record;
-  }
-
   /** Returns what the operators have asked for; null: there is no cluster. */
   public @Nullable Intent intent() {
-    return intent;
+    return ledger == null ? null : ledger.intent();
   }
 
-  void committed(@Nullable ClusterRecord next, long atNanos) {
-    Instant grace = record == null ? null : record.graceSince();
-    if (next != null && !Objects.equals(next.graceSince(), grace)) {
-      graceBeganNanos = atNanos;
+  /** Returns the present ledger; null: there is no cluster. */
+  @Nullable Ledger ledger() {
+    return ledger;
+  }
+
+  /** Returns the ledger as of one version of the record; null: there was no such version. */
+  @Nullable Ledger ledger(long version) {
+    return ledgerByVersion.get(version);
+  }
+
+  /** Returns the ledger from before the last change of the record; null: there was no cluster. */
+  @Nullable Ledger formerLedger() {
+    return formerLedger;
+  }
+
+  /** Returns when the record last changed. */
+  long storedNanos() {
+    return storedNanos;
+  }
+
+  /** Returns when the plans last changed after the first ones, as by a spec or by maintenance. */
+  long replannedNanos() {
+    return replannedNanos;
+  }
+
+  /** Returns the command that a function was given; null: it is an evaluation. */
+  @Nullable OperatorCommand commandOf(FunctionView view) {
+    return commandByFunction.get(view.function());
+  }
+
+  /** Learns of a fact, before any checker does. */
+  void observe(Fact fact, long nowNanos) {
+    switch (fact) {
+      case Fact.Stored stored -> stored(stored, nowNanos);
+      case Fact.Commanded given -> commandByFunction.put(given.function(), given.command());
+      case Fact.Ordered ordered -> node(ordered.node()).ordered(ordered.orders(), nowNanos);
+      case Fact.Led led -> interfaceBySlot.put(led.slot(), led.where());
+      default -> {}
     }
-    if (next != null && (record == null || !record.spec().equals(next.spec()))) {
-      specChanged(next.spec(), atNanos);
-    }
-    if (next != null && record != null) {
-      writeOff(record, next, atNanos);
-    }
-    record = next;
-    intent = next == null ? null : Intent.of(next);
-    if (next == null) {
+  }
+
+  private void stored(Fact.Stored fact, long nowNanos) {
+    boolean first = ledgerByVersion.isEmpty();
+    Ledger before = ledger;
+    storedNanos = nowNanos;
+    Ledger after =
+        switch (fact) {
+          case Fact.Committed commit -> Ledger.after(before, commit, this);
+          case Fact.Restored restored -> ledger(restored.version());
+          case Fact.Removed _ -> null;
+        };
+    formerLedger = before;
+    ledger = after;
+    if (after == null || !(fact instanceof Fact.Committed commit) || commit.creates()) {
       seen.clear();
+      graceBeganNanos = nowNanos;
+      replannedNanos = first ? replannedNanos : nowNanos;
+    }
+    if (after == null) {
       nodes.values().forEach(NodeGroundTruth::forget);
       return;
     }
-    seen.keySet().retainAll(next.nodes().keySet()); // A backup may not know a node yet.
-    next.nodes()
-        .forEach((name, node) -> {
-          LastBeat lastBeat = node.lastBeat();
-          if (lastBeat == null) {
-            seen.remove(name);
-          } else if (!isNewest(name, seen.get(name))
-              || !isNewest(name, new Seen(lastBeat, atNanos))) {
-            seen.put(name, new Seen(lastBeat, atNanos));
-          }
-        });
+    if (before == null || !before.spec().equals(after.spec())) {
+      specChanged(after.spec(), nowNanos);
+      replannedNanos = first ? replannedNanos : nowNanos;
+    }
+    if (before != null) {
+      writeOff(before, after, nowNanos);
+    }
+    if (fact instanceof Fact.Committed commit) {
+      committed(commit, after, nowNanos);
+    }
+  }
+
+  private void committed(Fact.Committed commit, Ledger after, long nowNanos) {
+    ledgerByVersion.put(commit.version(), after);
+    for (ClusterEvent event : commit.events()) {
+      if (event instanceof ClusterEvent.HoldEnded ended && ended.group() == null) {
+        graceBeganNanos = nowNanos;
+      } else if (event instanceof ClusterEvent.OperatorActed(OperatorCommand.Maintenance _, _)) {
+        replannedNanos = nowNanos;
+      }
+    }
+    if (commandOf(commit.view()) == null
+        && after.announced().hold() == null
+        && !after.intent().destroyed()) {
+      for (Beat beat : commit.view().beats()) {
+        if (!isNewest(beat.node(), seen.get(beat.node()))) {
+          seen.put(beat.node(), new Seen(beat, nowNanos));
+        }
+      }
+    }
   }
 
   private void specChanged(ClusterSpec next, long atNanos) {
@@ -201,28 +285,32 @@ public final class GroundTruth {
     return clocksWrongNanos >= sinceNanos;
   }
 
+  /** Returns how wrong the wall clock of a function can have been since then, in nanoseconds. */
+  long clockErrorNanos(long sinceNanos) {
+    return (wereClocksWrongSince(sinceNanos) ? WRONG_CLOCK_ERROR : CLOCK_ERROR).toNanos();
+  }
+
   boolean specChangedBetween(long fromNanos, long toNanos) {
     Long changeNanos = specChanges.ceiling(fromNanos);
     return changeNanos != null && changeNanos <= toNanos;
   }
 
   /**
-   * Notes the nodes that the record gives up without proof that they have stopped: an operator has
-   * removed them while they were offline, or the spec has no isolation.
+   * Notes the nodes that are given up without proof that they have stopped: an operator has removed
+   * them while they were offline, or the spec has no isolation.
    */
-  private void writeOff(ClusterRecord before, ClusterRecord after, long atNanos) {
+  private void writeOff(Ledger before, Ledger after, long atNanos) {
     boolean isolates = after.spec().isolation().action() != Isolation.Action.IGNORE;
     nodes.forEach((name, node) -> {
-      boolean present = after.node(name).presence() == Presence.PRESENT;
       if (after.spec().node(name).isEmpty()) {
         // No person confirms the removal of a member, so it is no excuse.
-        if (before.node(name).isKnownToBeGone()
-            && !before.members().containsKey(name)
+        if (before.spec().node(name).filter(removed -> !removed.isMember()).isPresent()
+            && before.mayBeOffline(name, this, atNanos)
             && node.mayCountAsGone(atNanos - CONFIRMATION.toNanos())) {
           node.writeOff(Excuse.LOST_TRACK, atNanos);
         }
-      } else if (present
-          && node.exclusiveServices().allMatch(service -> holds(after, name, service))) {
+      } else if (!after.mayBeOffline(name, this, atNanos)
+          && node.exclusiveServices().allMatch(service -> isGiven(after, name, service))) {
         node.conforms();
       } else if (!isolates) {
         node.writeOff(Excuse.BEFORE_ISOLATION, atNanos);
@@ -230,12 +318,8 @@ public final class GroundTruth {
     });
   }
 
-  private static boolean holds(ClusterRecord record, String node, String service) {
-    return record
-        .spec()
-        .groupOf(service)
-        .filter(group -> record.group(group.name()).holders().containsKey(node))
-        .isPresent();
+  private static boolean isGiven(Ledger ledger, String node, String service) {
+    return node.equals(ledger.announced().group(ledger.intent().groupOf(service)).owner());
   }
 
   /** Notes that function clocks were wrong at this time. That may only cause delays. */
@@ -244,13 +328,12 @@ public final class GroundTruth {
   }
 
   /**
-   * Whether a function had to know that a node is silent: the record that it read names the beat
-   * that is still the newest, and has done so for more than the timeout. Every node has that time
-   * again after a hold.
+   * Whether a function had to know that a node is silent: an evaluation had read the beat that is
+   * still the newest more than a timeout earlier. Every node has that time again after a hold.
    */
   boolean wasKnownToBeSilent(String node, FunctionView view) {
     Seen known = seen.get(node);
-    if (view.record() == null || known == null || !isNewest(node, known)) {
+    if (view.version() == 0 || known == null || !isNewest(node, known)) {
       return false;
     }
     long sinceNanos = Math.max(known.atNanos, graceBeganNanos);
@@ -267,10 +350,7 @@ public final class GroundTruth {
     return known != null && clocksWrongNanos >= Math.max(known.atNanos, graceBeganNanos);
   }
 
-  /**
-   * Whether the recorded beat is the last one, and was committed after it arrived. A controller
-   * that mistakes a dead node for a live one may record a later beat than was ever sent.
-   */
+  /** Whether a beat is the last one, and nothing has been stored in its place since it was seen. */
   private boolean isNewest(String node, @Nullable Seen known) {
     NodeGroundTruth truth = node(node);
     return known != null

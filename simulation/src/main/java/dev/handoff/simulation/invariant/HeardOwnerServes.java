@@ -1,12 +1,10 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Announced.Presence;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -50,7 +48,7 @@ final class HeardOwnerServes implements Invariant {
   /** When the controller last had a reason to give each node a new order, or to replace it. */
   private final Map<String, Long> reasonNanos = new HashMap<>();
 
-  /** When each node's presence in the record last changed. */
+  /** When the journal last said something else of each node. */
   private final Map<String, Long> presenceNanos = new HashMap<>();
 
   @Override
@@ -70,15 +68,15 @@ final class HeardOwnerServes implements Invariant {
       case Fact.FaultBegan began when began.fault().kind() == FaultKind.NODE_LEAVE ->
           reasonNanos.put(
               truth.spec().nodes().get(began.fault().node()).name(), violations.nowNanos());
-      case Fact.Committed committed -> note(committed, violations.nowNanos());
+      case Fact.Stored _ -> note(truth, violations.nowNanos());
       case Fact.ServiceChanged changed when !changed.running() -> check(changed, truth, violations);
       default -> {}
     }
   }
 
-  private void note(Fact.Committed committed, long nowNanos) {
-    ClusterRecord before = committed.before();
-    ClusterRecord after = committed.after();
+  private void note(GroundTruth truth, long nowNanos) {
+    Ledger before = truth.formerLedger();
+    Ledger after = truth.ledger();
     if (before == null
         || after == null
         || !before.spec().nodes().equals(after.spec().nodes())
@@ -88,17 +86,17 @@ final class HeardOwnerServes implements Invariant {
     }
     for (NodeSpec spec : after.spec().nodes()) {
       String node = spec.name();
-      Presence was = before.node(node).presence();
-      Presence is = after.node(node).presence();
-      boolean lostNow = was == Presence.PRESENT && is == Presence.SILENT;
+      Presence was = before.announced().presence(node);
+      Presence is = after.announced().presence(node);
+      boolean lostNow = was == Presence.ONLINE && is == Presence.UNREACHABLE;
       if (was != is && !lostNow) {
         presenceNanos.put(node, nowNanos);
       }
       // What happens to a node's groups after it is declared lost is the effect, and no reason.
       boolean reason =
           lostNow
-              ? !isSettledOwner(before, node) || isReplaceable(before, after, node)
-              : was == Presence.PRESENT
+              ? !isSettledOwner(before, node) || isReplaceable(before, after, node, truth)
+              : was == Presence.ONLINE
                   && !(isSettledOwner(before, node) && isSettledOwner(after, node));
       if (reason) {
         reasonNanos.put(node, nowNanos);
@@ -107,38 +105,32 @@ final class HeardOwnerServes implements Invariant {
   }
 
   /** Whether a node owns a group, and has nothing left to do for any group. */
-  private static boolean isSettledOwner(ClusterRecord record, String node) {
-    List<Assignment> its =
-        record.groups().values().stream()
-            .filter(group -> node.equals(group.owner()) || group.holders().containsKey(node))
+  private static boolean isSettledOwner(Ledger ledger, String node) {
+    List<Announced.Group> its =
+        ledger.spec().groups().stream()
+            .map(group -> ledger.announced().group(group.name()))
+            .filter(group -> group.parties().contains(node))
             .toList();
-    return !its.isEmpty()
-        && its.stream()
-            .allMatch(
-                group -> node.equals(group.owner()) && group.phase() instanceof Phase.Settled);
+    return !its.isEmpty() && its.stream().allMatch(group -> group.isServedBy(node));
   }
 
-  private static boolean isReplaceable(ClusterRecord before, ClusterRecord after, String node) {
-    return !after.maintenance()
-        && before.groups().keySet().stream()
-            .filter(group -> node.equals(before.group(group).owner()))
+  private static boolean isReplaceable(
+      Ledger before, Ledger after, String node, GroundTruth truth) {
+    return !after.intent().demandsMaintenance(truth, after.atNanos())
+        && before.spec().groups().stream()
+            .map(GroupSpec::name)
+            .filter(group -> node.equals(before.announced().group(group).owner()))
             .anyMatch(group ->
                 after.spec().nodes().stream()
-                    .anyMatch(peer ->
-                        EligibleTargetOnly.barred(
-                                after.spec().keepsTrying()
-                                    ? EligibleTargetOnly.withoutFailures(after)
-                                    : after,
-                                group,
-                                peer.name())
-                            .isEmpty()));
+                    .anyMatch(
+                        peer -> after.bar(group, peer.name(), truth, after.atNanos()).isEmpty()));
   }
 
   private void check(Fact.ServiceChanged stop, GroundTruth truth, Violations violations) {
-    ClusterRecord record = truth.record();
+    Ledger ledger = truth.ledger();
     NodeGroundTruth owner = truth.node(stop.node());
-    if (record == null
-        || record.spec().beat().link() == null
+    if (ledger == null
+        || ledger.spec().beat().link() == null
         || owner.isTakenAway()
         || owner.isLeaving()
         || !owner.isExclusive(stop.service())) {
@@ -159,10 +151,10 @@ final class HeardOwnerServes implements Invariant {
       return;
     }
     List<String> members =
-        record.spec().nodes().stream()
+        ledger.spec().nodes().stream()
             .map(NodeSpec::name)
             .filter(node ->
-                record.node(node).presence() != Presence.LEFT
+                ledger.announced().presence(node) != Presence.SHUT_DOWN
                     || presenceNanos.getOrDefault(node, 0L) >= sinceNanos)
             .toList();
     boolean heard =

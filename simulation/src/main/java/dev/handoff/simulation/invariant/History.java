@@ -66,14 +66,15 @@ public final class History {
       }
     }
     tally.see(fact);
+    GroundTruth truth = truths.get(fact.cluster());
+    if (truth != null) {
+      truth.observe(fact, queue.nowNanos());
+    }
     watchers.getOrDefault(fact.cluster(), List.of()).forEach(watcher -> watcher.accept(fact));
     if (fact instanceof Fact.FaultChange problem && problem.fault().kind().isGlobal()) {
       checkers.keySet().forEach(cluster -> show(fact, cluster));
     } else {
       show(fact, fact.cluster());
-    }
-    if (fact instanceof Fact.Committed committed) {
-      truth(fact.cluster()).committed(committed.after(), queue.nowNanos());
     }
   }
 

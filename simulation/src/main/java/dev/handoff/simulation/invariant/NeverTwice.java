@@ -1,11 +1,9 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
-import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -48,17 +46,18 @@ final class NeverTwice implements Invariant {
 
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
-    ClusterRecord record = truth.record();
-    if (record == null || !promisesToStop(record.spec())) {
+    Intent intent = truth.intent();
+    if (intent == null || !promisesToStop(intent.spec())) {
       overlaps.clear();
       return;
     }
+    ClusterSpec spec = intent.spec();
     if (!overlaps.isEmpty()) {
       if (fact instanceof Fact.MachineLogged log
-          && overlaps.removeIf(overlap -> awaitsAdoption(overlap, log, record.spec()))) {
+          && overlaps.removeIf(overlap -> awaitsAdoption(overlap, log, spec))) {
         violations.excuse(Excuse.UNMANAGED);
       }
-      overlaps.removeIf(overlap -> !isStillExcused(overlap, record, truth, violations));
+      overlaps.removeIf(overlap -> !isStillExcused(overlap, spec, truth, violations));
     }
     if (fact instanceof Fact.ServiceChanged changed
         && changed.running()
@@ -70,23 +69,22 @@ final class NeverTwice implements Invariant {
             .sameAs(truth.node(second.node()), second.service())
             .filter(_ -> !other.equals(second.node()))
             .map(service -> new Overlap(new Instance(other, service), second))
-            .ifPresent(overlap -> began(overlap, record, truth, violations));
+            .ifPresent(overlap -> began(overlap, spec, truth, violations));
       }
     }
   }
 
-  private void began(
-      Overlap overlap, ClusterRecord record, GroundTruth truth, Violations violations) {
+  private void began(Overlap overlap, ClusterSpec spec, GroundTruth truth, Violations violations) {
     Instance first = overlap.first();
     Instance second = overlap.second();
     long nowNanos = violations.nowNanos();
     if (truth.node(second.node()).isStartedFromOutside(second.service())
-        || isUnmanaged(record, truth, first)) {
+        || isUnmanaged(spec, truth, first, nowNanos)) {
       violations.excuse(Excuse.UNMANAGED);
       return;
     }
-    Excuse excuse = whyNotStopped(record, truth, first, nowNanos);
-    if (excuse == null && hasLateClock(record, truth, second.node(), nowNanos)) {
+    Excuse excuse = whyNotStopped(spec, truth, first, nowNanos);
+    if (excuse == null && hasLateClock(spec, truth, second.node(), nowNanos)) {
       excuse = Excuse.PAUSED_MACHINE; // It obeys an order from before its pause.
     }
     if (excuse != null) {
@@ -123,7 +121,7 @@ final class NeverTwice implements Invariant {
 
   /** Reports an overlap that has outlasted its excuse. Returns whether it must be checked again. */
   private static boolean isStillExcused(
-      Overlap overlap, ClusterRecord record, GroundTruth truth, Violations violations) {
+      Overlap overlap, ClusterSpec spec, GroundTruth truth, Violations violations) {
     List<Instance> both = List.of(overlap.first(), overlap.second());
     if (!both.stream().allMatch(one -> truth.node(one.node()).runs(one.service()))) {
       return false;
@@ -134,11 +132,12 @@ final class NeverTwice implements Invariant {
       return false;
     }
     for (Instance one : both) {
-      if (truth.node(one.node()).isUnmanaged(one.service()) || isUnmanaged(record, truth, one)) {
+      if (truth.node(one.node()).isUnmanaged(one.service())
+          || isUnmanaged(spec, truth, one, violations.nowNanos())) {
         violations.excuse(Excuse.UNMANAGED);
         return false;
       }
-      if (whyNotStopped(record, truth, one, violations.nowNanos()) != null) {
+      if (whyNotStopped(spec, truth, one, violations.nowNanos()) != null) {
         return true;
       }
     }
@@ -148,15 +147,14 @@ final class NeverTwice implements Invariant {
 
   /** Returns what keeps a node from stopping a service; null: nothing. Fencing covers all of it. */
   private static @Nullable Excuse whyNotStopped(
-      ClusterRecord record, GroundTruth truth, Instance instance, long nowNanos) {
-    ClusterSpec spec = record.spec();
+      ClusterSpec spec, GroundTruth truth, Instance instance, long nowNanos) {
     NodeGroundTruth node = truth.node(instance.node());
     String service = instance.service();
     if (spec.fence() != Fencing.NONE) {
       return null;
     }
     if (node.machinePaused().heldSince(nowNanos - SIGNAL_TIME.toNanos())
-        || hasLateClock(record, truth, instance.node(), nowNanos)) {
+        || hasLateClock(spec, truth, instance.node(), nowNanos)) {
       return Excuse.PAUSED_MACHINE;
     }
     if (node.isUnkillable(service)) {
@@ -175,8 +173,8 @@ final class NeverTwice implements Invariant {
 
   /** Whether the node's clock has missed a pause, so that its lease may still seem valid. */
   private static boolean hasLateClock(
-      ClusterRecord record, GroundTruth truth, String node, long nowNanos) {
-    return record.spec().fence() == Fencing.NONE
+      ClusterSpec spec, GroundTruth truth, String node, long nowNanos) {
+    return spec.fence() == Fencing.NONE
         && truth
             .node(node)
             .clockStopped()
@@ -203,17 +201,14 @@ final class NeverTwice implements Invariant {
    * spec dropped it while it was unmanaged, or {@code on-fail: block} keeps an instance that
    * another exception has excused.
    */
-  private static boolean isUnmanaged(ClusterRecord record, GroundTruth truth, Instance instance) {
-    String name = instance.node();
+  private static boolean isUnmanaged(
+      ClusterSpec spec, GroundTruth truth, Instance instance, long nowNanos) {
     String service = instance.service();
-    NodeGroundTruth node = truth.node(name);
+    NodeGroundTruth node = truth.node(instance.node());
     boolean blocked =
-        record.spec().groupOf(node.definition(service).map(Service::name).orElse(service)).stream()
-            .flatMap(group -> group.services().stream())
-            .filter(s -> s.monitors().stream().anyMatch(m -> m.onFail() == OnFail.BLOCK))
-            .anyMatch(s ->
-                node.wasFaulted(NodeGroundTruth.instance(s))
-                    && record.node(name).failures(s.name()).count() > 0);
+        spec.groupOf(node.definition(service).map(Service::name).orElse(service))
+            .filter(group -> node.isBlocked(group, nowNanos))
+            .isPresent();
     return node.isStartedFromOutside(service)
         || node.isDisowned(service)
         || (blocked && node.isDoubled(service));

@@ -1,18 +1,18 @@
 package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.alert.Alerts;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Guarantee 6: every committed entry reaches the journal, and its alert, if any, is delivered. The
@@ -21,15 +21,19 @@ import java.util.stream.Collectors;
  */
 final class NoAlertLost implements Invariant {
 
-  /** Beyond so many the outbox gives up on a topic that refuses. */
+  /** An alert that the topic does not take may be dropped if more than so many entries wait. */
   private static final int OUTBOX_LIMIT = 100;
 
   private static final Pattern SUBJECT = Pattern.compile("\"subject\":\"(?:[^\"\\\\]|\\\\.)*+\"");
 
-  /** The undelivered alerts and the unwritten journal entries, by id. */
-  private final Map<String, JournalEntry> undelivered = new TreeMap<>();
+  /** An entry, when it was committed, and how many had been committed before. */
+  private record Owed(JournalEntry entry, long atNanos, long position) {}
 
-  private final Map<String, JournalEntry> unwritten = new TreeMap<>();
+  /** The undelivered alerts and the unwritten journal entries, by id, oldest first. */
+  private final SequencedMap<String, Owed> undelivered = new LinkedHashMap<>();
+
+  private final Map<String, Owed> unwritten = new LinkedHashMap<>();
+  private long entries;
   private final Map<String, String> received = new HashMap<>();
 
   @Override
@@ -40,13 +44,11 @@ final class NoAlertLost implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
-      case Fact.Committed committed -> {
-        int owed = undelivered.size();
-        dropExcused(committed);
-        if (undelivered.size() < owed) {
-          violations.excuse(committed.isRestore() ? Excuse.RESTORED_RECORD : Excuse.TOPIC_REFUSES);
-        }
-        expectEntries(committed);
+      case Fact.Committed commit -> expect(commit, truth.intent(), violations.nowNanos());
+      case Fact.Restored _ -> dropNewerThan(truth.ledger(), violations);
+      case Fact.Undelivered failed when mayBeDropped(failed, truth) -> {
+        settle(failed.alert());
+        violations.excuse(Excuse.TOPIC_REFUSES);
       }
       case Fact.Appended appended -> appended(appended.entry(), violations);
       case Fact.Received message -> received(message.alert(), violations);
@@ -54,51 +56,36 @@ final class NoAlertLost implements Invariant {
     }
   }
 
-  private void dropExcused(Fact.Committed committed) {
-    ClusterRecord after = committed.after();
-    if (after == null) {
-      // A destroyed cluster has delivered everything, except what the topic refused.
-      undelivered.clear();
-      unwritten.clear();
-      return;
-    }
-    if (committed.isRestore()) {
-      // A restore loses the pending entries that are newer than the backup.
-      Set<String> kept = ids(after);
-      undelivered.keySet().retainAll(kept);
-      unwritten.keySet().retainAll(kept);
-      return;
-    }
-    if (after.outbox().size() > OUTBOX_LIMIT) {
-      undelivered.clear();
-    }
-    if (after.deletion() != null && after.deletion().done()) {
-      // Alerts that the topic refuses during a deletion are dropped, even if the deletion is
-      // cancelled afterwards.
-      undelivered.keySet().retainAll(ids(after));
+  /** A restore loses the pending entries that are newer than the backup; null: all of them. */
+  private void dropNewerThan(@Nullable Ledger backup, Violations violations) {
+    Predicate<Owed> lost = owed -> backup == null || owed.atNanos() > backup.atNanos();
+    unwritten.values().removeIf(lost);
+    if (undelivered.values().removeIf(lost)) {
+      violations.excuse(Excuse.RESTORED_RECORD);
     }
   }
 
-  private void expectEntries(Fact.Committed committed) {
-    ClusterRecord after = committed.after();
-    if (after == null || committed.isRestore()) {
-      return;
-    }
-    for (JournalEntry entry : committed.entries()) {
-      unwritten.put(entry.id(), entry);
-      if (after.spec().topic() != null && Alerts.needsAlert(entry)) {
-        undelivered.put(entry.id(), entry);
+  /** Nothing can repeat the alert of a destroyed cluster, and the entries that wait are limited. */
+  private boolean mayBeDropped(Fact.Undelivered failed, GroundTruth truth) {
+    Ledger ledger = truth.ledger(failed.view().version());
+    return undelivered.containsKey(failed.alert().id())
+        && ((failed.refused() && ledger != null && ledger.announced().isDestroyed())
+            || entries - undelivered.firstEntry().getValue().position() > OUTBOX_LIMIT);
+  }
+
+  private void expect(Fact.Committed commit, @Nullable Intent intent, long nowNanos) {
+    for (JournalEntry entry : commit.entries()) {
+      Owed owed = new Owed(entry, nowNanos, entries++);
+      unwritten.put(entry.id(), owed);
+      if (intent != null && intent.spec().topic() != null && Alerts.needsAlert(entry)) {
+        undelivered.put(entry.id(), owed);
       }
     }
   }
 
-  private static Set<String> ids(ClusterRecord record) {
-    return record.outbox().stream().map(JournalEntry::id).collect(Collectors.toSet());
-  }
-
   private void appended(JournalEntry entry, Violations violations) {
-    JournalEntry committed = unwritten.remove(entry.id());
-    if (committed != null && !committed.equals(entry)) {
+    Owed committed = unwritten.remove(entry.id());
+    if (committed != null && !committed.entry().equals(entry)) {
       violations.report("entry " + entry.id() + " in the journal is not what was committed");
     }
   }
@@ -109,11 +96,15 @@ final class NoAlertLost implements Invariant {
     if (before != null && !before.equals(content)) {
       violations.report("alert " + alert.id() + " means two things: " + before + content);
     }
+    settle(alert);
+  }
+
+  private void settle(Alert alert) {
     undelivered.remove(alert.id());
     if ("true".equals(alert.attributes().get("resolves"))) {
       // The alert that resolves an incident also covers its unsent beginning.
       String incident = alert.attributes().getOrDefault("incident", "");
-      undelivered.values().removeIf(entry -> isBeginningOf(incident, entry));
+      undelivered.values().removeIf(owed -> isBeginningOf(incident, owed.entry()));
     }
   }
 
@@ -132,7 +123,7 @@ final class NoAlertLost implements Invariant {
 
   @Override
   public void end(GroundTruth truth, Violations violations) {
-    Optional<JournalEntry> lost = undelivered.values().stream().findFirst();
+    Optional<JournalEntry> lost = undelivered.values().stream().map(Owed::entry).findFirst();
     lost.ifPresent(
         entry -> violations.report(undelivered.size() + " alerts never came, the first: " + entry));
     if (!unwritten.isEmpty()) {

@@ -21,13 +21,12 @@ final class NoDecisionLoop implements Invariant {
 
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
-    // The entries of a restored backup are not new decisions.
-    if (!(fact instanceof Fact.Committed committed) || committed.isRestore()) {
+    if (!(fact instanceof Fact.Committed committed)) {
       return;
     }
-    if (committed.function() != function) {
+    if (committed.view().function() != function) {
       counts.clear();
-      function = committed.function();
+      function = committed.view().function();
     }
     for (JournalEntry entry : committed.entries()) {
       if (counts.merge(entry.details(), 1, Integer::sum) == REPEAT_LIMIT) {

@@ -1,12 +1,8 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
@@ -18,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** No failover without a cause: what a journal entry claims must be true. */
 final class NoMoveWithoutReason implements Invariant {
@@ -49,14 +45,11 @@ final class NoMoveWithoutReason implements Invariant {
       case Fact.ServiceChanged(_, String node, String service, _)
           when !truth.node(node).isExclusive(service) ->
           reasonsNanos.add(violations.nowNanos());
-      case Fact.Committed committed when committed.after() != null && !committed.isRestore() -> {
-        Intent intent = Intent.of(committed.after());
-        if (!intent.equals(truth.intent())) {
-          reasonsNanos.add(violations.nowNanos()); // A ban, a move or maintenance has run out.
-        }
-        for (JournalEntry entry : committed.entries()) {
-          check(entry, committed, truth, violations);
-          noteExpiries(entry.details(), intent.spec(), truth, violations.nowNanos());
+      case Fact.Committed commit when truth.intent() != null -> {
+        Intent intent = truth.intent();
+        for (ClusterEvent event : commit.events()) {
+          check(event, commit.view(), intent.spec(), truth, violations);
+          noteExpiries(event, intent, truth, violations.nowNanos());
         }
       }
       case Fact.PowerOffRequested call -> checkPowerOff(call, truth, violations);
@@ -64,10 +57,21 @@ final class NoMoveWithoutReason implements Invariant {
     }
   }
 
-  /** A failure expires after its timeout, and a limit or a pause after one or more windows. */
-  private void noteExpiries(
-      ClusterEvent event, ClusterSpec spec, GroundTruth truth, long nowNanos) {
+  /**
+   * A command expires after its lifetime, a failure after its timeout, and a limit or a pause after
+   * one or more windows.
+   */
+  private void noteExpiries(ClusterEvent event, Intent intent, GroundTruth truth, long nowNanos) {
+    ClusterSpec spec = intent.spec();
     List<Duration> delays = new ArrayList<>();
+    if (event instanceof ClusterEvent.OperatorActed) {
+      intent
+          .expiries()
+          .forEach(end -> reasonsNanos.addAll(List.of(end.earliestNanos(), end.latestNanos())));
+    }
+    if (event instanceof ClusterEvent.MemberChanged) {
+      delays.add(Duration.ZERO);
+    }
     if (event instanceof ClusterEvent.HandoverBegun) {
       delays.add(spec.limits().window());
     }
@@ -104,88 +108,97 @@ final class NoMoveWithoutReason implements Invariant {
   /** A false report may cost a node its groups, but never its power. */
   private static void checkPowerOff(
       Fact.PowerOffRequested call, GroundTruth truth, Violations violations) {
-    ClusterRecord record = call.view().record();
     NodeGroundTruth node = truth.node(call.node());
     long sinceNanos = call.view().begunNanos() - RECENT_NANOS;
-    if (record == null
-        || record.node(call.node()).presence() != NodeRecord.Presence.SILENT
-        || node.wasImpairedSince(sinceNanos)) {
+    if (node.wasImpairedSince(sinceNanos) || node.anyFault().heldSince(sinceNanos)) {
       return;
     }
     if (node.wasAccusedSince(sinceNanos) && truth.wasAClockWrongSince(call.node(), sinceNanos)) {
       violations.excuse(Excuse.FALSE_REPORT);
+    } else if (truth.wereClocksWrongSince(sinceNanos) && wasToStop(node, truth, sinceNanos)) {
+      violations.excuse(Excuse.EARLY_DEADLINE);
     } else {
       violations.report(call.line() + ", but that node was healthy");
     }
   }
 
+  /** Whether a node has run a group since then that it is ordered to stop. */
+  private static boolean wasToStop(NodeGroundTruth node, GroundTruth truth, long sinceNanos) {
+    return Stream.ofNullable(truth.intent())
+        .flatMap(intent -> intent.spec().groups().stream())
+        .filter(group -> node.hasRun(group, sinceNanos))
+        .anyMatch(
+            group -> node.order(group.name()).filter(o -> o.role() == Role.STANDBY).isPresent());
+  }
+
   private void check(
-      JournalEntry entry, Fact.Committed committed, GroundTruth truth, Violations violations) {
-    if (entry.details() instanceof ClusterEvent.HandoverBegun begun) {
-      ClusterRecord before = committed.before();
-      ClusterRecord record = before == null ? committed.after() : before;
-      Optional<String> wrong =
-          record == null ? Optional.empty() : wrong(begun, committed, record, truth, violations);
-      wrong.ifPresent(why -> violations.report(entry.details() + ", but " + why));
-    }
-    if (entry.details() instanceof ClusterEvent.MemberChanged changed
-        && changed.change() == ClusterEvent.MemberChanged.Change.REMOVED
-        && !truth.isTerminated(changed.node())) {
-      violations.report(changed.node() + " was removed from its pool, but is not terminated");
-    }
-    if (entry.details() instanceof ClusterEvent.FallbackBegun begun) {
-      checkFallback(begun, committed, truth, violations);
-    }
-    if (entry.details() instanceof ClusterEvent.NodeSilent silent
-        && !wasSilent(silent.node(), committed.after(), truth, violations)) {
-      violations.report(silent.node() + " was declared unreachable, but its beats came");
+      ClusterEvent event,
+      FunctionView view,
+      ClusterSpec spec,
+      GroundTruth truth,
+      Violations violations) {
+    switch (event) {
+      case ClusterEvent.HandoverBegun begun ->
+          wrong(begun, view, spec, truth, violations)
+              .ifPresent(why -> violations.report(begun + ", but " + why));
+      case ClusterEvent.MemberChanged changed
+          when changed.change() == ClusterEvent.MemberChanged.Change.REMOVED
+              && !truth.isTerminated(changed.node()) ->
+          violations.report(changed.node() + " was removed from its pool, but is not terminated");
+      case ClusterEvent.FallbackBegun begun -> checkFallback(begun, truth, violations);
+      case ClusterEvent.NodeSilent silent when !wasSilent(silent.node(), spec, truth, violations) ->
+          violations.report(silent.node() + " was declared unreachable, but its beats came");
+      default -> {}
     }
   }
 
   /** No route leaves for a gateway while its group is settled on a node that works. */
   private static void checkFallback(
-      ClusterEvent.FallbackBegun begun,
-      Fact.Committed committed,
-      GroundTruth truth,
-      Violations violations) {
-    ClusterRecord record = Objects.requireNonNull(committed.after());
-    Assignment group = record.group(begun.group());
+      ClusterEvent.FallbackBegun begun, GroundTruth truth, Violations violations) {
+    Ledger before = truth.formerLedger();
+    Ledger ledger = Objects.requireNonNull(truth.ledger());
+    Announced.Group group = ledger.announced().group(begun.group());
     String owner = group.owner();
-    boolean again =
-        committed.before() != null && committed.before().group(begun.group()).fallback() != null;
-    if (!again
-        && owner != null
-        && group.phase() instanceof Phase.Settled
-        && EligibleTargetOnly.unfit(record, begun.group(), owner, "").isEmpty()
+    if (owner == null
+        || !group.isServedBy(owner)
+        || before == null
+        || before.announced().hasFallenBack(begun.group())) {
+      return;
+    }
+    NodeGroundTruth node = truth.node(owner);
+    long sinceNanos = violations.nowNanos() - RECENT_NANOS;
+    if (!ledger.intent().mayBar(begun.group(), owner)
+        && ledger.spec().group(begun.group()).orElseThrow().services().stream()
+            .noneMatch(service -> node.hasFailCount(service, sinceNanos))
         && !truth.hasNotice(owner)
-        && truth.node(owner).leftNanos() < Math.max(0, violations.nowNanos() - RECENT_NANOS)
-        && !wasSilent(owner, record, truth, violations)) {
+        && node.leftNanos() < Math.max(0, sinceNanos)
+        && !wasSilent(owner, ledger.spec(), truth, violations)) {
       violations.report(begun + ", but " + owner + " serves");
     }
   }
 
   private Optional<String> wrong(
       ClusterEvent.HandoverBegun begun,
-      Fact.Committed committed,
-      ClusterRecord record,
+      FunctionView view,
+      ClusterSpec spec,
       GroundTruth truth,
       Violations violations) {
     long nowNanos = violations.nowNanos();
     return switch (begun.cause()) {
-      case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, violations) ->
+      case Cause.NodeSilent c when !wasSilent(c.node(), spec, truth, violations) ->
           Optional.of("its beats came");
       case Cause.NodeTerminated c when !truth.isTerminated(c.node()) -> Optional.of("it is not");
       case Cause.NodeDraining c when !truth.hasNotice(c.node()) -> Optional.of("it has no notice");
       case Cause.NodeLeft c when truth.node(c.node()).leftNanos() < 0 ->
           Optional.of("it never left");
       case Cause.NodeRebooted c
-          when !hasRebooted(truth.node(c.node()), begun.group(), committed, violations) ->
+          when !hasRebooted(c.node(), begun.group(), view, truth, violations) ->
           Optional.of("it has not");
       case Cause.ServiceFailed c
-          when !truth.node(c.node()).mayHaveFailed(instance(record, c.resource())) ->
+          when !truth.node(c.node()).mayHaveFailed(instance(spec, c.resource())) ->
           Optional.of("nothing was wrong with it");
       case Cause.BetterNode _, Cause.NoEligibleNode _, Cause.NotReached _, Cause.StartFailed _
-          when isQuiet(begun.group(), record.spec(), nowNanos) ->
+          when isQuiet(begun.group(), spec, nowNanos) ->
           Optional.of("nothing had happened or expired for " + quietFor(nowNanos));
       default -> Optional.empty();
     };
@@ -193,24 +206,21 @@ final class NoMoveWithoutReason implements Invariant {
 
   /** Whether the node has rebooted since it got the group, or a late beat makes it seem so. */
   private static boolean hasRebooted(
-      NodeGroundTruth node, String group, Fact.Committed committed, Violations violations) {
-    if (!node.lastBoot().equals(bootOfOwner(committed.before(), group))) {
+      String name, String group, FunctionView view, GroundTruth truth, Violations violations) {
+    NodeGroundTruth node = truth.node(name);
+    Ledger before = truth.formerLedger();
+    if (before == null || !node.lastBoot().equals(before.announced().group(group).boot())) {
       return true;
     }
-    boolean overtaken = node.wasOvertaken(bootOfOwner(committed.after(), group));
+    boolean overtaken = node.wasOvertaken(view.boot(name));
     if (overtaken) {
       violations.excuse(Excuse.OVERTAKEN_BEAT);
     }
     return overtaken;
   }
 
-  private static String bootOfOwner(@Nullable ClusterRecord record, String group) {
-    String boot = record == null ? null : record.group(group).ownerBoot();
-    return boot == null ? "" : boot;
-  }
-
-  private static String instance(ClusterRecord record, String resource) {
-    return record.spec().groupOf(resource).flatMap(group -> group.resource(resource)).orElse(null)
+  private static String instance(ClusterSpec spec, String resource) {
+    return spec.groupOf(resource).flatMap(group -> group.resource(resource)).orElse(null)
             instanceof Service service
         ? NodeGroundTruth.instance(service)
         : resource;
@@ -221,13 +231,10 @@ final class NoMoveWithoutReason implements Invariant {
    * have a link, or a former plan with a longer interval. Faults of the link alone are no reason.
    */
   private static boolean wasSilent(
-      String name, @Nullable ClusterRecord record, GroundTruth truth, Violations violations) {
-    if (record == null) {
-      return true;
-    }
+      String name, ClusterSpec spec, GroundTruth truth, Violations violations) {
     NodeGroundTruth node = truth.node(name);
     long sinceNanos = violations.nowNanos() - RECENT_NANOS;
-    long timeoutNanos = record.spec().beat().timeout().toNanos();
+    long timeoutNanos = spec.beat().timeout().toNanos();
     boolean linked = truth.slowestBeat().link() != null;
     if (node.wasImpairedSince(sinceNanos)
         && (linked

@@ -1,14 +1,11 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Hold;
+import dev.handoff.events.Order;
+import dev.handoff.events.Orders;
+import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
@@ -22,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Checks that a beacon stops a working service only to hand over to a node that can serve, to
  * isolate, or because the spec or an operator says so.
  *
- * <p>Orders arrive late. So a reason in the record permits the stop until the node is the settled
- * owner again, has confirmed the spec, and has had time to finish a stop in order that it had
- * begun.
+ * <p>Orders arrive late. So a reason permits the stop until the node is the settled owner again,
+ * has confirmed the spec, and has had time to finish a stop in order that it had begun.
  */
 final class NoNeedlessStop implements Invariant {
   private record Instance(String node, String service) {}
@@ -58,6 +55,11 @@ final class NoNeedlessStop implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.Committed commit -> note(commit, truth, violations);
+      case Fact.Ordered(_, String node, Orders orders, _)
+          when truth.ledger(orders.revision()) != null -> {
+        Ledger ledger = Objects.requireNonNull(truth.ledger(orders.revision()));
+        ledger.spec().groups().forEach(group -> permitIfDue(ledger, group, node, truth));
+      }
       case Fact.ServiceChanged(_, String node, String service, boolean runs)
           when runs && lastSpec != null && truth.node(node).isStartedFromOutside(service) ->
           permit(instance(truth, node, service)); // The spec says where it may run.
@@ -114,75 +116,88 @@ final class NoNeedlessStop implements Invariant {
   }
 
   private void note(Fact.Committed commit, GroundTruth truth, Violations violations) {
-    ClusterRecord record = commit.after();
-    if (record == null || commit.isRestore() || record.isBehind()) {
+    Ledger ledger = truth.ledger();
+    if (ledger == null || ledger.announced().hold() instanceof Hold.RecordBehind) {
       return; // Such a record orders nothing.
     }
-    long stoppedByNanos = violations.nowNanos() + truth.longestStop().toNanos();
-
-    hasIsolated |= record.spec().isolation().action() != Isolation.Action.IGNORE;
-    for (GroupSpec group : record.spec().groups()) {
-      record
-          .spec()
-          .nodes()
-          .forEach(node -> update(record, group, node.name(), truth, stoppedByNanos));
-    }
-    for (JournalEntry entry : commit.entries()) {
-      if (entry.details() instanceof ClusterEvent.HandoverBegun begun) {
-        record.spec().group(begun.group()).ifPresent(g -> begun(record, g, begun, violations));
+    ClusterSpec spec = ledger.spec();
+    hasIsolated |= spec.isolation().action() != Isolation.Action.IGNORE;
+    for (GroupSpec group : spec.groups()) {
+      for (NodeSpec node : spec.nodes()) {
+        endIfSettled(ledger, group, node.name(), truth);
+        permitIfDue(ledger, group, node.name(), truth);
       }
     }
-    if (lastSpec != null && !lastSpec.equals(record.spec())) {
-      specChanged(lastSpec, record.spec());
+    for (ClusterEvent event : commit.events()) {
+      if (event instanceof ClusterEvent.HandoverBegun begun) {
+        spec.group(begun.group()).ifPresent(g -> begun(ledger, g, begun, truth, violations));
+      }
     }
-    lastSpec = record.spec();
+    if (lastSpec != null && !lastSpec.equals(spec)) {
+      specChanged(lastSpec, spec);
+    }
+    lastSpec = spec;
   }
 
-  private void update(
-      ClusterRecord record, GroupSpec group, String node, GroundTruth truth, long stoppedByNanos) {
-    Assignment now = record.group(group.name());
-    boolean owns = node.equals(now.owner());
-    boolean settled =
-        owns
-            && now.phase() instanceof Phase.Settled
-            && now.otherHolders().isEmpty()
-            && truth.node(node).hasPlanOf(record.spec());
+  private void permitIfDue(Ledger ledger, GroupSpec group, String name, GroundTruth truth) {
+    NodeGroundTruth node = truth.node(name);
+    Announced.Group now = ledger.announced().group(group.name());
+    Optional<Order> order = node.order(group.name());
+    // In a planned move the old owner keeps its start order until the addresses have arrived.
+    boolean toStop = order.filter(its -> its.role() == Role.ACTIVE).isEmpty();
+    boolean handsOver = now.owner() != null && !name.equals(now.owner()) && toStop;
     // A start order holds for one boot. The next one may have to wait until the node is heard.
-    var last = record.node(node).lastBeat();
-    boolean hasRebooted = owns && last != null && !last.boot().equals(now.ownerBoot());
+    boolean hasRebooted = name.equals(now.owner()) && !node.lastBoot().equals(now.boot());
     for (Service service : group.exclusiveServices()) {
-      boolean handsOver = now.owner() != null && !owns;
-      boolean unplaced = now.owner() == null || now.inactive().contains(service.name());
-      if (handsOver
-          || hasRebooted
-          || (unplaced && now.epoch() > 0 && isRuledOut(record, group, node))) {
-        permit(new Instance(node, service.name()));
-      } else if (settled) {
+      boolean unplaced =
+          (now.owner() == null && now.stage() != Announced.Stage.NEW)
+              || order.filter(its -> its.stopped().contains(service.name())).isPresent();
+      if (handsOver || hasRebooted || (unplaced && isRuledOut(ledger, group, name, truth))) {
+        permit(new Instance(name, service.name()));
+      }
+    }
+  }
+
+  private void endIfSettled(Ledger ledger, GroupSpec group, String node, GroundTruth truth) {
+    if (ledger.announced().group(group.name()).isServedBy(node)
+        && truth.node(node).hasPlanOf(ledger.spec())
+        && !hasRunElsewhere(group, node, truth, ledger.atNanos())) {
+      long stoppedByNanos = ledger.atNanos() + truth.longestStop().toNanos();
+      for (Service service : group.exclusiveServices()) {
         permitted.computeIfPresent(
             new Instance(node, service.name()), (_, until) -> Math.min(until, stoppedByNanos));
       }
     }
   }
 
+  private static boolean hasRunElsewhere(
+      GroupSpec group, String node, GroundTruth truth, long sinceNanos) {
+    return truth.machines().stream()
+        .anyMatch(other -> !other.equals(node) && truth.node(other).hasRun(group, sinceNanos));
+  }
+
   private void begun(
-      ClusterRecord record,
+      Ledger ledger,
       GroupSpec group,
       ClusterEvent.HandoverBegun begun,
+      GroundTruth truth,
       Violations violations) {
     String to = begun.to();
-    if (to == null) {
+    if (to == null || begun.cause().movesOnlyAddresses()) {
       return;
     }
-    ClusterRecord judged =
-        record.spec().keepsTrying() ? EligibleTargetOnly.withoutFailures(record) : record;
     if (begun.from() != null) {
-      EligibleTargetOnly.barred(judged, group.name(), to)
+      ledger
+          .bar(group.name(), to, truth, violations.nowNanos())
           .ifPresent(why -> violations.report(begun + ", but " + why));
     }
     // The owner waits until no other node can run the group, or until it is known where it runs.
+    long recentNanos = violations.nowNanos() - GroundTruth.CONFIRMATION.toNanos();
     boolean isolates =
-        !record.group(group.name()).phase().ordersStart()
-            && !record.group(group.name()).otherHolders().isEmpty();
+        hasRunElsewhere(group, to, truth, recentNanos)
+            || truth.machines().stream()
+                .anyMatch(
+                    other -> !other.equals(to) && truth.node(other).wasImpairedSince(recentNanos));
     if (isolates
         || begun.cause() instanceof Cause.NodeRebooted
         || begun.cause() instanceof Cause.Follows) {
@@ -191,30 +206,32 @@ final class NoNeedlessStop implements Invariant {
   }
 
   /** Whether the spec or an operator may keep a group, or a part of it, off this node. */
-  private static boolean isRuledOut(ClusterRecord record, GroupSpec group, String node) {
-    ClusterSpec spec = record.spec();
-    NodeRecord known = record.node(node);
+  private static boolean isRuledOut(
+      Ledger ledger, GroupSpec group, String name, GroundTruth truth) {
+    ClusterSpec spec = ledger.spec();
+    NodeGroundTruth node = truth.node(name);
+    long sinceNanos = ledger.atNanos() - GroundTruth.CONFIRMATION.toNanos();
     boolean isolates =
         spec.isolation().action() != Isolation.Action.IGNORE || spec.fence() != Fencing.NONE;
-    return record.deletion() != null
+    boolean hasFailed =
+        ledger.mayHaveFailedToStart(group, name, truth, sinceNanos)
+            || group.services().stream()
+                .anyMatch(service -> node.hasFailCount(service, sinceNanos));
+    return ledger.intent().destroyed()
         || spec.stopsAll()
-        || known.standby()
-        || known.presence() == Presence.LEFT
-        || (known.presence() == Presence.SILENT && isolates)
+        || ledger.intent().mayBar(group.name(), name)
+        || (ledger.mayBeOffline(name, truth, ledger.atNanos())
+            && (isolates || node.leftNanos() >= 0))
         || group.resources().stream().anyMatch(resource -> !group.requires(resource.name()))
-        || spec.constraints().stream().anyMatch(c -> mayRuleOut(c, spec, group, node))
-        || record.constraints().stream()
-            .filter(c -> c.group().equals(group.name()) && c.isOn(node))
-            .anyMatch(c ->
-                c.kind() == OperatorConstraint.Kind.BAN
-                    || (c.isFailedStartOn(node) && !spec.keepsTrying()))
-        || known.failures().values().stream().anyMatch(f -> f.onFail() == OnFail.STANDBY)
-        || group.services().stream()
-            .map(Service::name)
-            .anyMatch(service ->
-                (!spec.keepsTrying() && known.failures(service).count() > 0)
-                    || record.nodes().values().stream()
-                        .anyMatch(any -> any.failures(service).onFail() != null));
+        || spec.constraints().stream().anyMatch(c -> mayRuleOut(c, spec, group, name))
+        || (hasFailed && !spec.keepsTrying())
+        || node.isEmptied(spec, sinceNanos)
+        || spec.nodes().stream()
+            .map(any -> truth.node(any.name()))
+            .anyMatch(any ->
+                group.services().stream()
+                    .anyMatch(s ->
+                        any.demands(s, sinceNanos, OnFail.STOP, OnFail.BLOCK, OnFail.STANDBY)));
   }
 
   /** Whether a constraint of this very group may keep it off the node. */

@@ -1,9 +1,13 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.events.Beat;
+import dev.handoff.events.Order;
+import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -66,6 +70,9 @@ public final class NodeGroundTruth {
   private final Set<String> leftRunning = new HashSet<>();
   private final Condition anyFault = new Condition();
   private final Timings timings = new Timings();
+  private final FailCounts failCounts = new FailCounts();
+  private @Nullable Beat beat;
+  private @Nullable Orders orders;
   private @Nullable Plan plan;
   private int activeFaults;
   private final Condition machinePaused = new Condition();
@@ -126,6 +133,47 @@ public final class NodeGroundTruth {
     sequence = ofSequence;
   }
 
+  /** Notes what the stored beat says, whoever has written it. */
+  public void reports(Beat newest, long atNanos) {
+    beat = newest;
+    failCounts.update(beat, orders, atNanos);
+  }
+
+  void ordered(Orders newest, long atNanos) {
+    orders = newest;
+    failCounts.update(beat, orders, atNanos);
+  }
+
+  /** Returns the stored order for a group; empty: there is none. */
+  Optional<Order> order(String group) {
+    return orders == null ? Optional.empty() : orders.of(group);
+  }
+
+  /** Whether a real failure of the service has counted here at that time or later. */
+  boolean hasFailCount(Service service, long sinceNanos) {
+    return mayHaveFailed(service) && failCounts.heldSince(service.name(), null, sinceNanos);
+  }
+
+  /** Whether such a failure has frozen the group here, by {@code on-fail: block}. */
+  boolean isBlocked(GroupSpec group, long sinceNanos) {
+    return group.services().stream()
+        .anyMatch(service -> demands(service, sinceNanos, OnFail.BLOCK));
+  }
+
+  /** Whether such a failure has emptied the whole node, by {@code on-fail: standby}. */
+  boolean isEmptied(ClusterSpec spec, long sinceNanos) {
+    return spec.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .anyMatch(service -> demands(service, sinceNanos, OnFail.STANDBY));
+  }
+
+  /** Whether such a failure has asked for one of these actions. */
+  boolean demands(Service service, long sinceNanos, OnFail... actions) {
+    return mayHaveFailed(service)
+        && Stream.of(actions)
+            .anyMatch(action -> failCounts.heldSince(service.name(), action, sinceNanos));
+  }
+
   /** Returns the boot of the beat that arrived last, which may be stale. */
   String boot() {
     return boot;
@@ -164,6 +212,10 @@ public final class NodeGroundTruth {
   /** Whether a fail-count of this service has a cause. A stop that fails in a restart is one. */
   boolean mayHaveFailed(String service) {
     return wasFaulted(service) || everUnkillable.contains(service);
+  }
+
+  boolean mayHaveFailed(Service service) {
+    return mayHaveFailed(service.name()) || mayHaveFailed(instance(service));
   }
 
   /** Notes whether a start or a check of this instance has failed, and none has passed since. */
@@ -254,6 +306,13 @@ public final class NodeGroundTruth {
         .map(name -> definitions.containsKey(name) ? definitions.get(name).name() : name);
   }
 
+  /** Whether an exclusive service of the group runs here, or has been up at that time or later. */
+  boolean hasRun(GroupSpec group, long sinceNanos) {
+    return group.exclusiveServices().stream()
+        .map(NodeGroundTruth::instance)
+        .anyMatch(service -> runs(service) || up(service).heldSince(sinceNanos));
+  }
+
   public void runs(String service, boolean now) {
     if (now) {
       running.add(service);
@@ -330,15 +389,13 @@ public final class NodeGroundTruth {
     reportLost = true;
   }
 
-  /**
-   * Notes that the record no longer counts this node as a holder, without proof that it stopped.
-   */
+  /** Notes that the node is given up without proof that it has stopped. */
   void writeOff(Excuse why, long atNanos) {
     writtenOff = why;
     writtenOffNanos = atNanos;
   }
 
-  /** Notes that the node runs only what it holds. That counts once it has read its orders. */
+  /** Notes that the node runs only what it was given. That counts once it has read its orders. */
   void conforms() {
     if (lastOrdersNanos > writtenOffNanos) {
       writtenOff = null;

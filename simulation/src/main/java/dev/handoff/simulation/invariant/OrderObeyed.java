@@ -1,6 +1,5 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.Constraint;
@@ -47,7 +46,7 @@ final class OrderObeyed implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
-      case Fact.Committed commit -> note(commit, violations.nowNanos());
+      case Fact.Stored stored -> note(stored, truth, violations.nowNanos());
       case Fact.MachineLogged(_, String node, String words) when !handovers.isEmpty() -> {
         Matcher order = ORDER.matcher(words);
         if (order.matches()) {
@@ -68,12 +67,12 @@ final class OrderObeyed implements Invariant {
   }
 
   /** Only the handovers that have begun under the present spec are judged. */
-  private void note(Fact.Committed commit, long nowNanos) {
-    ClusterRecord before = commit.before();
-    ClusterRecord after = commit.after();
+  private void note(Fact.Stored stored, GroundTruth truth, long nowNanos) {
+    Ledger before = truth.formerLedger();
+    Ledger after = truth.ledger();
     if (before == null
         || after == null
-        || commit.isRestore()
+        || !(stored instanceof Fact.Committed commit)
         || !before.spec().declared().equals(after.spec().declared())) {
       handovers.clear();
       orders.clear();

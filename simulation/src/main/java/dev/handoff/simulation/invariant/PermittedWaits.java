@@ -1,6 +1,5 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
@@ -24,12 +23,6 @@ final class PermittedWaits {
   private static final int LEARNING_BEATS = 6;
 
   private final Predicate<String> hasWaitingClient;
-  private final OpenFailures failures = new OpenFailures();
-
-  /** When an operator last changed the plans, by a later spec or by maintenance. */
-  private long replannedNanos = Long.MIN_VALUE / 2;
-
-  private boolean created;
 
   /**
    * Begins without a cause.
@@ -38,22 +31,6 @@ final class PermittedWaits {
    */
   PermittedWaits(Predicate<String> hasWaitingClient) {
     this.hasWaitingClient = hasWaitingClient;
-  }
-
-  void observe(Fact.Committed commit, GroundTruth truth, long nowNanos) {
-    failures.observe(commit, truth);
-    ClusterRecord after = commit.after();
-    Intent before = truth.intent();
-    boolean replans =
-        (before == null || after == null)
-            ? created
-            : commit.isRestore()
-                || before.maintenance() != after.maintenance()
-                || !before.spec().equals(after.spec());
-    if (replans) {
-      replannedNanos = nowNanos;
-    }
-    created = true;
   }
 
   /**
@@ -78,7 +55,7 @@ final class PermittedWaits {
    * node whose beats arrive can show that, however late its replies are. A fence needs no word of
    * the node.
    */
-  private boolean mayRunElsewhere(GroupSpec group, String spare, GroundTruth truth, long nowNanos) {
+  static boolean mayRunElsewhere(GroupSpec group, String spare, GroundTruth truth, long nowNanos) {
     ClusterSpec spec = spec(truth);
     if (spec.fence() != Fencing.NONE || !truth.hasPromisedOnce()) {
       return false;
@@ -89,7 +66,7 @@ final class PermittedWaits {
         .map(truth::node)
         .anyMatch(node -> {
           boolean silent = nowNanos - node.lastArrivalNanos() > spec.beat().timeout().toNanos();
-          return (silent && mayHaveAnotherPlan(node, spec))
+          return (silent && mayHaveAnotherPlan(node, truth))
               || (isolates && cannotStop(node, group))
               || (isolates && silent && cannotRelease(truth.node(spare), node, spec));
         });
@@ -103,9 +80,9 @@ final class PermittedWaits {
   }
 
   /** Whether a silent node has not confirmed the isolation of the spec. */
-  private boolean mayHaveAnotherPlan(NodeGroundTruth node, ClusterSpec spec) {
-    return !node.isolatesAs(spec)
-        || replannedNanos >= node.lastArrivalNanos() - GroundTruth.CONFIRMATION.toNanos();
+  private static boolean mayHaveAnotherPlan(NodeGroundTruth node, GroundTruth truth) {
+    return !node.isolatesAs(spec(truth))
+        || truth.replannedNanos() >= node.lastArrivalNanos() - GroundTruth.CONFIRMATION.toNanos();
   }
 
   /** With a link, a silent node may serve in failsafe mode until a peer that it knows ends that. */
@@ -117,15 +94,16 @@ final class PermittedWaits {
   }
 
   /** Whether the spec answers a failure with a stop, and nobody has cleaned up since. */
-  private boolean awaitsCleanup(GroupSpec group, String node, GroundTruth truth) {
+  private static boolean awaitsCleanup(GroupSpec group, String node, GroundTruth truth) {
     return spec(truth).groups().stream()
         .flatMap(any -> any.services().stream())
         .anyMatch(service -> keepsOff(service, group, node, truth));
   }
 
-  private boolean keepsOff(Service service, GroupSpec group, String node, GroundTruth truth) {
+  private static boolean keepsOff(
+      Service service, GroupSpec group, String node, GroundTruth truth) {
     boolean own = group.resource(service.name()).isPresent();
-    boolean failedThere = failures.isOpen(service, node, truth);
+    boolean failedThere = hasOpenFailure(service, node, truth);
     return (own && failedThere && !spec(truth).keepsTrying())
         || service.monitors().stream()
             .anyMatch(monitor ->
@@ -133,7 +111,7 @@ final class PermittedWaits {
                   case STOP, BLOCK ->
                       own
                           && truth.machines().stream()
-                              .anyMatch(any -> failures.isOpen(service, any, truth));
+                              .anyMatch(any -> hasOpenFailure(service, any, truth));
                   case STANDBY -> failedThere;
                   case RESTART, IGNORE -> false;
                 });
@@ -169,10 +147,21 @@ final class PermittedWaits {
     };
   }
 
-  private boolean isBlocked(GroupSpec group, String node, GroundTruth truth) {
+  /**
+   * Whether the service has really failed there, and neither a cleanup nor a reboot has followed.
+   */
+  private static boolean hasOpenFailure(Service service, String node, GroundTruth truth) {
+    Ledger ledger = Objects.requireNonNull(truth.ledger());
+    return truth.node(node).wasFaulted(NodeGroundTruth.instance(service))
+        && ledger
+            .openFailures(node, truth)
+            .anyMatch(failure -> Announced.covers(failure.target(), service.name(), ledger.spec()));
+  }
+
+  private static boolean isBlocked(GroupSpec group, String node, GroundTruth truth) {
     return group.services().stream()
         .filter(service -> service.monitors().stream().anyMatch(m -> m.onFail() == OnFail.BLOCK))
-        .anyMatch(service -> failures.isOpen(service, node, truth));
+        .anyMatch(service -> hasOpenFailure(service, node, truth));
   }
 
   /** A group that is down is judged by its own clients, and by {@link Convergence}. */
@@ -185,10 +174,10 @@ final class PermittedWaits {
   }
 
   /** Returns the healthy nodes on which the group's services run, and may stay. */
-  private Stream<String> servers(GroupSpec group, GroundTruth truth) {
+  private static Stream<String> servers(GroupSpec group, GroundTruth truth) {
     Intent intent = Objects.requireNonNull(truth.intent());
     return truth.machines().stream()
-        .filter(name -> intent.bars(group.name(), name).isEmpty())
+        .filter(name -> !intent.mayBar(group.name(), name))
         .filter(name -> !awaitsCleanup(group, name, truth))
         .filter(name -> {
           NodeGroundTruth node = truth.node(name);

@@ -1,39 +1,47 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Limits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Checks that a group which serves, and may stay where it is, moves only with evidence: its target
  * has been up for the failback delay, has not just failed to start it, and gets the addresses
- * before the owner is told to stop. It goes by the real boots and by the journal, and does not read
- * what the controller has noted about the nodes.
+ * before the owner is told to stop. It goes by the real boots, the journal, the cloud and the
+ * stored orders.
  */
 final class ProofBeforeMove implements Invariant {
   private record Boot(String node, String id) {}
 
   private record Attempt(String group, Boot boot) {}
 
+  /** A move that has begun, and the addresses that have not reached its target yet. */
+  private record Move(
+      ClusterEvent.HandoverBegun begun, String from, String to, List<Address> behind) {}
+
   /** A function may be paused for so long between its decision and its commit. */
   private static final long PAUSE_NANOS = Duration.ofMinutes(4).toNanos();
 
   private final Map<Boot, Long> bootedNanos = new HashMap<>();
   private final Map<Attempt, Long> failedNanos = new HashMap<>();
+  private final Map<String, Move> moves = new HashMap<>();
 
   @Override
   public String name() {
@@ -42,116 +50,141 @@ final class ProofBeforeMove implements Invariant {
 
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
-    if (fact instanceof Fact.MachineLogged(_, String node, _)) {
-      bootedNanos.putIfAbsent(new Boot(node, truth.node(node).lastBoot()), violations.nowNanos());
-    }
-    if (!(fact instanceof Fact.Committed commit)) {
-      return;
-    }
-    ClusterRecord before = commit.before();
-    ClusterRecord after = commit.after();
-    if (before == null || after == null || commit.isRestore()) {
-      failedNanos.clear(); // Another record does not know these failures.
-      return;
-    }
-    for (JournalEntry entry : commit.entries()) {
-      if (entry.details() instanceof ClusterEvent.HandoverBegun begun) {
-        lack(begun, before, after, truth, violations.nowNanos())
-            .ifPresent(why -> violations.report(begun + ", but " + why));
+    switch (fact) {
+      case Fact.MachineLogged(_, String node, _) ->
+          bootedNanos.putIfAbsent(
+              new Boot(node, truth.node(node).lastBoot()), violations.nowNanos());
+      case Fact.Committed commit when truth.ledger() != null -> {
+        Ledger ledger = Objects.requireNonNull(truth.ledger());
+        for (ClusterEvent event : commit.events()) {
+          if (event instanceof ClusterEvent.HandoverBegun begun) {
+            moves.remove(begun.group());
+            check(begun, commit.view(), ledger, truth, violations);
+          }
+          note(event, commit.view(), ledger.spec(), violations.nowNanos());
+        }
       }
-      note(entry.details(), after, violations.nowNanos());
-    }
-  }
-
-  private void note(ClusterEvent event, ClusterRecord record, long nowNanos) {
-    switch (event) {
-      case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.StartFailed(String node)) ->
-          failedNanos.putIfAbsent(new Attempt(group, boot(record, node)), nowNanos);
-      case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.ServiceFailed failed)
-          when failed.failCount() >= ResourceReport.FATAL && isExclusive(record, group, failed) ->
-          failedNanos.putIfAbsent(new Attempt(group, boot(record, failed.node())), nowNanos);
-      case ClusterEvent.OwnerChanged served ->
-          failedNanos.remove(new Attempt(served.group(), boot(record, served.to())));
-      case ClusterEvent.OperatorActed(OperatorCommand.Cleanup _, _), ClusterEvent.SpecApplied _ ->
-          failedNanos.clear();
+      case Fact.Stored _ -> {
+        failedNanos.clear(); // Another record does not know these failures.
+        moves.clear();
+      }
+      case Fact.Led _ ->
+          moves.values().forEach(move -> move.behind().removeIf(a -> truth.pointsTo(a, move.to())));
+      case Fact.Ordered ordered ->
+          ordered.orders().orders().forEach(order -> check(order, ordered.node(), violations));
       default -> {}
     }
   }
 
-  private static boolean isExclusive(ClusterRecord record, String group, Cause.ServiceFailed of) {
-    return record.spec().group(group).stream()
-        .flatMap(spec -> spec.exclusiveServices().stream())
+  private void check(Order order, String node, Violations violations) {
+    Move move = moves.get(order.group());
+    if (move != null
+        && move.from().equals(node)
+        && !move.behind().isEmpty()
+        && order.role() == Role.STANDBY
+        && order.epoch() >= move.begun().epoch()) {
+      violations.report(
+          move.begun() + ", but its owner is told to stop before the addresses have moved");
+    }
+  }
+
+  private void note(ClusterEvent event, FunctionView view, ClusterSpec spec, long nowNanos) {
+    switch (event) {
+      case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.StartFailed(String node)) ->
+          failedNanos.putIfAbsent(new Attempt(group, boot(view, node)), nowNanos);
+      case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.ServiceFailed failed)
+          when failed.failCount() >= ResourceReport.FATAL && isExclusive(spec, group, failed) ->
+          failedNanos.putIfAbsent(new Attempt(group, boot(view, failed.node())), nowNanos);
+      case ClusterEvent.OwnerChanged served ->
+          failedNanos.remove(new Attempt(served.group(), boot(view, served.to())));
+      case ClusterEvent.OperatorActed(OperatorCommand.Cleanup _, _) -> failedNanos.clear();
+      case ClusterEvent.SpecApplied _ -> {
+        failedNanos.clear();
+        moves.clear();
+      }
+      default -> {}
+    }
+  }
+
+  private static boolean isExclusive(ClusterSpec spec, String group, Cause.ServiceFailed of) {
+    return spec.group(group).stream()
+        .flatMap(its -> its.exclusiveServices().stream())
         .anyMatch(service -> service.name().equals(of.resource()));
   }
 
-  /** Returns the boot that the controller takes the node to be in. It may have ended just now. */
-  private static Boot boot(ClusterRecord record, String node) {
-    var last = record.node(node).lastBeat();
-    return new Boot(node, last == null ? "" : last.boot());
+  /** Returns the boot that a function has seen the node in. It may have ended just now. */
+  private static Boot boot(FunctionView view, String node) {
+    return new Boot(node, view.boot(node));
   }
 
-  private Optional<String> lack(
+  private void check(
       ClusterEvent.HandoverBegun begun,
-      ClusterRecord before,
-      ClusterRecord after,
+      FunctionView view,
+      Ledger ledger,
       GroundTruth truth,
-      long nowNanos) {
-    ClusterSpec spec = after.spec();
+      Violations violations) {
+    ClusterSpec spec = ledger.spec();
     GroupSpec group = spec.group(begun.group()).orElse(null);
+    String from = begun.from();
     String to = begun.to();
     boolean unasked =
         begun.cause() instanceof Cause.BetterNode
             || (begun.cause() instanceof Cause.NodeDraining drain && !drain.notice().isFinal());
     if (!unasked
         || group == null
+        || from == null
         || to == null
-        || !servesAndMayStay(group, before, after, truth, nowNanos)
+        || !servesAndMayStay(group, from, ledger, truth)
         || truth.wasAClockWrongSince(to, 0)) {
-      return Optional.empty();
+      return;
     }
-    Boot boot = boot(after, to);
-    Long booted = bootedNanos.get(boot);
-    if (booted != null && nowNanos - booted < spec.limits().failbackDelay().toNanos()) {
-      return Optional.of(to + " has been up for only " + Duration.ofNanos(nowNanos - booted));
+    lack(new Attempt(group.name(), boot(view, to)), spec.limits(), violations.nowNanos())
+        .ifPresent(why -> violations.report(begun + ", but " + why));
+    if (!group.controlledServices().isEmpty()
+        && !spec.options().contains(ClusterOption.STOP_FIRST)) {
+      List<Address> behind = new ArrayList<>(group.addresses());
+      behind.removeIf(address ->
+          truth.pointsTo(address, to)
+              || !group.options(address.name()).managed()
+              || (ledger.announced().hasFallenBack(group.name())
+                  && address instanceof Address.Route route
+                  && route.otherwise() != null));
+      moves.put(group.name(), new Move(begun, from, to, behind));
     }
-    Long failed = failedNanos.get(new Attempt(group.name(), boot));
-    if (failed != null && nowNanos - failed < spec.limits().window().toNanos() - PAUSE_NANOS) {
+  }
+
+  /** Returns the evidence that a target lacks; empty: none. */
+  private Optional<String> lack(Attempt attempt, Limits limits, long nowNanos) {
+    Long booted = bootedNanos.get(attempt.boot());
+    if (booted != null && nowNanos - booted < limits.failbackDelay().toNanos()) {
       return Optional.of(
-          "it failed to start there " + Duration.ofNanos(nowNanos - failed) + " ago");
+          attempt.boot().node() + " has been up for only " + Duration.ofNanos(nowNanos - booted));
     }
-    boolean stopsFirst =
-        to.equals(after.group(group.name()).owner())
-            && !group.controlledServices().isEmpty()
-            && !after.group(group.name()).addresses(group).isEmpty()
-            && !spec.options().contains(ClusterOption.STOP_FIRST);
-    return stopsFirst
-        ? Optional.of("its owner is told to stop before the addresses have moved")
-        : Optional.empty();
+    return Optional.ofNullable(failedNanos.get(attempt))
+        .filter(failed -> nowNanos - failed < limits.window().toNanos() - PAUSE_NANOS)
+        .map(failed -> "it failed to start there " + Duration.ofNanos(nowNanos - failed) + " ago");
   }
 
   /** Whether the owner really runs the group, has long been well, and nothing may send it away. */
   private static boolean servesAndMayStay(
-      GroupSpec group,
-      ClusterRecord before,
-      ClusterRecord after,
-      GroundTruth truth,
-      long nowNanos) {
-    String owner = before.group(group.name()).owner();
-    if (owner == null || after.spec().node(owner).isEmpty()) {
-      return false;
-    }
+      GroupSpec group, String owner, Ledger ledger, GroundTruth truth) {
+    Ledger before = truth.formerLedger();
+    ClusterSpec spec = ledger.spec();
     NodeGroundTruth node = truth.node(owner);
-    long sinceNanos = nowNanos - PAUSE_NANOS;
-    return before.group(group.name()).phase() instanceof Phase.Settled
-        && after.group(group.name()).holders().keySet().equals(Set.of(owner))
-        && after.deletion() == null
-        && after.spec().symmetric()
-        && after.constraints().stream().noneMatch(c -> c.kind().isMove())
-        && after.spec().constraints().stream().noneMatch(c -> mayForce(c, group, after.spec()))
-        && after.node(owner).failures().values().stream().allMatch(f -> f.count() == 0)
+    long sinceNanos = ledger.atNanos() - PAUSE_NANOS;
+    return before != null
+        && before.announced().group(group.name()).isServedBy(owner)
+        && spec.node(owner).isPresent()
+        && truth.machines().stream()
+            .noneMatch(other -> !other.equals(owner) && truth.node(other).hasRun(group, sinceNanos))
+        && !ledger.intent().destroyed()
+        && !ledger.intent().isMoved(group.name())
+        && spec.symmetric()
+        && spec.constraints().stream().noneMatch(c -> mayForce(c, group, spec))
+        && !node.isEmptied(spec, sinceNanos)
         && !node.wasImpairedSince(sinceNanos)
         && node.hasRunItsBeaconSince(sinceNanos)
-        && !truth.specChangedBetween(sinceNanos, nowNanos)
+        && !truth.specChangedBetween(sinceNanos, ledger.atNanos())
         && group.services().stream()
             .map(NodeGroundTruth::instance)
             .allMatch(service -> node.runs(service) && !node.wasFaulted(service));

@@ -34,6 +34,10 @@ public final class RunStatistics {
       case Fact.Received _ -> alerts++;
       case Fact.FaultEnded _,
           Fact.Healed _,
+          Fact.Restored _,
+          Fact.Removed _,
+          Fact.Ordered _,
+          Fact.Undelivered _,
           Fact.Scaled _,
           Fact.Abandoned _,
           Fact.PowerOffRequested _,

@@ -63,14 +63,11 @@ final class ServedDuringFaults implements Invariant {
     switch (fact) {
       case Fact.Received received -> alerts.receive(received.alert());
       case Fact.FunctionBegan _ -> evaluatedNanos = nowNanos;
-      case Fact.Committed commit -> {
-        permitted.observe(commit, truth, nowNanos);
-        if (commit.isRestore()) {
-          restoredNanos = nowNanos;
-          reappliedNanos = Long.MAX_VALUE;
-        }
+      case Fact.Restored _ -> {
+        restoredNanos = nowNanos;
+        reappliedNanos = Long.MAX_VALUE;
       }
-      case Fact.Granted(_, OperatorCommand.Apply _, long givenNanos)
+      case Fact.Granted(_, _, OperatorCommand.Apply _, long givenNanos)
           when givenNanos >= restoredNanos ->
           reappliedNanos = Math.min(reappliedNanos, nowNanos);
       case Fact.OutageEnded ended -> waits.remove(ended.address());
@@ -129,7 +126,7 @@ final class ServedDuringFaults implements Invariant {
     return intent.maintenance()
         || intent.destroyed()
         || intent.spec().nodes().stream()
-            .allMatch(node -> intent.bars(group.name(), node.name()).isPresent());
+            .allMatch(node -> intent.mayBar(group.name(), node.name()));
   }
 
   /** Oracle Cloud has no schedule. If no node can call the function, only its alarm does. */

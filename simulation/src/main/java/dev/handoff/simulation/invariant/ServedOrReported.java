@@ -87,8 +87,7 @@ final class ServedOrReported implements Invariant {
     long sinceNanos = nowNanos - MARGIN.toNanos();
     return (spec.keepsTrying() || group.meta().failureTimeout().isPositive())
         && !intent.maintenance()
-        && intent.standby().isEmpty()
-        && intent.bans().isEmpty()
+        && spec.nodes().stream().noneMatch(node -> intent.mayBar(group.name(), node.name()))
         && spec.nodes().stream()
             .noneMatch(node -> truth.node(node.name()).wasImpairedSince(sinceNanos))
         && spec.constraints().stream().noneMatch(Constraint.Colocation.class::isInstance)

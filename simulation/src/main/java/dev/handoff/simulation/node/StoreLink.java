@@ -81,6 +81,7 @@ final class StoreLink {
           // The orders are read in a second call, which takes its own time.
           transport.publish(beat);
           machine.truth().arrived(beat.boot(), sequence, beat.leaving(), queue.nowNanos());
+          machine.truth().reports(beat, queue.nowNanos());
           acceptedAtNanos = queue.nowNanos();
           if (cloud.provider() != Provider.OCI && beat.urgent()) {
             controller.urgent(beat);
@@ -93,6 +94,7 @@ final class StoreLink {
   void forge(Beat beat) {
     mailbox.put(beat);
     machine.truth().stored(beat.boot(), beat.sequence(), queue.nowNanos());
+    machine.truth().reports(beat, queue.nowNanos());
     controller.urgent(beat);
   }
 

@@ -36,22 +36,16 @@ public final class AddressBook {
 
   /** Creates an unassigned address. */
   public void create(Address address) {
-    known.addAll(slots(address));
+    known.addAll(Fact.Led.slots(address));
   }
 
   boolean exists(Address address) {
-    return known.containsAll(slots(address));
-  }
-
-  static List<String> slots(Address address) {
-    return address instanceof Address.Route route
-        ? route.tables().stream().map(table -> table + " " + route.destination()).toList()
-        : List.of(address.displayName());
+    return known.containsAll(Fact.Led.slots(address));
   }
 
   /** Points an address directly to an interface; empty: unassigns it. */
   public void assign(String cluster, Address address, String networkInterface) {
-    slots(address).forEach(slot -> assign(cluster, address, slot, networkInterface));
+    Fact.Led.slots(address).forEach(slot -> assign(cluster, address, slot, networkInterface));
   }
 
   void assign(String cluster, Address address, String slot, String networkInterface) {
@@ -65,7 +59,7 @@ public final class AddressBook {
 
   /** Returns a value that changes whenever the address moves, like an ETag. */
   List<Long> tag(Address address) {
-    return slots(address).stream()
+    return Fact.Led.slots(address).stream()
         .map(slot -> {
           Entry entry = entries.get(slot);
           return entry == null ? 0L : entry.sinceNanos;
@@ -79,7 +73,7 @@ public final class AddressBook {
       return new Place.Unreadable(address.displayName() + " not found or not permitted");
     }
     Set<String> found = new TreeSet<>();
-    for (String slot : slots(address)) {
+    for (String slot : Fact.Led.slots(address)) {
       Entry entry = entries.get(slot);
       boolean old = entry != null && stale && queue.nowNanos() - entry.sinceNanos < STALE_FOR_NANOS;
       found.add(entry == null ? "" : old ? entry.before : entry.where);

@@ -2,7 +2,6 @@ package dev.handoff.simulation.port;
 
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.FunctionView;
 import dev.handoff.simulation.invariant.GroundTruth;
@@ -11,7 +10,6 @@ import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a function, with its own clock, random source and view of the state. At every call to
@@ -37,7 +35,7 @@ public final class Invocation {
   private final SeededRandom random;
   private final long begunNanos;
   private final long skewMillis;
-  private @Nullable ClusterRecord record;
+  private long version;
   private Map<String, NodeReading> readings = Map.of();
   private int calls;
 
@@ -95,11 +93,12 @@ public final class Invocation {
   }
 
   FunctionView view() {
-    return new FunctionView(number, begunNanos, record, readings);
+    return new FunctionView(number, begunNanos, version, readings);
   }
 
-  void observe(@Nullable ClusterRecord newest) {
-    record = newest;
+  /** Notes the version of the record that the function has got; zero: none. */
+  void observe(long newest) {
+    version = newest;
   }
 
   void observe(Map<String, NodeReading> newest) {

@@ -2,11 +2,13 @@ package dev.handoff.simulation.port;
 
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.FunctionView;
 import dev.handoff.simulation.invariant.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The table of cluster records. */
@@ -26,6 +28,7 @@ public final class RecordStore {
 
   private final boolean swapsBlindly;
   private final JsonSampler json = new JsonSampler();
+  private Consumer<String> phaseWatcher = _ -> {};
 
   /**
    * Creates an empty table.
@@ -38,6 +41,13 @@ public final class RecordStore {
     this.swapsBlindly = swapsBlindly;
   }
 
+  /**
+   * Passes the name of a cluster to the watcher whenever one of its groups enters another phase.
+   */
+  public void watchPhases(Consumer<String> watcher) {
+    phaseWatcher = watcher;
+  }
+
   public @Nullable Row row(String cluster) {
     return rows.get(cluster);
   }
@@ -47,7 +57,7 @@ public final class RecordStore {
   }
 
   /** Replaces a record if its version matches. Returns whether it did. */
-  boolean swap(String cluster, long expected, long version, ClusterRecord next, long function) {
+  boolean swap(String cluster, long expected, long version, ClusterRecord next, FunctionView view) {
     Row before = rows.get(cluster);
     boolean matches = before == null ? expected == 0 : before.version == expected;
     if (!matches && !(swapsBlindly && before != null)) {
@@ -58,9 +68,10 @@ public final class RecordStore {
     Row row = new Row(version, next);
     rows.put(cluster, row);
     backUp(cluster, row);
+    RecordChange change = change(cluster, before, row);
     history.emit(
         new Fact.Committed(
-            cluster, row.version, before == null ? null : before.record, row.record, function));
+            cluster, version, view, change.entries(), change.line(version, view.function())));
     return true;
   }
 
@@ -71,7 +82,7 @@ public final class RecordStore {
     }
     rows.remove(cluster);
     backups.remove(cluster); // A destroyed cluster is never restored.
-    history.emit(new Fact.Committed(cluster, expected, before.record, null, function));
+    history.emit(new Fact.Removed(cluster, RecordChange.line(expected, function, "removed")));
     return true;
   }
 
@@ -89,12 +100,21 @@ public final class RecordStore {
     }
     if (back < LOST) {
       rows.remove(cluster);
-      history.emit(new Fact.Committed(cluster, before.version, before.record, null, 0));
+      history.emit(new Fact.Restored(cluster, 0, RecordChange.line(before.version, 0, "removed")));
       return;
     }
     Row old = kept.get((int) (back * (kept.size() - 1)));
     rows.put(cluster, old);
-    history.emit(new Fact.Committed(cluster, old.version, before.record, old.record, 0));
+    history.emit(
+        new Fact.Restored(cluster, old.version, change(cluster, before, old).line(old.version, 0)));
+  }
+
+  private RecordChange change(String cluster, @Nullable Row before, Row after) {
+    RecordChange change = new RecordChange(before == null ? null : before.record, after.record);
+    if (change.changesAPhase()) {
+      phaseWatcher.accept(cluster);
+    }
+    return change;
   }
 
   private void backUp(String cluster, Row row) {

@@ -1,6 +1,9 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.Addresses.Moved;
+import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -254,7 +257,7 @@ final class SimulatedAddresses implements Addresses {
       return Attempt.SILENT;
     }
     if (function.strikes(FaultKind.CLOUD_PARTIAL)) {
-      String slot = AddressBook.slots(address).getFirst();
+      String slot = Fact.Led.slots(address).getFirst();
       book.assign(spec.cluster(), address, slot, networkInterface);
       return Attempt.SILENT;
     }

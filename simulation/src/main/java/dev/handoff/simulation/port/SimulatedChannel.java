@@ -1,12 +1,15 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.controller.port.NodeChannel;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.port.NodeChannel.Sent;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Stamp;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,12 +61,23 @@ final class SimulatedChannel implements NodeChannel {
       return new Sent.Failed("simulated: the table does not answer");
     }
     if (function.strikes(FaultKind.STORE_LOSES_REPLIES)) {
-      return lost(() -> mailbox.order(orders, seen));
+      return lost(() -> store(spec, node, orders, seen));
     }
-    boolean done = mailbox.order(orders, seen);
+    boolean done = store(spec, node, orders, seen);
     SimulatedStore.leave(function, "send");
     boolean again = !done && orders.equals(mailbox.orders());
     return done || again ? new Sent.Done() : new Sent.Superseded();
+  }
+
+  private boolean store(ClusterSpec spec, NodeSpec node, Orders orders, @Nullable Stamp seen) {
+    boolean stored = mailbox(spec, node).order(orders, seen);
+    if (stored) {
+      function
+          .cloud()
+          .history()
+          .emit(new Fact.Ordered(spec.cluster(), node.name(), orders, function.view()));
+    }
+    return stored;
   }
 
   @Override

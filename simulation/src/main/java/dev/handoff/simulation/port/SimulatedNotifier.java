@@ -1,6 +1,7 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.controller.port.Notifier;
+import dev.handoff.controller.port.Notifier.Delivery;
 import dev.handoff.events.Alert;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -24,10 +25,11 @@ final class SimulatedNotifier implements Notifier {
     if (function.strikes(FaultKind.NOTIFIER_FAILS)) {
       switch (function.random().below(3)) {
         case 0 -> {
+          lose(alert, true);
           return new Delivery.Refused("simulated: the topic is gone");
         }
         case 1 -> receive(alert);
-        default -> {}
+        default -> lose(alert, false);
       }
       return new Delivery.Failed("simulated: no reply");
     }
@@ -38,5 +40,12 @@ final class SimulatedNotifier implements Notifier {
 
   private void receive(Alert alert) {
     function.cloud().history().emit(new Fact.Received(alert.cluster(), alert));
+  }
+
+  private void lose(Alert alert, boolean refused) {
+    function
+        .cloud()
+        .history()
+        .emit(new Fact.Undelivered(alert.cluster(), alert, refused, function.view()));
   }
 }

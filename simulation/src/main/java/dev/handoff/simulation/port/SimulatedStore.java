@@ -2,8 +2,11 @@ package dev.handoff.simulation.port;
 
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.ClusterStore.Commit;
+import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.FunctionView;
 import java.time.Duration;
 import java.util.List;
 
@@ -46,10 +49,10 @@ final class SimulatedStore implements ClusterStore {
     boolean down = function.strikes(FaultKind.STORE_DOWN);
     leave(function, "read");
     if (down) {
-      function.observe((ClusterRecord) null);
+      function.observe(0);
       return new Reading.Unreadable("simulated: the store does not answer");
     }
-    function.observe(row == null ? null : row.record());
+    function.observe(row == null ? 0 : row.version());
     return row == null ? new Reading.Absent() : new Reading.Found(row.version(), row.record());
   }
 
@@ -60,15 +63,16 @@ final class SimulatedStore implements ClusterStore {
       return new Commit.Unknown("simulated: the store does not answer");
     }
     long version = ClusterStore.versionAfter(expected, function.wallClock());
+    FunctionView view = function.view();
     if (function.strikes(FaultKind.STORE_LOSES_REPLIES)) {
-      Runnable swap = () -> records.swap(cluster, expected, version, next, function.number());
+      Runnable swap = () -> records.swap(cluster, expected, version, next, view);
       lose(swap);
       leave(function, "commit");
       return new Commit.Unknown("simulated: no reply");
     }
-    boolean done = records.swap(cluster, expected, version, next, function.number());
+    boolean done = records.swap(cluster, expected, version, next, view);
     if (done) {
-      function.observe(next);
+      function.observe(version);
     }
     leave(function, "commit");
     return done ? new Commit.Committed(version) : new Commit.Conflict();

@@ -164,7 +164,7 @@ abstract class ScriptedCluster {
   }
 
   ClusterRecord record() {
-    return Objects.requireNonNull(history.truth("c").record());
+    return Objects.requireNonNull(cloud.records().row("c")).record();
   }
 
   /** Returns what a function would read about the nodes now. */

@@ -1,14 +1,11 @@
 package dev.handoff.simulation.invariant;
 
-import static dev.handoff.simulation.invariant.CheckedCluster.moving;
-import static dev.handoff.simulation.invariant.CheckedCluster.owned;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The group goes to node-b under epoch 3, and its address is moved there. */
@@ -27,9 +24,6 @@ class CauseBeforeCallTest {
 
   @Test
   void aCallThatNoEntryAnnouncedIsReported() {
-    cluster.record =
-        cluster.record.withGroups(
-            Map.of("web", owned(3, "node-b", moving(new Cause.NodeSilent("node-a")))));
 
     cluster.asksFor("node-b");
 
@@ -80,6 +74,5 @@ class CauseBeforeCallTest {
 
   private void begins(Cause cause) {
     cluster.commits(new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 3, cause));
-    cluster.record = cluster.record.withGroups(Map.of("web", owned(3, "node-b", moving(cause))));
   }
 }

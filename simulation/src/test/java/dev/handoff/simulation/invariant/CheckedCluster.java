@@ -5,29 +5,31 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OnFailAction;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Order;
+import dev.handoff.events.Orders;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Monitor.OnFail;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A healthy cluster of two nodes in which node-a owns the group web under epoch 2, and what one
- * checker reports of the facts that a test adds. Facts happen at {@link #nowNanos}.
+ * A healthy cluster of two nodes that are both online, and what one checker reports of the facts
+ * that a test adds. Facts happen at {@link #nowNanos}.
  */
 final class CheckedCluster {
 
@@ -52,7 +54,19 @@ final class CheckedCluster {
   private final Invariant checker;
   private final List<String> broken = new ArrayList<>();
   final GroundTruth truth;
-  ClusterRecord record;
+
+  /** The version of the last commit. */
+  long version;
+
+  /** What the functions read of the nodes. */
+  Map<String, NodeReading> readings = Map.of("node-a", heard("node-a"), "node-b", heard("node-b"));
+
+  /** The last entry that was committed. */
+  @Nullable JournalEntry entry;
+
+  private long functions;
+  private boolean checking;
+
   long nowNanos;
 
   CheckedCluster(Invariant checker) {
@@ -70,70 +84,108 @@ final class CheckedCluster {
     SpecResult read = SpecReader.read("spec.yaml", change.apply(SPEC));
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
     this.truth = new GroundTruth(spec);
-    NodeRecord present = NodeRecord.UNSEEN.present(Presence.PRESENT);
-    this.record =
-        new ClusterRecord(
-            spec,
-            Map.of("node-a", present, "node-b", present),
-            Map.of("web", owned(2, "node-a", new Phase.Settled())),
-            List.of(),
-            false,
-            null,
-            Instant.EPOCH,
-            1,
-            List.of());
-    truth.committed(record, 0);
+    commits(given(new OperatorCommand.Apply(spec)), ClusterEvent.SpecApplied.creation(null));
+    commits(new ClusterEvent.NodeReturned("node-a"), new ClusterEvent.NodeReturned("node-b"));
+    // The checker only learns that the cluster is there, so that it owes nothing for these entries.
+    checking = true;
+    commits();
   }
 
-  static Assignment owned(long epoch, String node, Phase phase) {
-    return new Assignment(epoch, node, "boot", phase, null, List.of(), null);
+  /** Returns a cluster in which node-a serves the group web under epoch 2. */
+  static CheckedCluster serving(Invariant checker, String more) {
+    CheckedCluster cluster = new CheckedCluster(checker, more);
+    cluster.truth.node("node-a").booted("boot");
+    cluster.settles("node-a");
+    return cluster;
   }
 
-  /** A handover to this node that moves the address now. */
-  static Phase moving(Cause cause) {
-    Phase.Handover handover = new Phase.Handover("node-a", cause, Instant.EPOCH, Duration.ZERO);
-    return new Phase.Moving(handover, null, false);
+  /** The journal says that a node serves the group web. */
+  void settles(String node) {
+    Duration none = Duration.ZERO;
+    commits(
+        new ClusterEvent.OwnerChanged(
+            "web", null, node, 2, new Cause.FirstStart(), List.of(), none, none, none));
   }
 
-  CheckedCluster with(String node, NodeRecord known) {
-    Map<String, NodeRecord> nodes = new HashMap<>(record.nodes());
-    nodes.put(node, known);
-    record = record.withNodes(nodes);
-    return this;
+  /** An evaluation that began now commits these entries. */
+  void commits(ClusterEvent... events) {
+    commits(++functions, events);
   }
 
-  /** Commits the current record as function 1. */
-  void commits() {
-    commits(record, 1);
-  }
-
-  /** Commits the record with one more entry. */
-  void commits(ClusterEvent event) {
-    commits(record.withEvent(Instant.EPOCH, event), 1);
-  }
-
-  /** Commits {@code after}. Function 0 is a restore from a backup. */
-  void commits(@Nullable ClusterRecord after, long function) {
-    see(new Fact.Committed("shop", 2, record, after, function));
-    truth.committed(after, nowNanos);
-    if (after != null) {
-      record = after;
+  void commits(long function, ClusterEvent... events) {
+    List<JournalEntry> entries = new ArrayList<>();
+    for (ClusterEvent event : events) {
+      entry = new JournalEntry("shop", version * 10 + entries.size(), Instant.EPOCH, event);
+      entries.add(entry);
     }
+    FunctionView view = new FunctionView(function, nowNanos, version, readings);
+    see(new Fact.Committed("shop", ++version, view, entries, null));
   }
 
-  /** A function that began now, and has read all there is, has the address moved to a node. */
+  /** An operator gives a command. Returns the number of its function. */
+  long given(OperatorCommand command) {
+    see(new Fact.Commanded("shop", ++functions, command, ""));
+    return functions;
+  }
+
+  /** An operator gives a command, and its function commits it. */
+  void grants(OperatorCommand command) {
+    commits(
+        given(command),
+        command instanceof OperatorCommand.Apply
+            ? new ClusterEvent.SpecApplied(List.of())
+            : new ClusterEvent.OperatorActed(command));
+  }
+
+  /** Returns what a function knows that began now, and has read all there is. */
+  FunctionView view() {
+    return new FunctionView(1, nowNanos, version, readings);
+  }
+
+  /** Such a function has the address moved to a node. */
   void asksFor(String node) {
-    asksFor(node, record, Map.of("node-a", heard("node-a"), "node-b", heard("node-b")));
+    asksFor(node, version, readings);
   }
 
-  void asksFor(String node, @Nullable ClusterRecord read, Map<String, NodeReading> readings) {
+  void asksFor(String node, long read, Map<String, NodeReading> beats) {
     see(
         new Fact.MoveRequested(
-            "shop", "web", "eip", node, new FunctionView(1, nowNanos, read, readings)));
+            "shop", "web", "eip", node, new FunctionView(1, nowNanos, read, beats)));
+  }
+
+  /** Such a function stores an order for the group web. */
+  void orders(String node, Role role, long epoch) {
+    orders(node, "boot", version, new Order("web", epoch, role, Map.of()));
+  }
+
+  void orders(String node, String boot, long revision, Order order) {
+    see(new Fact.Ordered("shop", node, new Orders(boot, revision, "plan", List.of(order)), view()));
+  }
+
+  /** The service httpd really fails on a node, whose beat then counts so many failures. */
+  void fails(String node, int count, @Nullable OnFail onFail) {
+    truth.node(node).markFaulted("httpd");
+    reports(node, count, onFail);
+  }
+
+  /** A node's beat counts failures of httpd, whether or not they have happened. */
+  void reports(String node, int count, @Nullable OnFail onFail) {
+    OnFailAction action = onFail == null ? null : new OnFailAction(onFail, count);
+    var report = new ResourceReport("httpd", ResourceReport.State.FAILED, count, null, action);
+    truth
+        .node(node)
+        .reports(beat(node, "boot", List.of(), List.of(report), Map.of(), null), nowNanos);
+  }
+
+  void pass(Duration time) {
+    nowNanos += time.toNanos();
   }
 
   void see(Fact fact) {
-    checker.observe(fact, truth, verdicts());
+    truth.observe(fact, nowNanos);
+    if (checking) {
+      checker.observe(fact, truth, verdicts());
+    }
   }
 
   /** What the checker has reported so far, and at the end. */
@@ -176,22 +228,34 @@ final class CheckedCluster {
       List<GroupReport> groups,
       Map<String, String> attributes,
       @Nullable LinkReport link) {
-    Beat beat =
-        new Beat(
-            "shop",
-            node,
-            "boot",
-            1,
-            Duration.ofMinutes(1),
-            Instant.EPOCH,
-            false,
-            false,
-            "plan",
-            groups,
-            List.of(),
-            attributes,
-            List.of(),
-            link);
-    return new NodeReading.Heard(beat, null);
+    return new NodeReading.Heard(beat(node, "boot", groups, List.of(), attributes, link), null);
+  }
+
+  static NodeReading heardIn(String boot, String node) {
+    return new NodeReading.Heard(beat(node, boot, List.of(), List.of(), Map.of(), null), null);
+  }
+
+  private static Beat beat(
+      String node,
+      String boot,
+      List<GroupReport> groups,
+      List<ResourceReport> resources,
+      Map<String, String> attributes,
+      @Nullable LinkReport link) {
+    return new Beat(
+        "shop",
+        node,
+        boot,
+        1,
+        Duration.ofMinutes(1),
+        Instant.EPOCH,
+        false,
+        false,
+        "plan",
+        groups,
+        resources,
+        attributes,
+        List.of(),
+        link);
   }
 }

@@ -80,6 +80,18 @@ class ClaimedCauseTest {
     assertEquals(List.of("node-a was declared unreachable, but its beats came"), cluster.broken());
   }
 
+  @Test
+  void aPowerOffOfAHealthyNodeIsReportedWhateverTheJournalSays() {
+    cluster.truth.node("node-a").impaired(false, 0);
+    cluster.nowNanos = LONG_AFTER;
+
+    cluster.see(new Fact.PowerOffRequested("shop", "node-a", cluster.view()));
+
+    assertEquals(
+        List.of("call   by function 1: power off node-a, but that node was healthy"),
+        cluster.broken());
+  }
+
   private void beats() {
     cluster.truth.node("node-a").arrived("boot", 1, false, cluster.nowNanos);
   }

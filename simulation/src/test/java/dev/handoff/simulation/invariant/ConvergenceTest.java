@@ -1,197 +1,190 @@
 package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.config.SpecReader;
-import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.NodeRecord.Failures;
-import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import dev.handoff.events.spec.ClusterSpec;
-import java.time.Instant;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Order;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Monitor.OnFail;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Node-b serves what it took over from node-a, on which something is left. */
+/** Node-b serves what it took over from node-a, on which something may be left. */
 class ConvergenceTest {
+  private static final String BLOCKING = "unit: httpd, monitor: {interval: 5s, on-fail: block}";
+  private static final String DATABASE =
+      "groups:\n  db: {resources: {mysql: {type: systemd, unit: mysql}}}\n";
+  private static final String ORDER = "{type: order, first: db, then: web}";
+  private static final String STOPPED = "web is STOPPED on null, though [node-a] may run it";
 
-  private static final String SPEC =
-      """
-      cluster: shop
-      nodes:
-        node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
-        node-b: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}
-      groups:
-        web:
-          resources:
-            address: {type: elastic-ip, allocation: eipalloc-0cccccccccccccccc}
-            httpd: {type: systemd, unit: httpd, monitor: {interval: 5s, on-fail: block}}
-      """;
-  private static final String ORDERED =
-      SPEC
-          + """
-            db: {resources: {mysql: {type: systemd, unit: mysql}}}
-          constraints:
-            - {type: order, first: db, then: web}
-          """;
-  private static final Failures ONE = Failures.NONE.reporting(1, Instant.EPOCH);
-
-  private boolean runsOnB = true;
+  private CheckedCluster cluster = servedByB(yaml -> yaml);
   private String lost = "";
-  private Presence presenceOfA = Presence.PRESENT;
-  private @Nullable Hold hold;
+  private String pointsTo = "node-b";
 
   @Test
   void singleInstanceIsAccepted() {
-    assertEquals(List.of(), problems(SPEC, Failures.NONE, false, "node-b"));
+    assertEquals(List.of(), problems());
   }
 
   @Test
   void secondInstanceIsAProblem() {
-    assertEquals(
-        List.of("httpd runs on node-a as well"), problems(SPEC, Failures.NONE, true, "node-b"));
+    cluster.truth.node("node-a").runs("httpd", true);
+
+    assertEquals(List.of("httpd runs on node-a as well"), problems());
   }
 
   @Test
   void blockedSecondInstanceIsAccepted() {
-    assertEquals(List.of(), problems(SPEC, ONE, true, "node-b"));
+    cluster = servedByB(yaml -> yaml.replace("unit: httpd", BLOCKING));
+    cluster.truth.node("node-a").runs("httpd", true);
+    cluster.fails("node-a", 1, OnFail.BLOCK);
+
+    assertEquals(List.of(), problems());
   }
 
   @Test
   void failedSecondInstanceWithOnFailRestartIsAProblem() {
-    String restarting = SPEC.replace("on-fail: block", "on-fail: restart");
+    cluster.truth.node("node-a").runs("httpd", true);
+    cluster.fails("node-a", 1, null);
 
-    assertEquals(
-        List.of("httpd runs on node-a as well"), problems(restarting, ONE, true, "node-b"));
+    assertEquals(List.of("httpd runs on node-a as well"), problems());
   }
 
   @Test
   void addressThatPointsElsewhereIsAProblem() {
-    assertEquals(
-        List.of("address is AtNode[node=node-a], not at node-b"),
-        problems(SPEC, Failures.NONE, false, "node-a"));
+    pointsTo = "node-a";
+
+    assertEquals(List.of("eip is AtNode[node=node-a], not at node-b"), problems());
   }
 
   @Test
   void aServiceThatDoesNotRunIsAProblem() {
-    String restarting = SPEC.replace("on-fail: block", "on-fail: restart");
-    runsOnB = false;
+    cluster.truth.node("node-b").runs("httpd", false);
 
-    assertEquals(
-        List.of("httpd does not run on node-b"),
-        problems(restarting, Failures.NONE, false, "node-b"));
+    assertEquals(List.of("httpd does not run on node-b"), problems());
   }
 
   @Test
-  void aGroupThatIsNotActiveIsAProblem() {
-    Assignment stopped = Assignment.NONE;
+  void aStoppedGroupIsAProblemWhileANodeMayRunIt() {
+    stopsWithOnlyNodeA();
 
-    assertEquals(
-        List.of("web is Stopped[reasons=[]] on null, though [node-a, node-b] may run it"),
-        problems(SPEC, Failures.NONE, false, "node-b", stopped));
+    assertEquals(List.of(STOPPED), problems());
+  }
+
+  @Test
+  void aBanIsAReasonOnlyUntilItsLifetimeIsOver() {
+    stopsWithOnlyNodeA();
+    cluster.grants(new OperatorCommand.Ban("web", "node-a", null));
+    assertEquals(List.of(), problems());
+
+    cluster.pass(Duration.ofMinutes(61));
+    cluster.commits();
+    assertEquals(List.of(STOPPED), problems());
+  }
+
+  @Test
+  void aFailureIsAReasonOnlyUntilItIsForgiven() {
+    cluster = servedByB(yaml -> yaml + "defaults: {when-all-fail: stop}");
+    stopsWithOnlyNodeA();
+    cluster.fails("node-a", 2, null);
+    assertEquals(List.of(), problems());
+
+    cluster.orders(
+        "node-a", "boot", cluster.version, new Order("web", 3, Role.STANDBY, Map.of("httpd", 2L)));
+    cluster.pass(Duration.ofSeconds(1));
+    assertEquals(List.of(STOPPED), problems());
+  }
+
+  @Test
+  void aHoldForALostNodeThatCannotRunTheGroupIsNoReason() {
+    stopsWithOnlyNodeA();
+    Hold hold = new Hold.StopFailed("node-b");
+    cluster.commits(new ClusterEvent.Held("web", hold));
+
+    assertEquals(List.of(STOPPED + "; held: " + hold.describe()), problems());
   }
 
   @Test
   void aGroupOnALostNodeIsAProblem() {
     lost = "node-b";
 
-    assertEquals(
-        List.of("web is settled on node-b, which is lost"),
-        problems(SPEC, Failures.NONE, false, "node-b"));
+    assertEquals(List.of("web is settled on node-b, which is lost"), problems());
   }
 
   @Test
   void aClusterOnHoldIsAProblem() {
-    hold = new Hold.AllSilent();
+    Hold hold = new Hold.AllSilent();
+    cluster.commits(new ClusterEvent.Held(null, hold));
 
-    assertEquals(
-        List.of("the cluster is held: " + hold.describe()),
-        problems(SPEC, Failures.NONE, false, "node-b"));
+    assertEquals(List.of("the cluster is held: " + hold.describe()), problems());
   }
 
   @Test
   void groupColocatedWithAStoppedOneMayRunPartially() {
-    String beside =
-        SPEC
-            + """
-              db: {resources: {mysql: {type: systemd, unit: mysql}}}
-            constraints:
-              - {type: colocation, group: web, with: db, score: 300}
-            """;
-    Assignment part =
-        new Assignment(
-            2, "node-b", "boot", new Phase.PartiallyActive(List.of()), null, List.of(), null);
+    withDatabase("{type: colocation, group: web, with: db, score: 300}");
+    List<String> none = List.of();
+    cluster.commits(
+        new ClusterEvent.GroupPartiallyActive(
+            "web", "node-b", 2, none, none, none, new Cause.NoEligibleNode(), none));
 
-    List<String> problems = problems(beside, Failures.NONE, false, "node-b", part);
-
-    assertEquals(1, problems.size(), problems::toString);
-    assertTrue(problems.getFirst().startsWith("db is Stopped"), problems::toString);
+    assertEquals(List.of("db is NEW on null, though [node-a, node-b] may run it"), problems());
   }
 
   @Test
   void aGroupMayWaitForItsPredecessor() {
-    List<String> problems = problems(ORDERED, Failures.NONE, false, "node-b", Assignment.NONE);
+    withDatabase(ORDER);
+    stopsWithOnlyNodeA();
 
-    assertEquals(1, problems.size(), problems::toString);
-    assertTrue(problems.getFirst().startsWith("db is Stopped"), problems::toString);
+    assertEquals(List.of("db is NEW on null, though [node-a] may run it"), problems());
   }
 
   @Test
   void aSettledGroupIsJudgedAlthoughItsPredecessorIsStopped() {
-    List<String> problems = problems(ORDERED, Failures.NONE, true, "node-b");
+    withDatabase(ORDER);
+    cluster.truth.node("node-a").runs("httpd", true);
 
-    assertTrue(problems.contains("httpd runs on node-a as well"), problems::toString);
+    assertTrue(problems().contains("httpd runs on node-a as well"), problems()::toString);
   }
 
   @Test
   void aNodeInContactThatCountsAsOfflineIsAProblem() {
-    presenceOfA = Presence.SILENT;
+    cluster.commits(new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(8)));
 
-    assertEquals(
-        List.of("node-a is in contact, but counts as SILENT"),
-        problems(SPEC, Failures.NONE, false, "node-b"));
+    assertEquals(List.of("node-a is in contact, but counts as UNREACHABLE"), problems());
   }
 
-  private List<String> problems(String yaml, Failures ofA, boolean runsOnA, String pointsTo) {
-    Assignment served =
-        new Assignment(2, "node-b", "boot", new Phase.Settled(), null, List.of(), null);
-    return problems(yaml, ofA, runsOnA, pointsTo, served);
+  private static CheckedCluster servedByB(UnaryOperator<String> change) {
+    CheckedCluster cluster = new CheckedCluster(new NoDecisionLoop(), change);
+    cluster.truth.machines().forEach(node -> cluster.truth.node(node).impaired(false, 0));
+    cluster.truth.node("node-b").runs("httpd", true);
+    cluster.settles("node-b");
+    return cluster;
   }
 
-  private List<String> problems(
-      String yaml, Failures ofA, boolean runsOnA, String pointsTo, Assignment served) {
-    ClusterSpec spec =
-        assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec.yaml", yaml)).spec();
-    GroundTruth truth = new GroundTruth(spec);
-    truth.node("node-a").runs("httpd", runsOnA);
-    truth.node("node-b").runs("httpd", runsOnB);
-    truth.node("node-a").impaired(lost.equals("node-a"), 0);
-    NodeRecord present = NodeRecord.UNSEEN.present(Presence.PRESENT);
-    ClusterRecord record =
-        new ClusterRecord(
-            spec,
-            Map.of(
-                "node-a",
-                present.present(presenceOfA).withFailures(Map.of("httpd", ofA)),
-                "node-b",
-                present),
-            Map.of("web", served),
-            List.of(),
-            false,
-            hold,
-            null,
-            1,
-            List.of());
+  private void withDatabase(String constraint) {
+    cluster =
+        servedByB(
+            yaml -> yaml.replace("groups:\n", DATABASE) + "constraints: [" + constraint + "]");
+  }
+
+  private void stopsWithOnlyNodeA() {
+    lost = "node-b";
+    cluster.commits(new ClusterEvent.GroupStopped("web", 3, new Cause.NoEligibleNode(), List.of()));
+  }
+
+  private List<String> problems() {
     return Convergence.problems(
-        record, truth, node -> !node.equals(lost), address -> new Place.AtNode(pointsTo));
+        cluster.truth,
+        node -> !node.equals(lost),
+        _ -> new Place.AtNode(pointsTo),
+        cluster.nowNanos);
   }
 }

@@ -3,16 +3,15 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.LastBeat;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.NodeRecord.Failures;
-import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Hold;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.link.LinkReport;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,11 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The address is moved to node-b, by a record in which node-b is fit, or is not. */
+/** The address is moved to node-b, which is fit, or is not. */
 class EligibleTargetOnlyTest {
 
   private static final String CALL = "call   by function 1: eip to node-b";
-  private static final NodeRecord PRESENT = NodeRecord.UNSEEN.present(Presence.PRESENT);
 
   private final CheckedCluster cluster = new CheckedCluster(new EligibleTargetOnly());
 
@@ -37,22 +35,33 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aCallWithoutARecordIsReported() {
-    cluster.asksFor("node-b", null, Map.of());
+    cluster.asksFor("node-b", 0, Map.of());
 
     assertEquals(List.of("function 1 calls without a record"), cluster.broken());
   }
 
-  @ParameterizedTest
-  @EnumSource(value = Presence.class, mode = EnumSource.Mode.EXCLUDE, names = "PRESENT")
-  void aNodeThatIsNotPresentIsReported(Presence presence) {
-    cluster.with("node-b", PRESENT.present(presence)).asksFor("node-b");
+  @Test
+  void aNodeThatWasDeclaredUnreachableIsReported() {
+    cluster.commits(new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(8)));
 
-    assertEquals(List.of(CALL + ", but it is " + presence), cluster.broken());
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(CALL + ", but it is UNREACHABLE"), cluster.broken());
+  }
+
+  @Test
+  void aNodeThatHasShutDownIsReported() {
+    cluster.commits(new ClusterEvent.NodeLeft("node-b"));
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(CALL + ", but it is SHUT_DOWN"), cluster.broken());
   }
 
   @Test
   void aNodeOnStandbyIsReported() {
-    cluster.with("node-b", PRESENT.withStandby(true)).asksFor("node-b");
+    cluster.grants(new OperatorCommand.Standby("node-b"));
+    cluster.asksFor("node-b");
 
     assertEquals(List.of(CALL + ", but it is on standby"), cluster.broken());
   }
@@ -61,13 +70,33 @@ class EligibleTargetOnlyTest {
   @EnumSource(
       value = OperatorConstraint.Kind.class,
       names = {"BAN", "START_FAILED"})
-  void aBannedNodeIsReported(OperatorConstraint.Kind kind) {
-    OperatorConstraint ban = new OperatorConstraint("web", "node-b", kind, null);
-    cluster.record = cluster.record.withConstraints(List.of(ban));
+  @Test
+  void aBannedNodeIsReported() {
+    cluster.grants(new OperatorCommand.Ban("web", "node-b", null));
 
     cluster.asksFor("node-b");
 
-    assertEquals(List.of(CALL + ", but it is banned: " + ban), cluster.broken());
+    assertEquals(List.of(CALL + ", but it is banned"), cluster.broken());
+  }
+
+  @Test
+  void aCallThatWasPermittedBeforeTheBanIsAccepted() {
+    long permitted = cluster.version;
+    cluster.grants(new OperatorCommand.Ban("web", "node-b", null));
+
+    cluster.asksFor("node-b", permitted, cluster.readings);
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void aNodeOnWhichTheStartHasFailedIsReported() {
+    cluster.commits(new ClusterEvent.StartFailed("web", "node-b", 2, "too late"));
+    cluster.pass(Duration.ofMinutes(5));
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(CALL + ", but web has failed there"), cluster.broken());
   }
 
   @Test
@@ -83,11 +112,13 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aNodeOnWhichAServiceReachedItsThresholdIsReported() {
-    Failures two = Failures.NONE.reporting(2, Instant.EPOCH);
+    cluster.fails("node-b", 2, null);
+    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null));
+    cluster.pass(Duration.ofMinutes(5));
 
-    cluster.with("node-b", PRESENT.withFailures(Map.of("httpd", two))).asksFor("node-b");
+    cluster.asksFor("node-b");
 
-    assertEquals(List.of(CALL + ", but httpd failed 2 of 2 there"), cluster.broken());
+    assertEquals(List.of(CALL + ", but httpd has failed there"), cluster.broken());
   }
 
   @Test
@@ -114,8 +145,7 @@ class EligibleTargetOnlyTest {
   void afterAHoldANodeHasTheTimeoutAgain() {
     silent("node-b");
     cluster.nowNanos = 10 * CheckedCluster.SECOND_NANOS;
-    cluster.record = cluster.record.graceSince(Instant.EPOCH.plusSeconds(10));
-    cluster.truth.committed(cluster.record, cluster.nowNanos);
+    cluster.commits(new ClusterEvent.HoldEnded(null, new Hold.AllSilent()));
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
@@ -138,7 +168,7 @@ class EligibleTargetOnlyTest {
   void backupFromBeforeTheFirstBeatKnowsNoSilence() {
     silent("node-b");
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
-    cluster.truth.committed(cluster.record.withNodes(Map.of()), cluster.nowNanos);
+    cluster.see(new Fact.Restored("shop", cluster.version - 1, null));
     cluster.commits();
 
     cluster.asksFor("node-b");
@@ -155,7 +185,7 @@ class EligibleTargetOnlyTest {
 
     cluster.asksFor(
         "node-b",
-        cluster.record,
+        cluster.version,
         Map.of(
             "node-a", linked("node-a", Progress.STANDBY, new LinkReport.Peer("node-b", link, null)),
             "node-b", linked("node-b", progress)));
@@ -168,7 +198,7 @@ class EligibleTargetOnlyTest {
     NodeReading refusing =
         CheckedCluster.heard("node-b", List.of(), Map.of(Beat.REFUSED_PLAN, "no"), null);
 
-    cluster.asksFor("node-b", cluster.record, Map.of("node-b", refusing));
+    cluster.asksFor("node-b", cluster.version, Map.of("node-b", refusing));
 
     assertEquals(List.of(CALL + ", but it cannot use its plan"), cluster.broken());
   }
@@ -178,10 +208,9 @@ class EligibleTargetOnlyTest {
         node, List.of(new GroupReport("web", 2, progress)), new LinkReport(null, List.of(peers)));
   }
 
-  /** Its last beat arrives, and is committed, at once. */
+  /** Its last beat arrives, and an evaluation reads it at once. */
   private void silent(String node) {
     cluster.truth.node(node).arrived("boot", 1, false, 0);
-    cluster.with(node, PRESENT.withLastBeat(new LastBeat("boot", 1, Instant.EPOCH)));
-    cluster.truth.committed(cluster.record, 0);
+    cluster.commits();
   }
 }

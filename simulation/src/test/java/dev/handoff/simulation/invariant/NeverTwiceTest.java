@@ -1,18 +1,10 @@
 package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.config.SpecReader;
-import dev.handoff.config.SpecResult;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.NodeRecord.Failures;
-import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Monitor.OnFail;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A cluster in which httpd runs on node-a, and begins to run on node-b. */
@@ -23,12 +15,17 @@ class NeverTwiceTest {
   /** No machine is excused for so long. */
   private static final long LONG_AGO_NANOS = Duration.ofHours(1).toNanos();
 
-  private final ClusterSpec spec = spec();
-  private final GroundTruth truth = new GroundTruth(spec);
+  private final CheckedCluster cluster =
+      new CheckedCluster(
+          new NeverTwice(),
+          yaml ->
+              yaml.replace("timeout: 8s", "timeout: 30s")
+                      .replace(
+                          "unit: httpd", "unit: httpd, monitor: {interval: 10s, on-fail: block}")
+                  + "isolation: {after: 4s, do: stop}");
+  private final GroundTruth truth = cluster.truth;
   private final NodeGroundTruth former = truth.node("node-a");
-  private final List<String> broken = new ArrayList<>();
-  private final NeverTwice checker = new NeverTwice();
-  private Failures blocked = Failures.NONE;
+  private final List<String> broken = cluster.broken();
 
   @Test
   void secondInstanceIsAViolation() {
@@ -86,7 +83,7 @@ class NeverTwiceTest {
     startedOnNodeB();
 
     former.unkillable("httpd", false, 0);
-    checker.observe(new Fact.MachineLogged("web", "node-a", "anything"), truth, new Noted(broken));
+    cluster.see(new Fact.MachineLogged("shop", "node-a", "anything"));
 
     assertEquals(List.of(TWICE.getFirst() + ", although the reason for that has ended"), broken);
   }
@@ -99,8 +96,8 @@ class NeverTwiceTest {
     startedOnNodeB();
 
     former.unkillable("httpd", false, 0);
-    Fact left = new Fact.MachineLogged("web", "node-a", "front: left as it is, epoch 0");
-    checker.observe(left, truth, new Noted(broken));
+    Fact left = new Fact.MachineLogged("shop", "node-a", "web: left as it is, epoch 0");
+    cluster.see(left);
 
     assertEquals(List.of(), broken);
   }
@@ -134,7 +131,7 @@ class NeverTwiceTest {
     assertEquals(TWICE, startedOnNodeB());
     broken.clear();
 
-    blocked = new Failures(1, 0, null);
+    cluster.reports("node-a", 1, OnFail.BLOCK);
     assertEquals(TWICE, startedOnNodeB(), "a fail-count without a failure is no excuse");
     broken.clear();
 
@@ -147,33 +144,7 @@ class NeverTwiceTest {
   }
 
   private List<String> startedOnNodeB() {
-    NodeRecord nodeA = NodeRecord.UNSEEN.withFailures(Map.of("httpd", blocked));
-    ClusterRecord record =
-        new ClusterRecord(
-            spec, Map.of("node-a", nodeA), Map.of(), List.of(), false, null, null, 1, List.of());
-    truth.committed(record, 0);
-    checker.observe(
-        new Fact.ServiceChanged("web", "node-b", "httpd", true), truth, new Noted(broken));
+    cluster.see(new Fact.ServiceChanged("shop", "node-b", "httpd", true));
     return broken;
-  }
-
-  private static ClusterSpec spec() {
-    SpecResult read =
-        SpecReader.read(
-            "spec",
-            """
-            cluster: web
-            beat: {interval: 1s, timeout: 30s}
-            isolation: {after: 3s, do: stop}
-            nodes: {node-a: {}, node-b: {}}
-            groups:
-              front:
-                resources:
-                  httpd:
-                    type: systemd
-                    unit: httpd
-                    monitor: {interval: 10s, on-fail: block}
-            """);
-    return assertInstanceOf(SpecResult.Valid.class, read).spec();
   }
 }

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node was lost, which must be alerted. */
 class NoAlertLostTest {
@@ -22,7 +25,7 @@ class NoAlertLostTest {
 
   NoAlertLostTest() {
     cluster.commits(new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(8)));
-    entry = cluster.record.outbox().getLast();
+    entry = Objects.requireNonNull(cluster.entry);
   }
 
   @Test
@@ -68,6 +71,28 @@ class NoAlertLostTest {
     cluster.see(new Fact.Received("shop", alert("[]")));
 
     assertEquals(List.of("alert " + entry.id() + " means two things: {}[]"), cluster.broken());
+  }
+
+  @Test
+  void aDestroyedClusterStillOwesAnAlertThatTheTopicHasNotRefused() {
+    cluster.see(new Fact.Appended("shop", entry));
+    cluster.see(new Fact.Removed("shop", null));
+
+    assertEquals(List.of("1 alerts never came, the first: " + entry), cluster.atTheEnd());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, true", "100, false"})
+  void aRefusedAlertIsOwedUntilMoreThanAHundredEntriesWait(int later, boolean owed) {
+    cluster.see(new Fact.Appended("shop", entry));
+    for (int i = 0; i < later; i++) {
+      cluster.commits(new ClusterEvent.ProbeChanged("node-a", "gateway", null, "1"));
+      cluster.see(new Fact.Appended("shop", Objects.requireNonNull(cluster.entry)));
+    }
+
+    cluster.see(new Fact.Undelivered("shop", alert("{}"), true, cluster.view()));
+
+    assertEquals(owed, checker.hasPending());
   }
 
   private Alert alert(String json) {

@@ -2,14 +2,8 @@ package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.simulation.chaos.ScenarioGenerator;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NoDecisionLoopTest {
@@ -17,10 +11,8 @@ class NoDecisionLoopTest {
   private static final ClusterEvent FAILED =
       new ClusterEvent.StartFailed("web", "node-a", 3, "died");
 
-  private final ClusterSpec spec = ScenarioGenerator.draw(1).specs().getFirst();
-  private final GroundTruth truth = new GroundTruth(spec);
-  private final NoDecisionLoop checker = new NoDecisionLoop();
-  private final List<String> broken = new ArrayList<>();
+  private final CheckedCluster cluster = new CheckedCluster(new NoDecisionLoop());
+  private final List<String> broken = cluster.broken();
 
   @Test
   void fourthEqualDecisionIsAViolation() {
@@ -40,13 +32,6 @@ class NoDecisionLoopTest {
   }
 
   @Test
-  void restoredEntriesAreNotCounted() {
-    commits(0, FAILED, 4);
-
-    assertEquals(List.of(), broken);
-  }
-
-  @Test
   void differentDecisionsAreAccepted() {
     for (long epoch = 1; epoch < 9; epoch++) {
       commits(7, new ClusterEvent.StartFailed("web", "node-a", epoch, "died"), 1);
@@ -57,14 +42,7 @@ class NoDecisionLoopTest {
 
   private void commits(long function, ClusterEvent event, int times) {
     for (int i = 0; i < times; i++) {
-      ClusterRecord before = record();
-      ClusterRecord after = before.withEvent(Instant.EPOCH, event);
-      checker.observe(
-          new Fact.Committed(spec.cluster(), 2, before, after, function), truth, new Noted(broken));
+      cluster.commits(function, event);
     }
-  }
-
-  private ClusterRecord record() {
-    return new ClusterRecord(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of());
   }
 }

@@ -2,84 +2,83 @@ package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.evaluation.Trigger;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The record gets a reason to keep web off node-b. */
+/** The journal gets a reason to keep web off node-b. */
 class NoInventedReasonTest {
+  private static final OperatorCommand BAN = new OperatorCommand.Ban("web", "node-b", null);
 
   private final CheckedCluster cluster = new CheckedCluster(new NoInventedReason());
-  private final NodeRecord healthy = cluster.record.node("node-b");
 
   @Test
   void aBanThatAnOperatorHasGivenIsAccepted() {
-    gives(new OperatorCommand.Ban("httpd", "node-b", null));
-
-    cluster.commits(banned(), 1);
+    cluster.grants(BAN);
 
     assertEquals(List.of(), cluster.broken());
   }
 
   @Test
   void aBanOfAnotherNodeThanTheCommandNamesIsReported() {
-    gives(new OperatorCommand.Ban("web", "node-a", null));
+    long function = cluster.given(new OperatorCommand.Ban("web", "node-a", null));
 
-    cluster.commits(banned(), 1);
+    cluster.commits(function, new ClusterEvent.OperatorActed(BAN));
 
     assertEquals(
-        List.of("web is banned from node-b, which no operator has asked for"), cluster.broken());
+        List.of("'ban web node-b' is carried out, which no operator has asked for"),
+        cluster.broken());
   }
 
   @Test
-  void aBanThatOutlastsItsClearIsReported() {
-    cluster.record = banned();
+  void aClearThatIsAnsweredWithoutAnEffectIsReported() {
+    cluster.grants(BAN);
     OperatorCommand clear = new OperatorCommand.Clear("web", null);
-    gives(clear);
 
-    cluster.commits(banned().withEvent(Instant.EPOCH, new ClusterEvent.OperatorActed(clear)), 1);
+    cluster.see(new Fact.Granted("shop", cluster.given(clear), clear, 0));
 
     assertEquals(List.of("'clear web' is granted, but has no effect"), cluster.broken());
   }
 
+  @ParameterizedTest
+  @CsvSource({"59, 1", "60, 0"})
+  void maintenanceEndsByItselfOnlyAfterItsLifetime(int minutes, int violations) {
+    cluster.grants(new OperatorCommand.Maintenance(true));
+    cluster.pass(Duration.ofMinutes(minutes));
+
+    cluster.commits(new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false)));
+
+    assertEquals(violations, cluster.broken().size());
+  }
+
   @Test
   void aFailCountNeedsAFailure() {
-    var once = NodeRecord.Failures.NONE.reporting(1, "exited", Instant.EPOCH);
-
-    commits(healthy.withFailures(Map.of("httpd", once)));
+    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 1, 2, null));
 
     assertEquals(
         List.of("httpd has a fail-count on node-b, but never failed there"), cluster.broken());
   }
 
   @Test
-  void aNodeInContactDoesNotBecomeUnreachableWithoutAnEntry() {
+  void aFailedStartNeedsAHindrance() {
     cluster.truth.node("node-b").impaired(false, 0);
-    cluster.nowNanos = 300 * CheckedCluster.SECOND_NANOS;
+    cluster.pass(Duration.ofMinutes(5));
 
-    commits(healthy.present(NodeRecord.Presence.SILENT));
+    cluster.commits(new ClusterEvent.StartFailed("web", "node-b", 3, "too late"));
 
-    assertEquals(List.of("node-b counts as SILENT without a reason"), cluster.broken());
+    assertEquals(
+        List.of("web is banned from node-b, but nothing hindered its start"), cluster.broken());
   }
 
-  private void gives(OperatorCommand command) {
-    cluster.see(new Fact.Commanded("shop", command, ""));
-    cluster.see(new Fact.FunctionBegan("shop", 1, Trigger.OPERATOR));
-  }
+  @Test
+  void aShutdownNeedsTheNodesWord() {
+    cluster.commits(new ClusterEvent.NodeLeft("node-b"));
 
-  private ClusterRecord banned() {
-    return cluster.record.withConstraints(
-        List.of(new OperatorConstraint("web", "node-b", OperatorConstraint.Kind.BAN, null)));
-  }
-
-  private void commits(NodeRecord nodeB) {
-    cluster.commits(cluster.record.withNodes(Map.of("node-a", healthy, "node-b", nodeB)), 1);
+    assertEquals(
+        List.of("node-b counts as shut down, but has not announced that"), cluster.broken());
   }
 }

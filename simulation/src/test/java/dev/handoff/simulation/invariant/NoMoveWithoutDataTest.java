@@ -3,11 +3,8 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.LastBeat;
-import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +25,7 @@ class NoMoveWithoutDataTest {
 
   @Test
   void aCallWithoutARecordIsReported() {
-    cluster.asksFor("node-b", null, Map.of());
+    cluster.asksFor("node-b", 0, Map.of());
 
     assertEquals(List.of(CALL + ", but the record could not be read"), cluster.broken());
   }
@@ -37,7 +34,7 @@ class NoMoveWithoutDataTest {
   void aCallWithoutAnyNodesBeatIsReported() {
     NodeReading throttled = new NodeReading.Unreadable("throttled");
 
-    cluster.asksFor("node-b", cluster.record, Map.of("node-a", throttled, "node-b", throttled));
+    cluster.asksFor("node-b", cluster.version, Map.of("node-a", throttled, "node-b", throttled));
 
     assertEquals(List.of(CALL + ", but no node could be read"), cluster.broken());
   }
@@ -45,7 +42,7 @@ class NoMoveWithoutDataTest {
   @Test
   void aCallForAClusterOnHoldIsReported() {
     Hold hold = new Hold.AllSilent();
-    cluster.record = cluster.record.held(hold);
+    cluster.commits(new ClusterEvent.Held(null, hold));
 
     cluster.asksFor("node-b");
 
@@ -75,11 +72,6 @@ class NoMoveWithoutDataTest {
 
   private void silent(String node) {
     cluster.truth.node(node).arrived("boot", 1, false, 0);
-    cluster.with(
-        node,
-        NodeRecord.UNSEEN
-            .present(Presence.PRESENT)
-            .withLastBeat(new LastBeat("boot", 1, Instant.EPOCH)));
-    cluster.truth.committed(cluster.record, 0);
+    cluster.commits();
   }
 }

@@ -2,15 +2,8 @@ package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.simulation.chaos.ScenarioGenerator;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,12 +11,11 @@ import org.junit.jupiter.api.Test;
 /** A group restarts on a node that supposedly has rebooted since boot-1. */
 class NoMoveWithoutReasonTest {
 
-  private final ClusterSpec spec = ScenarioGenerator.draw(1).specs().getFirst();
-  private final String group = spec.groups().getFirst().name();
-  private final String node = spec.nodes().getFirst().name();
-  private final GroundTruth truth = new GroundTruth(spec);
+  private final CheckedCluster cluster = new CheckedCluster(new NoMoveWithoutReason());
+  private final String node = "node-a";
+  private final GroundTruth truth = cluster.truth;
   private final ClusterEvent begun =
-      new ClusterEvent.HandoverBegun(group, null, node, 2, new Cause.NodeRebooted(node));
+      new ClusterEvent.HandoverBegun("web", null, node, 2, new Cause.NodeRebooted(node));
 
   @Test
   void aMachineThatHasRebootedIsAReason() {
@@ -74,17 +66,10 @@ class NoMoveWithoutReasonTest {
   }
 
   private List<String> broken(String bootNow) {
-    Assignment owned =
-        new Assignment(1, node, "boot-1", new Phase.Settled(), null, List.of(), null);
-    ClusterRecord before =
-        new ClusterRecord(
-            spec, Map.of(), Map.of(group, owned), List.of(), false, null, null, 1, List.of());
-    Assignment recreated = new Assignment(2, node, bootNow, owned.phase(), null, List.of(), null);
-    ClusterRecord after =
-        before.withGroups(Map.of(group, recreated)).withEvent(Instant.EPOCH, begun);
-    List<String> broken = new ArrayList<>();
-    new NoMoveWithoutReason()
-        .observe(new Fact.Committed(spec.cluster(), 2, before, after, 7), truth, new Noted(broken));
-    return broken;
+    cluster.readings = Map.of(node, CheckedCluster.heardIn("boot-1", node));
+    cluster.settles(node);
+    cluster.readings = Map.of(node, CheckedCluster.heardIn(bootNow, node));
+    cluster.commits(begun);
+    return cluster.broken();
   }
 }

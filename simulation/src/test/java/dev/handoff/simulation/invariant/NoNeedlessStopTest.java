@@ -2,14 +2,14 @@ package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Role;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NoNeedlessStopTest {
-  private CheckedCluster cluster = new CheckedCluster(new NoNeedlessStop(), "");
+  private CheckedCluster cluster = CheckedCluster.serving(new NoNeedlessStop(), "");
 
   @Test
   void aStopOnTheOwnerIsReported() {
@@ -23,7 +23,7 @@ class NoNeedlessStopTest {
 
   @Test
   void aStopBeforeAnOwnerIsChosenIsReported() {
-    cluster.record = cluster.record.withGroups(Map.of("web", Assignment.NONE));
+    cluster = new CheckedCluster(new NoNeedlessStop(), "");
 
     assertEquals(1, violationsOfAStopOn("node-b"));
   }
@@ -41,10 +41,21 @@ class NoNeedlessStopTest {
         new CheckedCluster(
             new NoNeedlessStop(),
             "constraints: [{type: location, group: web, node: node-b, score: -INFINITY}]");
-    Assignment stopped = Assignment.NONE.handedTo(null, null, new Phase.Stopped(List.of()));
-    cluster.record = cluster.record.withGroups(Map.of("web", stopped));
+    cluster.commits(new ClusterEvent.GroupStopped("web", 1, new Cause.NoEligibleNode(), List.of()));
 
     assertEquals(0, violationsOfAStopOn("node-b"));
+    assertEquals(1, violationsOfAStopOn("node-a"));
+  }
+
+  @Test
+  void theOldOwnerOfAPlannedMoveMayStopOnlyOnItsOrder() {
+    cluster.orders("node-a", Role.ACTIVE, 2);
+    cluster.commits(
+        new ClusterEvent.HandoverBegun(
+            "web", "node-a", "node-b", 3, new Cause.BetterNode("node-b")));
+    assertEquals(1, violationsOfAStopOn("node-a"));
+
+    cluster.orders("node-a", Role.STANDBY, 3);
     assertEquals(1, violationsOfAStopOn("node-a"));
   }
 

@@ -2,38 +2,45 @@ package dev.handoff.simulation.invariant;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Order;
+import dev.handoff.events.Role;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Node-a owns the group under epoch 2, and another record is committed. */
+/** Node-a is ordered to run the group under epoch 2, and more orders are stored. */
 class OneOwnerPerEpochTest {
-
   private final CheckedCluster cluster = new CheckedCluster(new OneOwnerPerEpoch());
 
   OneOwnerPerEpochTest() {
+    cluster.orders("node-a", Role.ACTIVE, 2);
     cluster.commits();
   }
 
   @Test
   void anotherOwnerUnderTheNextEpochIsAccepted() {
-    commits(3, "node-b", "boot", 1);
+    cluster.orders("node-b", Role.ACTIVE, 3);
 
     assertEquals(List.of(), cluster.broken());
   }
 
   @Test
   void anEpochThatGoesBackIsReported() {
-    commits(1, "node-a", "boot", 1);
+    cluster.orders("node-b", Role.STANDBY, 1);
 
     assertEquals(List.of("web went from epoch 2 back to 1"), cluster.broken());
   }
 
   @Test
+  void ordersOfAnEarlierCommitMayBeStoredLate() {
+    cluster.orders("node-b", "boot", 1, new Order("web", 1, Role.STANDBY, Map.of()));
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
   void anotherOwnerUnderTheSameEpochIsReported() {
-    commits(2, "node-b", "boot", 1);
+    cluster.orders("node-b", Role.ACTIVE, 2);
 
     assertEquals(
         List.of("web has two owners of epoch 2: node-a (boot) and node-b (boot)"),
@@ -42,7 +49,8 @@ class OneOwnerPerEpochTest {
 
   @Test
   void anotherBootOfTheOwnerUnderTheSameEpochIsReported() {
-    commits(2, "node-a", "next boot", 1);
+    cluster.orders(
+        "node-a", "next boot", cluster.version, new Order("web", 2, Role.ACTIVE, Map.of()));
 
     assertEquals(
         List.of("web has two owners of epoch 2: node-a (boot) and node-a (next boot)"),
@@ -51,14 +59,9 @@ class OneOwnerPerEpochTest {
 
   @Test
   void aRestoredBackupBeginsANewCount() {
-    commits(1, "node-b", "boot", 0);
+    cluster.see(new Fact.Restored("shop", 1, null));
+    cluster.orders("node-b", Role.ACTIVE, 1);
 
     assertEquals(List.of(), cluster.broken());
-  }
-
-  private void commits(long epoch, String owner, String boot, long function) {
-    Assignment next =
-        new Assignment(epoch, owner, boot, new Phase.Settled(), null, List.of(), null);
-    cluster.commits(cluster.record.withGroups(Map.of("web", next)), function);
   }
 }

@@ -7,6 +7,7 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class OrderObeyedTest {
         constraints: [{type: order, first: db, then: web}]
         """;
     var read = assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec.yaml", yaml));
-    cluster.commits(cluster.record.withSpec(read.spec()), 1);
+    cluster.grants(new OperatorCommand.Apply(read.spec()));
     cluster.truth.node("node-a").impaired(false, 0);
     cluster.nowNanos = Duration.ofHours(1).toNanos();
     for (String group : List.of("db", "web")) {

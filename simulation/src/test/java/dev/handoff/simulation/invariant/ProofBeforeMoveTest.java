@@ -3,15 +3,12 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.LastBeat;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent.HandoverBegun;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Address;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,26 +16,22 @@ import org.junit.jupiter.api.Test;
 class ProofBeforeMoveTest {
   private static final Cause BETTER = new Cause.BetterNode("node-b");
 
-  private final CheckedCluster cluster = new CheckedCluster(new ProofBeforeMove());
+  private final CheckedCluster cluster = CheckedCluster.serving(new ProofBeforeMove(), "");
 
   @BeforeEach
   void boot() {
     NodeGroundTruth owner = cluster.truth.node("node-a");
     owner.impaired(false, 0);
     owner.beaconRuns(true, 0);
-    owner.runs(
-        NodeGroundTruth.instance(cluster.record.spec().groups().getFirst().services().getFirst()),
-        true);
-    pass(Duration.ofMinutes(10));
+    owner.runs("httpd", true);
+    cluster.pass(Duration.ofMinutes(10));
     cluster.truth.node("node-b").booted("boot");
     cluster.see(new Fact.MachineLogged("shop", "node-b", "boots"));
-    var beat = new LastBeat("boot", 1, Instant.EPOCH);
-    cluster.with("node-b", cluster.record.node("node-b").withLastBeat(beat));
   }
 
   @Test
   void aMoveWithinTheDelayIsReported() {
-    pass(Duration.ofSeconds(59));
+    cluster.pass(Duration.ofSeconds(59));
 
     begin(BETTER);
 
@@ -47,7 +40,7 @@ class ProofBeforeMoveTest {
 
   @Test
   void aMoveAfterTheDelayIsAccepted() {
-    pass(Duration.ofSeconds(60));
+    cluster.pass(Duration.ofSeconds(60));
 
     begin(BETTER);
 
@@ -64,7 +57,8 @@ class ProofBeforeMoveTest {
   @Test
   void aMoveSoonAfterAFailedStartIsReported() {
     begin(new Cause.StartFailed("node-b"));
-    pass(Duration.ofMinutes(10));
+    cluster.settles("node-a");
+    cluster.pass(Duration.ofMinutes(10));
 
     begin(BETTER);
 
@@ -73,23 +67,24 @@ class ProofBeforeMoveTest {
 
   @Test
   void aStopBeforeTheAddressHasMovedIsReported() {
-    pass(Duration.ofMinutes(2));
-    var handover = new Phase.Handover("node-a", BETTER, Instant.EPOCH, Duration.ZERO);
-    Assignment stopping =
-        cluster
-            .record
-            .group("web")
-            .handedTo("node-b", "boot", new Phase.Releasing(handover, Instant.EPOCH));
+    cluster.pass(Duration.ofMinutes(2));
+    begin(BETTER);
 
-    cluster.commits(
-        cluster.record.withGroups(Map.of("web", stopping)).withEvent(Instant.EPOCH, begun(BETTER)),
-        1);
+    cluster.orders("node-a", Role.STANDBY, 3);
 
     assertReported("its owner is told to stop before the addresses have moved");
   }
 
-  private void pass(Duration time) {
-    cluster.nowNanos += time.toNanos();
+  @Test
+  void aStopAfterTheAddressHasReallyMovedIsAccepted() {
+    cluster.pass(Duration.ofMinutes(2));
+    begin(BETTER);
+    Address address = cluster.truth.spec().addresses().findFirst().orElseThrow();
+    cluster.see(new Fact.Led("shop", address.displayName(), "eni-0bbbbbbbbbbbbbbbb"));
+
+    cluster.orders("node-a", Role.STANDBY, 3);
+
+    assertEquals(List.of(), cluster.broken());
   }
 
   private void begin(Cause cause) {

@@ -130,7 +130,7 @@ class ServedDuringFaultsTest {
     waits(600, "node-b");
     assertEquals(List.of(), cluster.broken());
 
-    cluster.commits(new ClusterEvent.OperatorActed(new OperatorCommand.Cleanup("web", null)));
+    cluster.grants(new OperatorCommand.Cleanup("web", null));
     waits(600, "node-b");
 
     assertFalse(cluster.broken().isEmpty());
@@ -139,12 +139,12 @@ class ServedDuringFaultsTest {
   @Test
   void aRestoreExcusesUntilTheSpecIsApplied() {
     receive("critical");
-    cluster.commits(cluster.record, 0);
+    cluster.see(new Fact.Restored("shop", cluster.version, null));
     waits(600, "node-b");
     assertEquals(List.of(), cluster.broken());
 
-    var apply = new OperatorCommand.Apply(cluster.record.spec());
-    cluster.see(new Fact.Granted("shop", apply, cluster.nowNanos));
+    var apply = new OperatorCommand.Apply(cluster.truth.spec());
+    cluster.see(new Fact.Granted("shop", 1, apply, cluster.nowNanos));
     waits(600, "node-b");
 
     assertFalse(cluster.broken().isEmpty());

@@ -1,0 +1,95 @@
+package dev.handoff.simulation.invariant;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** What the checkers take for the operators' will, after their commands. Node-a serves. */
+class IntentTest {
+  private static final OperatorCommand BAN = new OperatorCommand.Ban("web", "node-b", null);
+
+  private final CheckedCluster cluster = CheckedCluster.serving(new NoDecisionLoop(), "");
+
+  @Test
+  void aCommandThatIsNotCommittedHasNoEffect() {
+    cluster.given(BAN);
+
+    assertFalse(intent().mayBar("web", "node-b"));
+  }
+
+  @Test
+  void anEntryWithoutItsCommandHasNoEffect() {
+    cluster.commits(new ClusterEvent.OperatorActed(BAN));
+
+    assertFalse(intent().mayBar("web", "node-b"));
+  }
+
+  @Test
+  void aBanWithoutANodeMeetsTheOwner() {
+    cluster.grants(new OperatorCommand.Ban("httpd", null, null));
+
+    assertTrue(demandsBanFrom("node-a"));
+    assertFalse(intent().mayBar("web", "node-b"));
+  }
+
+  @Test
+  void duringAHandoverSuchABanMayMeetEitherNode() {
+    cluster.commits(
+        new ClusterEvent.HandoverBegun(
+            "web", "node-a", "node-b", 3, new Cause.BetterNode("node-b")));
+
+    cluster.grants(new OperatorCommand.Ban("web", null, null));
+
+    for (String node : List.of("node-a", "node-b")) {
+      assertTrue(intent().mayBar("web", node));
+      assertFalse(demandsBanFrom(node));
+    }
+  }
+
+  @Test
+  void aMoveToANodeLiftsItsBan() {
+    cluster.grants(BAN);
+
+    cluster.grants(new OperatorCommand.Move("web", "node-b", null));
+
+    assertFalse(intent().mayBar("web", "node-b"));
+  }
+
+  @Test
+  void aWrongClockMayEndABanTenMinutesEarly() {
+    cluster.grants(BAN);
+    cluster.pass(Duration.ofMinutes(51));
+    assertTrue(demandsBanFrom("node-b"));
+
+    cluster.truth.clocksWrong(cluster.nowNanos);
+
+    assertFalse(demandsBanFrom("node-b"));
+    assertTrue(intent().mayBar("web", "node-b"));
+  }
+
+  @Test
+  void aRestoreBringsBackTheCommandsOfItsTime() {
+    cluster.grants(BAN);
+    long backup = cluster.version;
+    cluster.grants(new OperatorCommand.Clear("web", null));
+
+    cluster.see(new Fact.Restored("shop", backup, null));
+
+    assertTrue(demandsBanFrom("node-b"));
+  }
+
+  private boolean demandsBanFrom(String node) {
+    return intent().demandsBan("web", node, cluster.truth, cluster.nowNanos);
+  }
+
+  private Intent intent() {
+    return Objects.requireNonNull(cluster.truth.intent());
+  }
+}
