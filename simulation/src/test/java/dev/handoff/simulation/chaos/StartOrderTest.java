@@ -4,19 +4,40 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Mandatory and symmetrical orders, which are the default. */
 class StartOrderTest extends OrderedCluster {
+
+  private static final List<String> RESTART_AFTER_FS =
+      List.of("stop httpd a", "stop db a", "start db a", "start httpd a");
+
+  /** The owners of fs that a commit has ordered to stand by. They may read that at any moment. */
+  private final Set<String> ownersOnStandby = new HashSet<>();
+
+  @Override
+  void observe(Fact fact) {
+    super.observe(fact);
+    if (fact instanceof Fact.Committed) {
+      Assignment fs = record().group("fs");
+      if (fs.owner() != null && !fs.phase().ordersStart()) {
+        ownersOnStandby.add(fs.owner());
+      }
+    }
+  }
+
   @Test
   void groupStartsOnlyWhenTheOneBeforeItRuns() {
     start(spec(true, true, false));
@@ -33,6 +54,37 @@ class StartOrderTest extends OrderedCluster {
         List.of(
             "stop httpd a", "stop db a", "stop fs a", "start fs b", "start db a", "start httpd a"),
         actionsAfter(() -> operate(new OperatorCommand.Move("fs", "b", null))));
+  }
+
+  @Test
+  void firstGroupRunsOnIfItsMoveIsUndoneBeforeItHasStopped() {
+    start(spec(true, true, false));
+    ownersOnStandby.clear();
+    operate(new OperatorCommand.Move("fs", "b", null));
+
+    assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(new OperatorCommand.Standby("b"))));
+    assertEquals(Set.of("b"), ownersOnStandby);
+  }
+
+  @Test
+  void laterGroupsWhoseMoveIsUndoneStillStopInOrder() {
+    start(spec(true, true, true));
+    operate(new OperatorCommand.Move("fs", "b", null));
+
+    assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(new OperatorCommand.Standby("b"))));
+  }
+
+  @Test
+  void firstGroupRunsOnIfItsNodeWasRebootedInMaintenance() {
+    start(spec(true, true, false).replace("group: fs, node: a", "group: fs, node: b"));
+    maintenance(true);
+    fault("b", FaultKind.NODE_REBOOT);
+    begin("b", FaultKind.FOREIGN_START, 2);
+    pass(Duration.ofMinutes(1));
+    ownersOnStandby.clear();
+
+    assertEquals(RESTART_AFTER_FS, actionsAfter(() -> maintenance(false)));
+    assertEquals(Set.of(), ownersOnStandby);
   }
 
   @Test

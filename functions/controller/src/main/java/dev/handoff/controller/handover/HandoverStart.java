@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -123,11 +124,19 @@ final class HandoverStart {
    *
    * @param ahead the move that has just brought the addresses there; null: they have yet to move
    */
-  static Step begin(HandoverContext c, Assignment now, Cause cause, @Nullable Handover ahead) {
+  static Step begin(HandoverContext c, Assignment now, Cause reason, @Nullable Handover ahead) {
     String to = c.placement().node();
     if (to != null && !c.verdict(to).canTakeGroups()) {
       return c.waitFor(to, now);
     }
+    boolean runsThere = to != null && isOnlyHolder(now, to) && runsAlready(c, to);
+    String first = c.placement().awaits();
+    // A chain of groups returns to the node that it was to leave. This one has to wait for the one
+    // before it, so it stops after all. As a restart, it does so after the groups that need it.
+    Cause cause =
+        runsThere && first != null && !(reason instanceof Cause.Follows)
+            ? new Cause.Follows(first)
+            : reason;
     String former =
         switch (now.phase()) {
           case Phase.Releasing(Handover earlier, _)
@@ -168,23 +177,31 @@ final class HandoverStart {
             : List.of(
                 new ClusterEvent.HandoverBegun(
                     c.group().name(), handover.from(), to, next.epoch(), cause));
+    // More of a partially active group may run; or the owner was rebooted in maintenance, and its
+    // services were started by hand; or the group returns to a node that has not begun to stop it.
+    // A standby order would stop what runs, even before the groups that need it.
+    boolean keepsOrder =
+        to != null
+            && isOnlyHolder(now, to)
+            && now.ordersStart(to, Objects.requireNonNull(next.ownerBoot()));
+    if ((runsThere || keepsOrder) && first == null && !(cause instanceof Cause.Follows)) {
+      return new Step.Advance(next.in(new Phase.Moving(handover, null, true)), begun);
+    }
     if (Sequencing.concernsOthers(c.cluster(), c.group().name(), handover)) {
       return new Step.Advance(next, begun);
     }
-    // More of a partially active group may run, or the owner was rebooted in maintenance and its
-    // services were started by hand. A standby order would stop what runs.
-    boolean runsOn =
-        switch (cause) {
-          case Cause.NodeEligible _ ->
-              to != null && now.ordersStart(to, Objects.requireNonNull(next.ownerBoot()));
-          case Cause.NodeRebooted(String node) ->
-              node.equals(to) && c.report(to).filter(ReportedState::runsGroup).isPresent();
-          default -> false;
-        };
-    if (runsOn && c.placement().awaits() == null && next.otherHolders().isEmpty()) {
-      return new Step.Advance(next.in(new Phase.Moving(handover, null, true)), begun);
-    }
     return Handovers.release(c, Holders.withoutClear(c, next), handover).after(begun);
+  }
+
+  private static boolean isOnlyHolder(Assignment now, String node) {
+    return !now.isNew() && now.holders().keySet().equals(Set.of(node));
+  }
+
+  private static boolean runsAlready(HandoverContext c, String node) {
+    return c.report(node)
+        .filter(ReportedState::runsGroup)
+        .filter(r -> r.progress() != Progress.STOPPING && r.progress() != Progress.STOP_FAILED)
+        .isPresent();
   }
 
   /** An owner's plan may still omit a new service. A former owner must probe it like any node. */

@@ -193,8 +193,12 @@ public final class Sequencing {
 
   private static boolean isInterrupted(Edge edge, ClusterRecord record) {
     return edge.needsTheOwner()
-        && record.group(edge.first().name()).phase() instanceof Phase.Releasing releasing
-        && interrupts(releasing.handover());
+        && switch (record.group(edge.first().name()).phase()) {
+          case Phase.Releasing releasing -> interrupts(releasing.handover());
+          // An owner that runs the group again after its reboot skips Releasing.
+          case Phase.Moving moving -> moving.handover().cause() instanceof Cause.NodeRebooted;
+          default -> false;
+        };
   }
 
   /** A group that only starts, or gains resources where it is, stops nothing. */
