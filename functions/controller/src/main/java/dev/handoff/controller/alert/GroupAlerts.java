@@ -101,7 +101,7 @@ final class GroupAlerts {
           "This was a drill. Nothing has failed.";
       case Cause.Drift _ ->
           "Handoff has moved the address back. Find out what took it, such as a change in the cloud console or a 'terraform apply'.";
-      case Cause.CalledOff _ -> "The planned move did not take place.";
+      case Cause.CalledOff _ -> "The move did not take place.";
       case Cause cause when cause.isUnplanned() ->
           "The recovery has finished. Its cause may still need a fix.";
       default -> "";

@@ -7,7 +7,6 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Constraint;
 import java.time.Duration;
@@ -17,10 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * In a planned move the step that may fail comes before the step that hurts. The addresses move
- * under the old epoch, while the old owner keeps its start order and serves. The handover proper
- * begins once the cloud shows them at the next owner, and keeps the rule of {@link Holders} like
- * any other. Until then the move can be called off, and no client has noticed it.
+ * While the owner serves, the step that may fail comes before the step that hurts. The addresses
+ * move under the old epoch, while the old owner keeps its start order and serves. The handover
+ * proper begins once the cloud shows them at the next owner, and keeps the rule of {@link Holders}
+ * like any other. Until then the move can be called off, and no client has noticed it.
  */
 final class AddressesFirst {
 
@@ -49,8 +48,7 @@ final class AddressesFirst {
 
   /** A group without an exclusive service has nothing to stop, so its owner changes at once. */
   private static boolean gainsByIt(HandoverContext c, Assignment now) {
-    return !c.placement().cause().isUnplanned()
-        && !c.cluster().options().contains(ClusterOption.STOP_FIRST)
+    return !c.cluster().options().contains(ClusterOption.STOP_FIRST)
         && !c.group().controlledServices().isEmpty()
         && !now.addresses(c.group()).isEmpty()
         && c.placement().inactive().isEmpty()
@@ -76,9 +74,14 @@ final class AddressesFirst {
         .anyMatch(name -> c.group().name().equals(name) || c.group().resource(name).isPresent());
   }
 
+  /**
+   * The cause of the move does not matter. A service may be at its threshold and up again. If it
+   * were stopped first and the cloud were down, clients would wait for as long as that lasts.
+   */
   private static boolean ownerServes(HandoverContext c, Assignment now) {
     boolean hasAddresses =
         now.phase() instanceof Phase.Settled
+            || now.phase() instanceof Phase.Starting
             || now.isMovingAhead()
             || (now.phase() instanceof Phase.Moving moving
                 && moving.handover().cause() instanceof Cause.CalledOff);
@@ -87,7 +90,7 @@ final class AddressesFirst {
         && isInSameBoot(c, now)
         && c.verdict(now.owner()) instanceof LivenessVerdict.Alive owner
         && owner.heardBy() == null
-        && c.report(now.owner()).filter(r -> r.progress() == Progress.ACTIVE).isPresent();
+        && c.report(now.owner()).filter(Holders.ReportedState::serves).isPresent();
   }
 
   private static boolean isInSameBoot(HandoverContext c, Assignment now) {

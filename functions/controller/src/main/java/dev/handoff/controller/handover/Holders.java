@@ -354,6 +354,13 @@ public final class Holders {
           || reports(group.controlledServices()).anyMatch(this::isUp);
     }
 
+    /** Whether all of the group runs. Just after maintenance, the beat still says "unmanaged". */
+    boolean serves() {
+      return progress() == Progress.ACTIVE
+          || (progress() == Progress.UNMANAGED
+              && reports(group.services()).allMatch(s -> s.state() == State.RUNNING));
+    }
+
     /** Whether the node has stopped all that it can stop. It cannot stop an unmanaged service. */
     boolean hasStopped() {
       boolean onlyUnmanaged =

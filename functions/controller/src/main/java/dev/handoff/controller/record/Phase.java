@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *           Stopped or Waiting      an address is found elsewhere
  * </pre>
  *
- * <p>A planned move begins in Moving under the old epoch, while the old owner serves. Its new epoch
- * begins when the addresses have arrived.
+ * <p>A move from an owner that serves begins in Moving under the old epoch. Its new epoch begins
+ * when the addresses have arrived.
  */
 public sealed interface Phase {
 
