@@ -61,7 +61,7 @@ class NeverPassedTest {
     cluster.advance(2);
     applyAs("bob", cluster, proxies(8008).preferring("node-a", 5).spec());
 
-    neverPasses(cluster.node("node-a"));
+    cluster.actors.values().forEach(NeverPassedTest::neverPasses);
     cluster.advance(1);
 
     assertTrue(mail(cluster).contains("alice applied a spec at 2026-01-01 12:00:"), mail(cluster));
@@ -74,7 +74,7 @@ class NeverPassedTest {
     applyAs("alice", cluster, cluster.spec);
     cluster.clock.advance(Duration.ofDays(1));
 
-    neverPasses(cluster.node("node-a"));
+    cluster.actors.values().forEach(NeverPassedTest::neverPasses);
     cluster.advance(6);
 
     assertTrue(
@@ -140,8 +140,22 @@ class NeverPassedTest {
   }
 
   @Test
-  void anOwnerKeepsItsGroupAlthoughTheCheckPassesElsewhere() {
+  void anOwnerKeepsItsGroupWhileTheCheckHasNoResultElsewhere() {
     TestCluster cluster = TestCluster.serving(proxies(80).spec());
+    cluster.node("node-b").measures(Beat.PROVING, "true");
+
+    neverPasses(cluster.node("node-a"));
+    cluster.after(Duration.ofHours(1));
+
+    assertEquals("node-a", cluster.owner());
+  }
+
+  @Test
+  void anOwnerKeepsItsGroupWhileTheOtherNodeRunsTheFormerCheck() {
+    TestCluster cluster = TestCluster.serving(proxies(80).spec());
+    cluster.node("node-b").ignoresOrders(true);
+    cluster.apply(proxies(8008).spec());
+    cluster.advance(2);
 
     neverPasses(cluster.node("node-a"));
     cluster.after(Duration.ofHours(1));

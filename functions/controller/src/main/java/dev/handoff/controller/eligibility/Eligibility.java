@@ -6,6 +6,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
@@ -101,6 +102,31 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         .map(Service::name)
         .filter(service -> group.requires(service) && beat.neverPassed(service).isPresent())
         .findFirst();
+  }
+
+  /**
+   * Returns a service whose new check has only failed on this node, but passes on the other one.
+   * Then the check is not mistyped, and the service here is broken.
+   */
+  public Optional<String> failsCheckThatPassesOn(Beat other) {
+    // A node that has yet to read the check, or to run it, reports the service as running too.
+    boolean comparable =
+        PlanVersions.isCurrent(record, beat.planVersion())
+            && PlanVersions.isCurrent(record, other.planVersion())
+            && !other.attributes().containsKey(Beat.PROVING);
+    var peer = new Eligibility(record, group, other);
+    List<Service> failing =
+        group.services().stream().filter(s -> beat.neverPassed(s.name()).isPresent()).toList();
+    return comparable && failing.stream().allMatch(peer::passesItsChecks)
+        ? neverPassed()
+        : Optional.empty();
+  }
+
+  /** A delayed monitor may not have run yet, and any other {@code on-fail} asks for no move. */
+  private boolean passesItsChecks(Service service) {
+    return state(service).orElse(null) == State.RUNNING
+        && service.monitors().stream()
+            .allMatch(m -> m.delay().isZero() && m.onFail() == OnFail.RESTART);
   }
 
   /** Whether a location of minus infinity names the node. It need not have the services then. */

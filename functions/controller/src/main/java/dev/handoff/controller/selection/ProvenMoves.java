@@ -47,9 +47,30 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
       if (hasNeverPassed(group, best.node(group)) && !serves(group)) {
         Placed other = banning(best, bans(group, node -> hasNeverPassed(group, node)));
         best = isNoLastResort(best, other, group) ? other : best;
+      } else if (owner(group).equals(best.node(group))) {
+        best = leavingFailedCheck(best, group);
       }
     }
     return best;
+  }
+
+  /**
+   * The owner's proxy is broken when a spec adds its monitor. The failures never count there, so it
+   * would keep the group for ever, although the same check passes on the standby.
+   */
+  private Placed leavingFailedCheck(Placed placed, GroupSpec group) {
+    Eligibility owner =
+        beat(owner(group)).map(beat -> new Eligibility(record, group, beat)).orElse(null);
+    if (owner == null || owner.neverPassed().isEmpty() || !serves(group)) {
+      return placed;
+    }
+    Predicate<String> isNoBetter =
+        node ->
+            beat(node).flatMap(owner::failsCheckThatPassesOn).isEmpty()
+                || missing(group, node).isPresent();
+    var own = new OperatorConstraint(group.name(), owner(group), Kind.BAN, null);
+    Placed other = banning(placed, Stream.concat(Stream.of(own), bans(group, isNoBetter)));
+    return isNoLastResort(placed, other, group) ? other : placed;
   }
 
   /** The check may be mistyped. Then its node is far better than one that has really failed. */
@@ -61,7 +82,7 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
             .isPresent();
   }
 
-  /** The owner does not count, because such a check moves nothing. */
+  /** The owner does not count, because such a check alone moves nothing. */
   private boolean hasNeverPassed(GroupSpec group, @Nullable String node) {
     return !owner(group).equals(node)
         && beat(node).flatMap(b -> new Eligibility(record, group, b).neverPassed()).isPresent();

@@ -32,6 +32,13 @@ public final class TargetSelection {
     Placed wanted = Placed.of(asked, verdicts, now);
     Placed proven = new ProvenMoves(asked, verdicts, now).restrict(wanted);
     ClusterRecord record = proven.inForce();
+    // The bans by which ProvenMoves steers placement are no operator's, so they explain no move.
+    ClusterRecord given =
+        record.withConstraints(
+            record.constraints().stream()
+                .filter(
+                    c -> c.kind() != OperatorConstraint.Kind.BAN || asked.constraints().contains(c))
+                .toList());
     Map<String, PlacementDecision> choices = new TreeMap<>();
     for (GroupSpec group : record.spec().groups()) {
       UnitPlacement placed = proven.unit(group);
@@ -46,7 +53,7 @@ public final class TargetSelection {
       choices.put(
           group.name(),
           new PlacementDecision(
-              best, inactive(placed), cause(record, verdicts, group, best), reasons));
+              best, inactive(placed), cause(given, verdicts, group, best), reasons));
     }
     return choices;
   }
