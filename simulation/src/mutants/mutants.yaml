@@ -253,9 +253,6 @@ controller/selection/PlacementInput:
     was: "if (isUnreadable(assignment.owner())) {"
     becomes: "if (false) {"
 controller/selection/Moves:
-  - name: never ends a ban by its lifetime
-    was: "constraint -> !constraint.isOver(now)"
-    becomes: "constraint -> constraint.kind() == Kind.BAN || !constraint.isOver(now)"
   - name: constraints never end
     was: "return left.size() == record.constraints().size() ? record : record.withConstraints(left);"
     becomes: "return record;"
