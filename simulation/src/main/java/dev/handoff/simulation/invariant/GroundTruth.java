@@ -202,6 +202,8 @@ public final class GroundTruth {
     }
     if (before == null || !before.spec().equals(after.spec())) {
       specChanged(after.spec(), nowNanos);
+      // A node that is removed and added again is a new one to the controller.
+      seen.keySet().removeIf(node -> after.spec().node(node).isEmpty());
       replannedNanos = first ? replannedNanos : nowNanos;
     }
     if (before != null) {
