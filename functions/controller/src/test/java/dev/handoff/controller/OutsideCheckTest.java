@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.evaluation.Trigger;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.Serving;
@@ -12,12 +14,14 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.OutsideCheck.OnFail;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -177,5 +181,25 @@ class OutsideCheckTest {
         cluster.events(ClusterEvent.WarningRaised.class).stream()
             .filter(e -> e.warning().kind() == Kind.NOT_REACHED)
             .toList());
+  }
+
+  @Test
+  void aFailingCheckBringsBackAnAddressThatSomethingElseHasMoved() {
+    Address shared = new Address.PrivateIp("vip", "10.0.0.9", null);
+    ClusterSpec spec =
+        Specs.twoNodes().resources(shared, Specs.service("httpd", Service.Runs.ACTIVE)).spec();
+    OutsideCheck check = check(443, OnFail.MOVE);
+    TestCluster cluster = TestCluster.serving(spec.with(group -> group.checkedBy(check)));
+    String attribute = OutsideReport.attribute("web", null);
+    cluster.node("node-b").measures(attribute, new OutsideReport(1, check.id(), 0, "").value());
+    cluster.schedule();
+    cluster.addresses.assign(shared, "node-b");
+
+    cluster.node("node-b").measures(attribute, new OutsideReport(1, check.id(), 1, "").value());
+    cluster.advance(1);
+    cluster.evaluate(Trigger.BEAT);
+
+    assertEquals(new FaultyAddresses.Call("vip", "node-a"), cluster.addresses.calls().getLast());
+    assertEquals(1, cluster.events(ClusterEvent.DriftFound.class).size());
   }
 }

@@ -16,6 +16,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.warning.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -67,7 +68,7 @@ final class CloudCalls {
    *
    * @return whether this call has located all addresses
    */
-  boolean locate(ClusterRecord record) {
+  boolean locate(ClusterRecord record, Map<String, NodeReading> readings) {
     List<Address> wanted = new ArrayList<>();
     boolean all = trigger == Trigger.SCHEDULE && !locatedAll;
     boolean anyMoving = false;
@@ -79,7 +80,10 @@ final class CloudCalls {
       boolean throttled =
           own ? Moved.areThrottled(assignment.addresses(group), results) : assignment.isThrottled();
       boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
-      boolean others = assignment.owner() != null && (moving ? places.isEmpty() : all);
+      // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
+      // for the failing outside check, and clients would wait for the schedule.
+      boolean due = all || (!locatedAll && Reachability.isInDoubt(record, group, readings));
+      boolean others = assignment.owner() != null && (moving ? places.isEmpty() : due);
       if (own ? moving : others) {
         wanted.addAll(assignment.addresses(group));
         anyMoving |= moving;

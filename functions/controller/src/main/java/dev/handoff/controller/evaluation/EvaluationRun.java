@@ -130,7 +130,7 @@ public final class EvaluationRun {
     if (behind && !isNewest(found.version())) {
       return afterConflict(); // Another evaluation has committed since this one read the record.
     }
-    boolean locatedAll = cloud.locate(record);
+    boolean locatedAll = cloud.locate(record, readings);
     Decision decision =
         decide(behind ? heldAsBehind(record) : record.withPublicIps(cloud.publicIps()), readings);
     ClusterRecord next = decision.next().delivered(relay.delivered());

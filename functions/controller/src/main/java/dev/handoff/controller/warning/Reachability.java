@@ -1,6 +1,7 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -8,6 +9,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Standing;
+import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Warning;
@@ -46,6 +48,23 @@ public record Reachability(
   public static boolean hasPassed(ClusterRecord record, GroupSpec group, String node) {
     OutsideCheck check = group.outside();
     return check != null && check.id().equals(record.node(node).standing(group.name()).reachedBy());
+  }
+
+  /**
+   * Whether a node reports that a group's shared address no longer answers, and nobody has been
+   * told yet. Something else may have moved that address.
+   */
+  public static boolean isInDoubt(
+      ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
+    String owner = record.group(group.name()).owner();
+    return owner != null
+        && group.sharedAddress().isPresent()
+        && hasPassed(record, group, owner)
+        && ActiveWarning.raised(record, Warning.Kind.NOT_REACHED, group.name()).isEmpty()
+        && readings.values().stream()
+            .anyMatch(reading ->
+                reading instanceof NodeReading.Heard(Beat beat, _)
+                    && OutsideReport.in(beat, group, owner).filter(r -> !r.passes()).isPresent());
   }
 
   private ClusterRecord updated() {
