@@ -165,6 +165,12 @@ final class Announced {
       case ClusterEvent.OwnerChanged done -> {
         rest(done.group(), Stage.SERVED, done.to(), view);
         refusals.remove(new Attempt(done.group(), done.to()));
+        // A first start leaves routes at their gateways. Only its list of addresses says so.
+        if (spec.group(done.group()).stream()
+            .flatMap(group -> group.fallbackRoutes().stream())
+            .anyMatch(route -> !done.addresses().contains(route.displayName()))) {
+          fallenBack.add(done.group());
+        }
       }
       case ClusterEvent.GroupPartiallyActive part ->
           rest(part.group(), Stage.PARTLY_SERVED, part.node(), view);
