@@ -116,6 +116,11 @@ final class Blame {
     }
   }
 
+  /** Notes that the machine which answered last is shutting down. */
+  void serverLeaves() {
+    leaving = true;
+  }
+
   /** Whether Handoff has fenced or rebooted this machine, and it is not back yet. */
   boolean hasSwitchedOff(Machine machine) {
     return switchedOff.containsKey(machine.name());

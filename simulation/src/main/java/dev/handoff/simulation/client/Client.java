@@ -92,6 +92,8 @@ public final class Client {
     blame.observe(fact);
     if (fact instanceof Fact.Led) {
       place = null;
+    } else if (fact instanceof Fact.StopBegun && server != null && server.health().isLeaving()) {
+      blame.serverLeaves(); // A quick shutdown begins and ends between two requests.
     } else if (fact instanceof Fact.Stored) {
       Intent intent = truth.intent();
       boolean inForce = intent != null && intent.spec().declared().equals(spec.declared());
