@@ -130,6 +130,19 @@ class RestoreTest {
   void aSpecWithoutTheOwnerIsRefusedAfterARestore() {
     restore(backup);
 
+    assertSpecWithoutNodeBIsRefused();
+  }
+
+  @Test
+  void aSpecWithoutTheOwnerIsRefusedAfterARestoreInMaintenance() {
+    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.advance(2);
+    restore(backup);
+
+    assertSpecWithoutNodeBIsRefused();
+  }
+
+  private void assertSpecWithoutNodeBIsRefused() {
     Reply reply =
         cluster.apply(
             cluster
@@ -137,7 +150,7 @@ class RestoreTest {
                 .withConstraints(List.of())
                 .with(cluster.spec.nodes().subList(0, 1), cluster.spec.groups()));
 
-    assertTrue(assertInstanceOf(Reply.Refused.class, reply).why().startsWith("node-b is ordered"));
+    assertTrue(assertInstanceOf(Reply.Refused.class, reply).why().startsWith("node-b may run"));
   }
 
   @Test

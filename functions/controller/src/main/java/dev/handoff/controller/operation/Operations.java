@@ -133,16 +133,16 @@ public final class Operations {
 
   /** The new record takes nothing from the former but the alerts that are still to be sent. */
   private OperationResult replace(ClusterSpec spec) {
-    // The spec is as old as the backup. Nobody would revoke the start order of a node that it
-    // omits.
+    // The spec is as old as the backup. Nobody would stop a node that it omits, whether that node
+    // has a start order, or runs on in maintenance.
     for (Map.Entry<String, NodeReading> node : request.readings().entrySet()) {
       Orders orders = node.getValue().orders();
       if (record.isBehind()
           && spec.node(node.getKey()).isEmpty()
           && orders != null
-          && orders.orders().stream().anyMatch(order -> order.role() == Role.ACTIVE)) {
+          && orders.orders().stream().anyMatch(order -> order.role() != Role.STANDBY)) {
         return new Refused(
-            "%s is ordered to run a group; apply a spec that has this node, and remove it afterwards"
+            "%s may run a group; apply a spec that has this node, and remove it afterwards"
                 .formatted(node.getKey()));
       }
     }
