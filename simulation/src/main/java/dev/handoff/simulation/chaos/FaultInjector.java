@@ -191,7 +191,7 @@ final class FaultInjector {
   private Runnable inject(Fault fault, ClusterSpec spec) {
     return switch (fault.kind()) {
       case ZONE_LOSS -> ofNodes(fault, spec, node -> zone(node).equals(zone(node(fault, spec))));
-      case SHARED_DEPENDENCY, STORE_OUTAGE -> ofNodes(fault, spec, _ -> true);
+      case SHARED_DEPENDENCY, STORE_OUTAGE, PORT_BLOCKED -> ofNodes(fault, spec, _ -> true);
       case FORGOTTEN -> {
         SeededRandom random = new SeededRandom(fault.choice());
         List<OperatorCommand> setAndUndo = Operators.endless(spec, random);

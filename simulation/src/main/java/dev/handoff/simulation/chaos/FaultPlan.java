@@ -61,6 +61,11 @@ final class FaultPlan {
   /** The share of all scenarios that have a lasting fault of any kind. */
   private static final double LASTING = 0.35;
 
+  /** The shares of scenarios with an outside-check whose owner drops clients, or that block it. */
+  private static final double DROPPING = 0.4;
+
+  private static final double BLOCKED = 0.1;
+
   /** The share of lasting faults during which the cloud does not help, and how. */
   private static final double REFUSED = 0.1;
 
@@ -132,6 +137,9 @@ final class FaultPlan {
       kinds.add(others.remove(random.below(others.size())));
       kinds.add(random.pick(others));
     }
+    if (isChecked() && random.chance(DROPPING)) {
+      kinds.add(FaultKind.DROPS_CLIENTS);
+    }
     if (random.chance(LASTING)) {
       kinds.add(
           random.pick(
@@ -159,6 +167,17 @@ final class FaultPlan {
       }
       atNanos += random.between(0, random.chance(0.2) ? beatNanos(fault) : 2 * meanGap.toNanos());
     }
+  }
+
+  /** In some scenarios, blocks the port between the nodes from the start until all faults end. */
+  void blockPortAtTimes() {
+    if (isChecked() && random.chance(BLOCKED)) {
+      faults.add(fault(FaultKind.PORT_BLOCKED, 0).lasting(endNanos).on(0, 0));
+    }
+  }
+
+  private boolean isChecked() {
+    return specs.getFirst().groups().getFirst().outside() != null;
   }
 
   /** Adds the faults of a pool from this time to the end of the short ones. */

@@ -90,6 +90,7 @@ public final class ScenarioGenerator {
     Duration scattered = settings.hasUsualBeats() ? plan.lasting(FIRST_FAULT) : FIRST_FAULT;
     Duration length = scattered.plus(beat.multipliedBy(pooled ? POOL_BEATS : BEATS));
     plan.scatter(scattered, length, beat.multipliedBy(random.pick(GAPS)));
+    plan.blockPortAtTimes();
     if (pooled) {
       plan.replaceMembers(scattered, beat.multipliedBy(random.between(20, 150)));
     }
@@ -105,7 +106,8 @@ public final class ScenarioGenerator {
     return IntStream.rangeClosed(1, clusters)
         .mapToObj(i -> {
           SeededRandom its = random.fork("spec" + i);
-          ClusterSpec spec = Specs.draw(settings, linked, "cluster" + i, provider, its);
+          ClusterSpec plain = Specs.draw(settings, linked, "cluster" + i, provider, its);
+          ClusterSpec spec = Specs.withOutsideChecks(plain, settings, its.fork("outside"));
           return pooled ? Specs.withPool(spec, its.fork("pool")) : spec;
         })
         .toList();

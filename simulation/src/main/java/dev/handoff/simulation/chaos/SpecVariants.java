@@ -236,7 +236,9 @@ final class SpecVariants {
         spec.limits(),
         spec.symmetric(),
         nodes,
-        groups,
+        groups.stream()
+            .map(group -> Specs.canBeChecked(group, beat) ? group : group.checkedBy(null))
+            .toList(),
         constraints,
         probes,
         spec.options(),

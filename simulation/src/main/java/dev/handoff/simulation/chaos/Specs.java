@@ -14,6 +14,7 @@ import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
@@ -97,6 +98,28 @@ final class Specs {
       }
       case VARIED, SLOW, CALM -> linked ? withLink(specs.draw(cluster)) : specs.draw(cluster);
     };
+  }
+
+  /** Gives some groups a check from outside. Init writes one that only alerts. */
+  static ClusterSpec withOutsideChecks(
+      ClusterSpec spec, SettingsKind settings, SeededRandom random) {
+    boolean init = settings == SettingsKind.INIT;
+    Duration interval = Collections.max(List.of(OutsideCheck.INTERVAL, spec.beat().interval()));
+    return spec.with(group -> {
+      OutsideCheck.OnFail onFail =
+          !init && random.chance(0.7) ? OutsideCheck.OnFail.MOVE : OutsideCheck.OnFail.ALERT;
+      var check =
+          new OutsideCheck(
+              new Monitor.Check.Tcp("127.0.0.1", 80), interval, OutsideCheck.TIMEOUT, onFail);
+      return canBeChecked(group, spec.beat()) && (init || random.chance(0.5))
+          ? group.checkedBy(check)
+          : group;
+    });
+  }
+
+  /** Whether the other nodes have an address at which they can ask the group. */
+  static boolean canBeChecked(GroupSpec group, BeatSpec beat) {
+    return beat.link() != null || group.sharedAddress().isPresent();
   }
 
   /** Adds the slowest valid link, because each datagram costs time. */

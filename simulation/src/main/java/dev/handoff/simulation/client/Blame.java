@@ -151,6 +151,9 @@ final class Blame {
       }
       return switchedOff.getOrDefault(node, OutageCause.MACHINE_LOST);
     }
+    if (server.health().dropsClients()) {
+      return OutageCause.CLIENTS_DROPPED;
+    }
     if (server.health().serves(services)) {
       return ofDecision(node, intent); // Only the address has left.
     }

@@ -108,7 +108,9 @@ public final class Client {
     cloud.queue().after(period, this::ask);
     Machine target = place() instanceof Place.AtNode(String node) ? machines.get(node) : null;
     boolean served =
-        target == null ? place() instanceof Place.AtFallback : target.health().serves(services);
+        target == null
+            ? place() instanceof Place.AtFallback
+            : target.health().serves(services) && !target.health().dropsClients();
     if (served) {
       endOutage();
       wasServed = true;
@@ -175,6 +177,7 @@ public final class Client {
                 address.name(),
                 target == null ? null : target.name(),
                 target != null && target.health().hidesAFailure(services),
+                target != null && target.health().serves(services),
                 outage.sinceNanos(),
                 spares));
   }

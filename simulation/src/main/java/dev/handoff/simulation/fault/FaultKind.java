@@ -34,6 +34,9 @@ public enum FaultKind {
   PARTITION("reaches neither the store nor its peers"),
   STORE_OUTAGE("and all other nodes cannot reach the store"),
 
+  DROPS_CLIENTS("has a firewall rule that drops clients, and the checks of other nodes"),
+  PORT_BLOCKED("and all other nodes cannot reach each other's services, but clients can"),
+
   // The peer link.
   LINK_CUT("has no link to its peers"),
   LINK_ONE_WAY("hears its peers, but they do not hear it"),
@@ -167,6 +170,11 @@ public enum FaultKind {
   /** Whether it affects one node. */
   public boolean isNodeFault() {
     return compareTo(STORE_DOWN) < 0;
+  }
+
+  /** Whether it is a firewall rule, which changes nothing for a node's beacon and services. */
+  public boolean isOfFirewall() {
+    return this == DROPS_CLIENTS || this == PORT_BLOCKED;
   }
 
   /** Whether it affects only the peer link. */

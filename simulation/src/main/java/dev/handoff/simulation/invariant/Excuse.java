@@ -19,6 +19,8 @@ public enum Excuse {
   BEFORE_ISOLATION("never-twice"),
   MAY_RUN_ELSEWHERE("served-during-faults"),
   KEPT_DOWN("served-during-faults"),
+  ONLY_ALERTS("served-during-faults"),
+  FALSE_ALARM("no-move-without-reason"),
   FALSE_REPORT("no-move-without-reason"),
   EARLY_DEADLINE("no-move-without-reason"),
   TOPIC_REFUSES("no-alert-lost"),

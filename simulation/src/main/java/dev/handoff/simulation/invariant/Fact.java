@@ -192,6 +192,7 @@ public sealed interface Fact {
    *
    * @param node the machine that the address points to; null: none
    * @param hidden whether a service has failed there in a way that no monitor reacts to
+   * @param dropped whether the services answer there, but its firewall drops the client
    * @param sinceNanos when the outage began
    * @param spares the nodes on which the group would work, that are in contact with the store, and
    *     from which no operator keeps it
@@ -202,8 +203,24 @@ public sealed interface Fact {
       String address,
       @Nullable String node,
       boolean hidden,
+      boolean dropped,
       long sinceNanos,
       List<String> spares)
+      implements Fact {
+    @Override
+    public @Nullable String line() {
+      return null;
+    }
+  }
+
+  /**
+   * A node has sent a group's check from outside into the network.
+   *
+   * @param node the machine at the address that it has asked; null: none
+   * @param serves whether a client would have been served there
+   */
+  record CheckedFromOutside(
+      String cluster, String group, @Nullable String node, boolean serves, boolean passed)
       implements Fact {
     @Override
     public @Nullable String line() {

@@ -108,7 +108,7 @@ public final class GroundTruth {
   }
 
   /** Whether the cloud sends an address to this machine. */
-  boolean pointsTo(Address address, String node) {
+  public boolean pointsTo(Address address, String node) {
     String nic = instance(node).map(NodeSpec::networkInterface).orElse("");
     return Fact.Led.slots(address).stream().allMatch(slot -> nic.equals(interfaceBySlot.get(slot)));
   }

@@ -32,6 +32,8 @@ final class NoMoveWithoutReason implements Invariant {
   /** When something has happened, or will expire, after which another node may be better. */
   private final NavigableSet<Long> reasonsNanos = new TreeSet<>(Set.of(0L));
 
+  private final OutsideCauses outside = new OutsideCauses(RECENT_NANOS);
+
   @Override
   public String name() {
     return "no-move-without-reason";
@@ -39,6 +41,7 @@ final class NoMoveWithoutReason implements Invariant {
 
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    outside.observe(fact, truth, violations);
     switch (fact) {
       case Fact.FaultBegan _, Fact.FaultEnded _, Fact.Healed _, Fact.Scaled _, Fact.Commanded _ ->
           reasonsNanos.add(violations.nowNanos());

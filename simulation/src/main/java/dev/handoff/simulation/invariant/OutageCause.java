@@ -7,6 +7,7 @@ public enum OutageCause {
   MACHINE_LOST("the owner lost its power or its network, or was paused"),
   SHUTDOWN("the owner was shut down"),
   SERVICE_FAILED("a service died, hung or answered wrongly"),
+  CLIENTS_DROPPED("the owner's firewall dropped clients"),
   ADDRESS_STRAYED("something else moved the address"),
   SPEC_CHANGED("an operator changed the spec, or restored or recreated the cluster"),
   GROUP_BARRED("an operator or the spec left no node for the group"),

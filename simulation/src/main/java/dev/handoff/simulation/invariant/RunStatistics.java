@@ -47,6 +47,7 @@ public final class RunStatistics {
           Fact.MachineLogged _,
           Fact.Appended _,
           Fact.OutageBegan _,
+          Fact.CheckedFromOutside _,
           Fact.Unanswered _,
           Fact.OutageEnded _,
           Fact.Commanded _,

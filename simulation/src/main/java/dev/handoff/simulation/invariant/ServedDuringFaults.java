@@ -41,6 +41,7 @@ final class ServedDuringFaults implements Invariant {
 
   private final Map<String, Wait> waits = new HashMap<>();
   private final OpenAlerts alerts = new OpenAlerts();
+  private final DroppedClients dropped = new DroppedClients();
   private final CloudTrouble trouble = new CloudTrouble();
   private final PermittedWaits permitted =
       new PermittedWaits(group -> waits.values().stream().anyMatch(w -> w.group.equals(group)));
@@ -60,6 +61,7 @@ final class ServedDuringFaults implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     long nowNanos = violations.nowNanos();
     trouble.observe(fact, nowNanos);
+    dropped.observe(fact, truth);
     switch (fact) {
       case Fact.Received received -> alerts.receive(received.alert());
       case Fact.FunctionBegan _ -> evaluatedNanos = nowNanos;
@@ -81,7 +83,8 @@ final class ServedDuringFaults implements Invariant {
     GroupSpec group = intent.spec().group(request.group()).orElseThrow();
     long nowNanos = violations.nowNanos();
     Wait wait = waits.computeIfAbsent(request.address(), _ -> new Wait(group.name()));
-    if (request.hidden() || isWanted(intent, group) || awaitsAlarm(truth, nowNanos)) {
+    boolean hidden = request.hidden() || (request.dropped() && !dropped.canBeSeen(request, truth));
+    if (hidden || isWanted(intent, group) || awaitsAlarm(truth, nowNanos)) {
       wait.unseenNanos = nowNanos;
     }
     wait.unseenNanos = Math.max(wait.unseenNanos, truth.strayed(request.address()));
@@ -102,11 +105,13 @@ final class ServedDuringFaults implements Invariant {
     Duration bound = Bounds.failover(intent.spec(), group);
     long dueNanos = nowNanos - bound.toNanos();
     long ableNanos = Math.max(seenNanos, Math.max(trouble.untilNanos(), reappliedNanos));
+    boolean stays = request.dropped() && !dropped.mustLeave(group, request.node(), truth);
     wait.spareSinceNanos.keySet().retainAll(request.spares());
     for (String spare : request.spares()) {
       long spareNanos = wait.spareSinceNanos.computeIfAbsent(spare, _ -> nowNanos);
       boolean late = Math.max(ableNanos, spareNanos) < dueNanos;
-      Excuse excuse = permitted.excuse(group, spare, known, truth, nowNanos);
+      Excuse excuse =
+          stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, known, truth, nowNanos);
       if (excuse != null) {
         wait.excusedNanos.put(spare, nowNanos);
         if (late && !wait.counted) {

@@ -112,7 +112,7 @@ public final class Machine {
     this.random = random;
     this.uplink = new Uplink(random);
     this.link = new StoreLink(this, cloud, controller, random);
-    this.host = new SimulatedHost(this, random);
+    this.host = new SimulatedHost(this, new OutsideAnswers(this, cloud, cluster, peers), random);
     this.network = new PeerNetwork(this, queue, peers, random.fork("link"));
   }
 

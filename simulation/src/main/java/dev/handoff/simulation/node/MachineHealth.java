@@ -2,6 +2,7 @@ package dev.handoff.simulation.node;
 
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.simulation.fault.FaultKind;
 import java.util.List;
 
 /** What is really the case with a machine at this moment, whatever its beacon reports. */
@@ -18,12 +19,17 @@ public final class MachineHealth {
     return machine.isOn() && !machine.isFrozen() && !machine.network().isPartitioned();
   }
 
+  /** Whether its firewall drops what clients and other nodes send to its services. */
+  public boolean dropsClients() {
+    return machine.network().has(FaultKind.DROPS_CLIENTS);
+  }
+
   /** Whether it is being shut down. */
   public boolean isLeaving() {
     return machine.truth().isLeaving();
   }
 
-  /** Whether a client would be served here. A service that is being stopped still answers. */
+  /** Whether these services answer here, behind the firewall. One that is being stopped does. */
   public boolean serves(List<Service> services) {
     for (Service spec : services) {
       SimulatedService service = machine.host().service(spec);
@@ -42,6 +48,7 @@ public final class MachineHealth {
   public boolean couldServe(List<Service> services) {
     return isReachable()
         && !isLeaving()
+        && !dropsClients()
         && services.stream().allMatch(service -> serves(List.of(service)) || wouldStart(service));
   }
 

@@ -43,6 +43,10 @@ public final class NodeFaultInjector {
 
   /** Begins a fault. */
   public void begin(Fault fault) {
+    if (fault.kind().isOfFirewall()) {
+      machine.network().fault(fault.kind(), 1); // It is not counted, so it excuses nothing else.
+      return;
+    }
     machine.truth().countFault(1, queue.nowNanos());
     switch (fault.kind()) {
       case NODE_CRASH, ZONE_LOSS -> machine.powerOff("loses power");
@@ -88,6 +92,10 @@ public final class NodeFaultInjector {
 
   /** Ends a fault. */
   public void end(Fault fault) {
+    if (fault.kind().isOfFirewall()) {
+      machine.network().fault(fault.kind(), -1);
+      return;
+    }
     machine.truth().countFault(-1, queue.nowNanos());
     switch (fault.kind()) {
       case NODE_CRASH, ZONE_LOSS -> machine.powerOn();

@@ -46,13 +46,24 @@ final class PeerNetwork {
     return faults.containsKey(FaultKind.PARTITION);
   }
 
+  boolean has(FaultKind kind) {
+    return faults.containsKey(kind);
+  }
+
+  /** Returns the machine's own IP address. */
+  String ip() {
+    int hash = machine.name().hashCode();
+    return "fd00::%x:%x".formatted(hash >>> 16, hash & 0xffff);
+  }
+
   void configure(Action.ConfigureLink action) {
     peers = action.peers();
     if (action.port() == 0) {
       close();
     } else if (endpoint == null) {
       LinkEndpoint own =
-          new LinkEndpoint(machine.name(), machine.name() + "-key-" + machine.beacon());
+          new LinkEndpoint(
+              "[" + ip() + "]:" + action.port(), machine.name() + "-key-" + machine.beacon());
       endpoint = own;
       machine.later(
           QUICK_NANOS,

@@ -28,6 +28,7 @@ final class SimulatedHost {
   private static final Duration WATCH = Duration.ofMillis(200);
 
   private final Machine machine;
+  private final OutsideAnswers outside;
   private final SeededRandom random;
   private final Map<String, SimulatedService> services = new TreeMap<>();
 
@@ -44,7 +45,8 @@ final class SimulatedHost {
   /** The kernel's timers that remove addresses, by service. */
   private final Map<String, MachineTimer> lifetimes = new HashMap<>();
 
-  SimulatedHost(Machine machine, SeededRandom random) {
+  SimulatedHost(Machine machine, OutsideAnswers outside, SeededRandom random) {
+    this.outside = outside;
     this.machine = machine;
     this.random = random;
   }
@@ -245,6 +247,10 @@ final class SimulatedHost {
   }
 
   void monitor(Action.RunMonitor action) {
+    if (OutsideAnswers.isFor(action)) {
+      begin(action.task(), STEP.toNanos(), () -> outside.answer(action), () -> {});
+      return;
+    }
     SimulatedService service = service(action.service());
     long task = action.task();
     if (service.runs && service.health == Health.MUTE) {

@@ -208,7 +208,8 @@ class ServedDuringFaultsTest {
     for (int i = 0; i < seconds; i++) {
       cluster.nowNanos += CheckedCluster.SECOND_NANOS;
       cluster.see(new Fact.FunctionBegan("shop", 1, Trigger.SCHEDULE));
-      cluster.see(new Fact.Unanswered("shop", "web", "eip", "node-a", false, 0, List.of(spares)));
+      cluster.see(
+          new Fact.Unanswered("shop", "web", "eip", "node-a", false, false, 0, List.of(spares)));
     }
   }
 }

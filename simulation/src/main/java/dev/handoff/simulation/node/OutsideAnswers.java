@@ -1,0 +1,95 @@
+package dev.handoff.simulation.node;
+
+import dev.handoff.beacon.loop.Action;
+import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.events.OutsideReport;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.GroundTruth;
+import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.Intent;
+import dev.handoff.simulation.port.Cloud;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers one machine's checks from outside, by what is really at the address that it asks. */
+final class OutsideAnswers {
+  private final Machine asker;
+  private final History history;
+  private final GroundTruth truth;
+  private final Map<String, Machine> machines;
+
+  OutsideAnswers(Machine asker, Cloud cloud, String cluster, Map<String, Machine> machines) {
+    this.asker = asker;
+    this.history = cloud.history();
+    this.truth = history.truth(cluster);
+    this.machines = machines;
+  }
+
+  static boolean isFor(Action.RunMonitor action) {
+    return action.service().name().startsWith(OutsideReport.PREFIX);
+  }
+
+  /** Answers a TCP check, unless its packets are lost. The beacon then waits for its timeout. */
+  void answer(Action.RunMonitor action) {
+    String group = action.service().name().split(":", -1)[1];
+    String ip = ((Monitor.Check.Tcp) action.monitor().check()).host();
+    Machine target = machineAt(ip);
+    boolean serves = target != null && serves(target, group);
+    boolean arrives = asker.equals(target);
+    if (!arrives) {
+      boolean open =
+          target != null && target.health().isReachable() && !target.health().dropsClients();
+      arrives = open && hasWayTo(Objects.requireNonNull(target));
+      history.emit(
+          new Fact.CheckedFromOutside(
+              truth.spec().cluster(),
+              group,
+              target == null ? null : target.name(),
+              open && serves,
+              arrives && serves));
+    }
+    if (arrives) {
+      TaskResult result = serves ? TaskResult.OK : new TaskResult.Failed("connection refused");
+      asker.feed(new Event.Monitored(action.task(), result));
+    }
+  }
+
+  private boolean hasWayTo(Machine target) {
+    return !asker.network().isPartitioned()
+        && !asker.network().has(FaultKind.PORT_BLOCKED)
+        && !target.network().has(FaultKind.PORT_BLOCKED);
+  }
+
+  private @Nullable Machine machineAt(String ip) {
+    Address shared =
+        truth
+            .spec()
+            .addresses()
+            .filter(any -> any instanceof Address.PrivateIp its && its.address().equals(ip))
+            .findFirst()
+            .orElse(null);
+    // Packets for an address on the machine's own interface never leave it.
+    if (shared != null && shared.onMachine().filter(own -> asker.runs(own.name())).isPresent()) {
+      return asker;
+    }
+    return machines.values().stream()
+        .filter(any ->
+            shared == null ? any.network().ip().equals(ip) : truth.pointsTo(shared, any.name()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** A machine may run the group as the first spec has it, or as the present one does. */
+  private boolean serves(Machine target, String group) {
+    return Stream.concat(
+            Stream.of(truth.spec()), Stream.ofNullable(truth.intent()).map(Intent::spec))
+        .flatMap(spec -> spec.group(group).stream())
+        .anyMatch(its -> target.health().serves(its.services()));
+  }
+}
