@@ -1,0 +1,107 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.OutageCause;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The check from outside, against firewalls that no monitor can see. */
+class DroppedClientsTest extends ScriptedCluster {
+  private static final String SPEC =
+      """
+      cluster: c
+      alerts: {topic: "arn:aws:sns:eu-central-1:123456789012:c"}
+      nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
+      groups:
+        web:
+          outside-check: {tcp: 80, on-fail: move}
+          resources:
+            ip: {type: private-ip, address: 10.0.0.50, prefix: 24}
+            httpd: {type: systemd, unit: httpd}
+      """;
+
+  private final List<OutageCause> outages = new ArrayList<>();
+
+  @Override
+  void observe(Fact fact) {
+    if (fact instanceof Fact.OutageBegan began) {
+      outages.add(began.cause());
+    }
+  }
+
+  private long warnings() {
+    return events(ClusterEvent.WarningRaised.class).stream()
+        .filter(raised -> raised.warning().kind() == Warning.Kind.NOT_REACHED)
+        .count();
+  }
+
+  private long moves() {
+    return events(ClusterEvent.HandoverBegun.class).stream()
+        .filter(begun -> begun.cause() instanceof Cause.NotReached)
+        .count();
+  }
+
+  @Test
+  void theGroupLeavesAnOwnerThatDropsClients() {
+    start(SPEC);
+
+    begin("a", FaultKind.DROPS_CLIENTS);
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(List.of(OutageCause.CLIENTS_DROPPED), outages);
+  }
+
+  @Test
+  void withoutASharedAddressTheOwnersOwnAddressIsAsked() {
+    start(
+        SPEC.replace(
+                "private-ip, address: 10.0.0.50, prefix: 24", "elastic-ip, allocation: eipalloc-1")
+            + "link: {}");
+
+    begin("a", FaultKind.DROPS_CLIENTS);
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void byDefaultAnOwnerThatDropsClientsIsOnlyReported() {
+    start(SPEC.replace(", on-fail: move", ""));
+
+    fault("a", FaultKind.DROPS_CLIENTS);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(1, warnings());
+  }
+
+  @Test
+  void aPortThatIsBlockedFromTheStartChangesNothing() {
+    ClusterSpec spec = boot(SPEC);
+    begin("a", FaultKind.PORT_BLOCKED);
+
+    apply(spec);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(0, warnings());
+  }
+
+  @Test
+  void aPortThatIsBlockedLaterCostsOneWarningAndOneMove() {
+    start(SPEC);
+
+    begin("a", FaultKind.PORT_BLOCKED);
+    pass(Duration.ofHours(2));
+
+    assertEquals(1, warnings());
+    assertEquals(1, moves());
+  }
+}
