@@ -104,4 +104,17 @@ class DroppedClientsTest extends ScriptedCluster {
     assertEquals(1, warnings());
     assertEquals(1, moves());
   }
+
+  @Test
+  void anOldOwnerThatStillHasTheAddressDoesNotPassTheCheckByAskingItself() {
+    ClusterSpec spec = boot(SPEC.replace("unit: httpd", "unit: httpd, runs: everywhere"));
+    begin("a", FaultKind.PORT_BLOCKED);
+    apply(spec);
+    pass(Duration.ofMinutes(2));
+
+    operate(new OperatorCommand.Standby("a"));
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(0, warnings());
+  }
 }
