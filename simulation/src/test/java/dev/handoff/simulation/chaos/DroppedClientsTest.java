@@ -117,4 +117,15 @@ class DroppedClientsTest extends ScriptedCluster {
 
     assertEquals(0, warnings());
   }
+
+  @Test
+  void aCheckThatHasPassedStillCountsAfterThatOwnerHasRebooted() {
+    start(SPEC);
+    begin("b", FaultKind.DROPS_CLIENTS);
+
+    fault("a", FaultKind.NODE_CRASH).run();
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(1, warnings());
+  }
 }

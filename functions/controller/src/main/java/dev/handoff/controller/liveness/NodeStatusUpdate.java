@@ -154,7 +154,7 @@ public final class NodeStatusUpdate {
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
             .withIsolated(isolated);
-    next = newBoot ? next.withStandings(Map.of()) : next;
+    next = newBoot ? next.withStandingsOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion()) && !beat.showsMoreThan(record.spec())) {
       next = next.withFormerPlans(null); // The node has confirmed the spec.
     }

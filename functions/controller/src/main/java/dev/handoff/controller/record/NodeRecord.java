@@ -173,6 +173,13 @@ public record NodeRecord(
         presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, isolated, kept);
   }
 
+  /** Returns a copy with only what outlasts a reboot. */
+  public NodeRecord withStandingsOfNewBoot() {
+    Map<String, Standing> all = new TreeMap<>(standings);
+    all.replaceAll((_, standing) -> standing.ofNewBoot());
+    return withStandings(all);
+  }
+
   public NodeRecord withStanding(String group, Standing standing) {
     Map<String, Standing> all = new TreeMap<>(standings);
     all.put(group, standing);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param setbacks how many moves to the node have failed in a row
  * @param pausedUntil until then a group that serves does not move there; null: there is no setback
  * @param reachedBy the id of the group's check from outside that has passed while the node was its
- *     owner; null: none has
+ *     owner, in any boot; null: none has
  */
 public record Standing(
     @Nullable Instant readySince,
@@ -44,6 +44,14 @@ public record Standing(
   /** Returns a copy without setbacks. */
   public Standing forgiven() {
     return new Standing(readySince, 0, null, reachedBy);
+  }
+
+  /**
+   * Returns what outlasts a reboot. The only node on which the check has passed reboots, and its
+   * successor drops clients. If the pass were forgotten, nobody would be told.
+   */
+  public Standing ofNewBoot() {
+    return new Standing(null, 0, null, reachedBy);
   }
 
   public Standing reachedBy(String check) {
