@@ -144,6 +144,24 @@ class OutsideCheckTest {
   }
 
   @Test
+  void aGroupThatHadToReturnLeavesAgainOnlyIfTheCheckStillFails() {
+    TestCluster cluster = cluster(OnFail.MOVE);
+    finds(cluster, true);
+    finds(cluster, false);
+    cluster.schedule();
+    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.schedule();
+
+    cluster.operate(new OperatorCommand.Online("node-b"));
+    cluster.schedule();
+    assertEquals("node-a", cluster.owner());
+
+    finds(cluster, false);
+    cluster.schedule();
+    assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
   void theGroupStaysIfNoOtherNodeMayHaveIt() {
     TestCluster cluster = cluster(OnFail.MOVE);
     cluster.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));

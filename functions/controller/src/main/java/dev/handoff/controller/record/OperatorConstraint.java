@@ -54,7 +54,8 @@ public record OperatorConstraint(
     ADDRESS_REFUSED,
     /**
      * The group's check from outside failed on the node: minus infinity for as long as another node
-     * may run the group. It ends when the check passes there, or by a reboot or a cleanup.
+     * may run the group. It ends when the node is the owner and the check does not fail, or by a
+     * reboot or a cleanup.
      */
     NOT_REACHED;
 

@@ -81,13 +81,18 @@ public record Reachability(
       Standing reached = node.standing(group.name()).reachedBy(check.id());
       return withoutMark(owner::equals).withNode(owner, node.withStanding(group.name(), reached));
     }
-    // If the group has left a node for this reason already, the fault is probably not the owner's.
-    boolean moves =
+    boolean blamed =
         check.onFail() == OutsideCheck.OnFail.MOVE
             && alerted().isPresent()
             && failure().isPresent()
-            && hasPassed(record, group, owner)
-            && record.constraints().stream().noneMatch(this::isMark);
+            && hasPassed(record, group, owner);
+    // The group has had to return to a node that it left long ago, and that serves well now. When
+    // the only other node comes back, the old mark would move the group before any check has run.
+    if (!blamed) {
+      return assignment().isMovingAhead() ? record : withoutMark(owner::equals);
+    }
+    // If the group has left a node for this reason already, the fault is probably not the owner's.
+    boolean moves = record.constraints().stream().noneMatch(this::isMark);
     var mark =
         new OperatorConstraint(group.name(), owner, OperatorConstraint.Kind.NOT_REACHED, null);
     return moves
