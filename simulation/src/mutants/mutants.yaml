@@ -413,3 +413,14 @@ controller/evaluation/OutboxFlush:
   - name: removes a destroyed cluster before its alerts are sent
     was: "cleared.isDestroyed() && cleared.outbox().isEmpty() && "
     becomes: "cleared.isDestroyed() && "
+controller/warning/Reachability:
+  - name: outside check - counts although it has never passed
+    was: "!hasEverPassed() || "
+    becomes: ""
+  - name: outside check - never moves the group
+    was: "record.constraints().stream().noneMatch(this::isMark)"
+    becomes: "false"
+beacon/loop/OutsideChecks:
+  - name: outside check - reports a failure as a pass
+    was: "target.check().id(), watch.reports,"
+    becomes: "target.check().id(), 0,"
