@@ -42,8 +42,8 @@ final class OutsideCauses {
       note(check, ledger, violations.nowNanos());
     } else if (fact instanceof Fact.Committed commit && truth.ledger() instanceof Ledger ledger) {
       for (ClusterEvent event : commit.events()) {
-        forgetDepartures(event);
         check(event, commit.view(), ledger, truth, violations);
+        forgetDepartures(event);
       }
     } else if (fact instanceof Fact.Stored) {
       departures.clear();
