@@ -28,7 +28,8 @@ final class DroppedClients {
   private final Set<String> warned = new HashSet<>();
 
   void observe(Fact fact, GroundTruth truth) {
-    if (fact instanceof Fact.Committed commit && truth.ledger() instanceof Ledger ledger) {
+    Ledger ledger = truth.ledger();
+    if (fact instanceof Fact.Committed commit && ledger != null) {
       if (commit.creates()) {
         passed.clear();
       }
@@ -58,9 +59,8 @@ final class DroppedClients {
       }
     }
     Ledger before = truth.formerLedger();
-    if (warned.contains(group)
-        && before != null
-        && before.announced().group(group).owner() instanceof String owner) {
+    String owner = before == null ? null : before.announced().group(group).owner();
+    if (warned.contains(group) && owner != null) {
       nodes.put(owner, truth.node(owner).lastBoot());
     }
   }

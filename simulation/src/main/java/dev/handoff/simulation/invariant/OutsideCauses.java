@@ -38,9 +38,10 @@ final class OutsideCauses {
   }
 
   void observe(Fact fact, GroundTruth truth, Invariant.Violations violations) {
-    if (fact instanceof Fact.CheckedFromOutside check && truth.ledger() instanceof Ledger ledger) {
+    Ledger ledger = truth.ledger();
+    if (fact instanceof Fact.CheckedFromOutside check && ledger != null) {
       note(check, ledger, violations.nowNanos());
-    } else if (fact instanceof Fact.Committed commit && truth.ledger() instanceof Ledger ledger) {
+    } else if (fact instanceof Fact.Committed commit && ledger != null) {
       for (ClusterEvent event : commit.events()) {
         check(event, commit.view(), ledger, truth, violations);
         forgetDepartures(event);
@@ -96,6 +97,7 @@ final class OutsideCauses {
           .isEmpty()) {
         violations.report(event + ", but the spec asks for no move");
       } else if (last != null
+          && !last.node().equals(node) // The same move may get another target.
           && ledger.spec().node(last.node()).isPresent()
           && truth.node(last.node()).lastBoot().equals(last.boot())) {
         violations.report(event + ", but it has moved for that reason already");
