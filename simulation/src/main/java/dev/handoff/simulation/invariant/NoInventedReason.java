@@ -109,7 +109,9 @@ final class NoInventedReason implements Invariant {
   private static boolean mayNotHaveStarted(
       ClusterEvent.StartFailed failed, FunctionView view, GroundTruth truth) {
     NodeGroundTruth node = truth.node(failed.node());
-    long sinceNanos = view.begunNanos() - GroundTruth.CONFIRMATION.toNanos();
+    // After isolation, a node waits for a beat timeout before it starts anything.
+    long sinceNanos =
+        view.begunNanos() - GroundTruth.CONFIRMATION.plus(truth.slowestBeat().timeout()).toNanos();
     return mayHaveFailed(failed.group(), failed.node(), truth)
         || node.anyFault().heldSince(sinceNanos)
         || node.wasImpairedSince(sinceNanos)
