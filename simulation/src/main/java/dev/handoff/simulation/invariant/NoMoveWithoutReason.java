@@ -118,20 +118,22 @@ final class NoMoveWithoutReason implements Invariant {
     }
     if (node.wasAccusedSince(sinceNanos) && truth.wasAClockWrongSince(call.node(), sinceNanos)) {
       violations.excuse(Excuse.FALSE_REPORT);
-    } else if (truth.wereClocksWrongSince(sinceNanos) && wasToStop(node, truth, sinceNanos)) {
+    } else if (truth.wereClocksWrongSince(sinceNanos) && wasToStop(call.node(), truth)) {
       violations.excuse(Excuse.EARLY_DEADLINE);
     } else {
       violations.report(call.line() + ", but that node was healthy");
     }
   }
 
-  /** Whether a node has run a group since then that it is ordered to stop. */
-  private static boolean wasToStop(NodeGroundTruth node, GroundTruth truth, long sinceNanos) {
-    return Stream.ofNullable(truth.intent())
-        .flatMap(intent -> intent.spec().groups().stream())
-        .filter(group -> node.hasRun(group, sinceNanos))
-        .anyMatch(
-            group -> node.order(group.name()).filter(o -> o.role() == Role.STANDBY).isPresent());
+  /** Whether a handover under way has ordered a node to stop. */
+  private static boolean wasToStop(String name, GroundTruth truth) {
+    Ledger ledger = truth.ledger();
+    return ledger != null
+        && ledger.spec().groups().stream()
+            .map(GroupSpec::name)
+            .filter(group -> ledger.announced().group(group).parties().contains(name))
+            .flatMap(group -> truth.node(name).order(group).stream())
+            .anyMatch(order -> order.role() == Role.STANDBY);
   }
 
   private void check(
@@ -188,7 +190,7 @@ final class NoMoveWithoutReason implements Invariant {
       Violations violations) {
     long nowNanos = violations.nowNanos();
     return switch (begun.cause()) {
-      case Cause.NodeSilent c when !wasSilent(c.node(), spec, truth, violations) ->
+      case Cause.NodeSilent c when !isStillSilent(c.node(), truth, nowNanos) && !wasSilent(c.node(), spec, truth, violations) ->
           Optional.of("its beats came");
       case Cause.NodeTerminated c when !truth.isTerminated(c.node()) -> Optional.of("it is not");
       case Cause.NodeDraining c when !truth.hasNotice(c.node()) -> Optional.of("it has no notice");
@@ -205,6 +207,14 @@ final class NoMoveWithoutReason implements Invariant {
           Optional.of("nothing had happened or expired for " + quietFor(nowNanos));
       default -> Optional.empty();
     };
+  }
+
+  /** A spec may lengthen the timeout just after a silence was announced, and checked here. */
+  private static boolean isStillSilent(String node, GroundTruth truth, long nowNanos) {
+    Ledger before = truth.formerLedger();
+    return before != null
+        && before.announced().presence(node) == Announced.Presence.UNREACHABLE
+        && truth.node(node).wasImpairedSince(nowNanos - RECENT_NANOS);
   }
 
   /** Whether the node has rebooted since it got the group, or a late beat makes it seem so. */
