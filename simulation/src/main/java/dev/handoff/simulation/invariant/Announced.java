@@ -69,7 +69,7 @@ final class Announced {
    * A failure that neither a cleanup nor a newer one has replaced.
    *
    * @param target the resource; for a start that has failed, its group
-   * @param boot that the machine was in when the entry was written
+   * @param boot of the node, by the beat that the deciding function had read
    * @param atThreshold whether it rules the node out
    */
   record Failure(String target, String node, String boot, boolean atThreshold, Expiry expiry) {}
@@ -235,8 +235,7 @@ final class Announced {
         new Failure(
             target,
             node,
-            truth.node(node).lastBoot(),
-            atThreshold,
+            view.beat(node).map(Beat::boot).orElse(truth.node(node).lastBoot()), atThreshold,
             Expiry.after(timeout, view, truth)));
   }
 

@@ -84,6 +84,7 @@ final class CheckedCluster {
     SpecResult read = SpecReader.read("spec.yaml", change.apply(SPEC));
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
     this.truth = new GroundTruth(spec);
+    List.of("node-a", "node-b").forEach(node -> truth.node(node).booted("boot"));
     commits(given(new OperatorCommand.Apply(spec)), ClusterEvent.SpecApplied.creation(null));
     commits(new ClusterEvent.NodeReturned("node-a"), new ClusterEvent.NodeReturned("node-b"));
     // The checker only learns that the cluster is there, so that it owes nothing for these entries.
@@ -94,7 +95,7 @@ final class CheckedCluster {
   /** Returns a cluster in which node-a serves the group web under epoch 2. */
   static CheckedCluster serving(Invariant checker, String more) {
     CheckedCluster cluster = new CheckedCluster(checker, more);
-    cluster.truth.node("node-a").booted("boot");
+
     cluster.settles("node-a");
     return cluster;
   }
