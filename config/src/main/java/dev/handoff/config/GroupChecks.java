@@ -21,8 +21,8 @@ record GroupChecks(ValueChecks values) {
   void check(Origin groups, GroupSpec group) {
     String what = "group " + Problems.quoted(group.name());
     Origin at = groups.key(group.name(), what);
-    values.notEmpty("the resources of " + what, group.resources());
     meta(at, group.meta());
+ outside(groups, group);
     for (String name : group.own().keySet()) {
       if (group.resource(name).isEmpty()) {
         values.report(
@@ -196,14 +196,33 @@ record GroupChecks(ValueChecks values) {
     }
   }
 
-  /** Checks a group's {@code outside-check}, if it has one. */
-  void outside(Origin groups, GroupSpec group, boolean linked) {
+  /**
+   * Checks that a group has the resources that it needs. That holds only for a spec: an owner's plan
+   * omits new resources for a while. If the owner refused that plan, it would never get them.
+   */
+  void completeness(Origin groups, GroupSpec group, boolean linked) {
+    values.notEmpty("the resources of group " + Problems.quoted(group.name()), group.resources());
+    if (group.outside() != null && !linked && group.sharedAddress().isEmpty()) {
+      values.report(ofOutside(groups, group),
+          outsideOf(group) + " has no address to ask",
+          "a private-ip in the group, or 'link: {}' in the spec, by which the nodes learn each other's addresses");
+    }
+  }
+
+  private static String outsideOf(GroupSpec group) {
+    return "the outside-check of group " + Problems.quoted(group.name());
+  }
+
+  private static Origin ofOutside(Origin groups, GroupSpec group) {
+    return groups.key(group.name()).key("outside-check", "outside-check").orCalled(outsideOf(group));
+  }
+
+  private void outside(Origin groups, GroupSpec group) {
     OutsideCheck outside = group.outside();
     if (outside == null) {
       return;
     }
-    String what = "the outside-check of group " + Problems.quoted(group.name());
-    Origin at = groups.key(group.name()).key("outside-check", "outside-check").orCalled(what);
+    Origin at = ofOutside(groups, group);
     if (outside.check() instanceof Monitor.Check.Tcp
         || outside.check() instanceof Monitor.Check.Http) {
       new MonitorChecks(values)
@@ -212,13 +231,8 @@ record GroupChecks(ValueChecks values) {
               new Monitor(
                   outside.check(), outside.interval(), outside.timeout(), Monitor.OnFail.IGNORE));
     } else {
-      values.report(at, what + " has more than one target", "one port, or one URL");
+      values.report(at, outsideOf(group) + " has more than one target", "one port, or one URL");
     }
-    if (!linked && group.sharedAddress().isEmpty()) {
-      values.report(
-          at,
-          what + " has no address to ask",
-          "a private-ip in the group, or 'link: {}' in the spec, by which the nodes learn each other's addresses");
-    }
+    
   }
 }

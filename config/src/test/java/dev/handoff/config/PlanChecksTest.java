@@ -1,5 +1,10 @@
 package dev.handoff.config;
 
+import org.junit.jupiter.api.Test;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Monitor;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -63,5 +68,30 @@ class PlanChecksTest {
         spec.probes(),
         spec.options(),
         List.of(new Plan.Peer(first, "arn:aws:ec2:eu-central-1:123456789012:instance/i-1")));
+  }
+
+  /** An owner's plan omits new resources until the other nodes have reported them down. */
+  @Test
+  void acceptsAPlanThatOmitsWhatItsGroupsNeed() {
+    Plan plan = plan(SpecFiles.good("everything-aws"));
+    var check =
+        new OutsideCheck(
+            new Monitor.Check.Tcp("127.0.0.1", 80),
+            OutsideCheck.INTERVAL,
+            OutsideCheck.TIMEOUT,
+            OutsideCheck.OnFail.ALERT);
+    var reduced =
+        new Plan(
+            "1",
+            plan.cluster(),
+            plan.node(),
+            new BeatSpec(plan.beat().interval(), plan.beat().timeout(), null),
+            plan.isolation(),
+            plan.groups().stream().map(group -> group.with(List.of()).checkedBy(check)).toList(),
+            plan.probes(),
+            plan.options(),
+            plan.watch());
+
+    assertEquals(List.of(), PlanChecks.problems(reduced));
   }
 }
