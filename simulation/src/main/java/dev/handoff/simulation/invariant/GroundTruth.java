@@ -1,5 +1,7 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.controller.evaluation.Trigger;
+
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
@@ -55,6 +57,7 @@ public final class GroundTruth {
   private final Map<String, NodeSpec> instances = new HashMap<>();
   private final Map<String, String> interfaceBySlot = new HashMap<>();
   private final Map<Long, OperatorCommand> commandByFunction = new HashMap<>();
+  private final Set<Long> scheduled = new HashSet<>();
   private final Map<Long, Ledger> ledgerByVersion = new HashMap<>();
   private @Nullable Ledger ledger;
   private @Nullable Ledger formerLedger;
@@ -173,7 +176,8 @@ public final class GroundTruth {
     switch (fact) {
       case Fact.Stored stored -> stored(stored, nowNanos);
       case Fact.Commanded given -> commandByFunction.put(given.function(), given.command());
-      case Fact.Ordered ordered -> node(ordered.node()).ordered(ordered.orders(), nowNanos);
+      case Fact.FunctionBegan began when began.trigger() == Trigger.SCHEDULE -> scheduled.add(began.function());
+ case Fact.Ordered ordered -> node(ordered.node()).ordered(ordered.orders(), nowNanos);
       case Fact.Led led -> interfaceBySlot.put(led.slot(), led.where());
       default -> {}
     }
@@ -223,8 +227,9 @@ public final class GroundTruth {
         replannedNanos = nowNanos;
       }
     }
-    if (commandOf(commit.view()) == null
-        && after.announced().hold() == null
+    // Any other commit may only note that alerts were sent, and leave out the beats just read.
+    boolean notesBeats = !commit.entries().isEmpty() || scheduled.contains(commit.view().function());
+    if (notesBeats && commandOf(commit.view()) == null && after.announced().hold() == null
         && !after.intent().destroyed()) {
       for (Beat beat : commit.view().beats()) {
         if (!isNewest(beat.node(), seen.get(beat.node()))) {
