@@ -22,7 +22,7 @@ record GroupChecks(ValueChecks values) {
     String what = "group " + Problems.quoted(group.name());
     Origin at = groups.key(group.name(), what);
     meta(at, group.meta());
- outside(groups, group);
+    outside(groups, group);
     for (String name : group.own().keySet()) {
       if (group.resource(name).isEmpty()) {
         values.report(
@@ -197,13 +197,14 @@ record GroupChecks(ValueChecks values) {
   }
 
   /**
-   * Checks that a group has the resources that it needs. That holds only for a spec: an owner's plan
-   * omits new resources for a while. If the owner refused that plan, it would never get them.
+   * Checks that a group has the resources that it needs. That holds only for a spec: an owner's
+   * plan omits new resources for a while. If the owner refused that plan, it would never get them.
    */
   void completeness(Origin groups, GroupSpec group, boolean linked) {
     values.notEmpty("the resources of group " + Problems.quoted(group.name()), group.resources());
     if (group.outside() != null && !linked && group.sharedAddress().isEmpty()) {
-      values.report(ofOutside(groups, group),
+      values.report(
+          ofOutside(groups, group),
           outsideOf(group) + " has no address to ask",
           "a private-ip in the group, or 'link: {}' in the spec, by which the nodes learn each other's addresses");
     }
@@ -214,7 +215,10 @@ record GroupChecks(ValueChecks values) {
   }
 
   private static Origin ofOutside(Origin groups, GroupSpec group) {
-    return groups.key(group.name()).key("outside-check", "outside-check").orCalled(outsideOf(group));
+    return groups
+        .key(group.name())
+        .key("outside-check", "outside-check")
+        .orCalled(outsideOf(group));
   }
 
   private void outside(Origin groups, GroupSpec group) {
@@ -233,6 +237,5 @@ record GroupChecks(ValueChecks values) {
     } else {
       values.report(at, outsideOf(group) + " has more than one target", "one port, or one URL");
     }
-    
   }
 }

@@ -65,7 +65,8 @@ public final class SpecChecks {
     new GroupChecks(values).meta(top.key("defaults", "defaults"), defaults);
     whatNodesRun(spec.cluster(), spec.beat(), spec.isolation(), spec.groups(), spec.probes());
     boolean linked = spec.beat().link() != null;
-    spec.groups().forEach(group -> new GroupChecks(values).completeness(top.key("groups"), group, linked));
+    spec.groups()
+        .forEach(group -> new GroupChecks(values).completeness(top.key("groups"), group, linked));
     names.refuseNamesOfOtherGroups();
     constraints.forEach(constraint -> references(constraint, spec));
     // A file gets all its errors at once. JSON may hold two groups of one name, which no file can.
@@ -89,7 +90,6 @@ public final class SpecChecks {
     timing(beat, isolation);
     Origin ofGroups = top.key("groups");
     groups.forEach(group -> new GroupChecks(values).check(ofGroups, group));
-    
     Origin ofProbes = top.key("probes");
     probes.forEach(probe -> new ProbeChecks(values).check(ofProbes, probe));
   }

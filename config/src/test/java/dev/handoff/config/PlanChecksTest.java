@@ -1,20 +1,19 @@
 package dev.handoff.config;
 
-import org.junit.jupiter.api.Test;
-import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.OutsideCheck;
-import dev.handoff.events.spec.Monitor;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.OutsideCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -235,7 +235,8 @@ final class Announced {
         new Failure(
             target,
             node,
-            view.beat(node).map(Beat::boot).orElse(truth.node(node).lastBoot()), atThreshold,
+            view.beat(node).map(Beat::boot).orElse(truth.node(node).lastBoot()),
+            atThreshold,
             Expiry.after(timeout, view, truth)));
   }
 

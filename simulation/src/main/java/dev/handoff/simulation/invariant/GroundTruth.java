@@ -1,7 +1,6 @@
 package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.evaluation.Trigger;
-
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
@@ -176,8 +175,9 @@ public final class GroundTruth {
     switch (fact) {
       case Fact.Stored stored -> stored(stored, nowNanos);
       case Fact.Commanded given -> commandByFunction.put(given.function(), given.command());
-      case Fact.FunctionBegan began when began.trigger() == Trigger.SCHEDULE -> scheduled.add(began.function());
- case Fact.Ordered ordered -> node(ordered.node()).ordered(ordered.orders(), nowNanos);
+      case Fact.FunctionBegan began when began.trigger() == Trigger.SCHEDULE ->
+          scheduled.add(began.function());
+      case Fact.Ordered ordered -> node(ordered.node()).ordered(ordered.orders(), nowNanos);
       case Fact.Led led -> interfaceBySlot.put(led.slot(), led.where());
       default -> {}
     }
@@ -228,8 +228,11 @@ public final class GroundTruth {
       }
     }
     // Any other commit may only note that alerts were sent, and leave out the beats just read.
-    boolean notesBeats = !commit.entries().isEmpty() || scheduled.contains(commit.view().function());
-    if (notesBeats && commandOf(commit.view()) == null && after.announced().hold() == null
+    boolean notesBeats =
+        !commit.entries().isEmpty() || scheduled.contains(commit.view().function());
+    if (notesBeats
+        && commandOf(commit.view()) == null
+        && after.announced().hold() == null
         && !after.intent().destroyed()) {
       for (Beat beat : commit.view().beats()) {
         if (!isNewest(beat.node(), seen.get(beat.node()))) {

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** No failover without a cause: what a journal entry claims must be true. */
 final class NoMoveWithoutReason implements Invariant {
@@ -190,7 +189,9 @@ final class NoMoveWithoutReason implements Invariant {
       Violations violations) {
     long nowNanos = violations.nowNanos();
     return switch (begun.cause()) {
-      case Cause.NodeSilent c when !isStillSilent(c.node(), truth, nowNanos) && !wasSilent(c.node(), spec, truth, violations) ->
+      case Cause.NodeSilent c
+          when !isStillSilent(c.node(), truth, nowNanos)
+              && !wasSilent(c.node(), spec, truth, violations) ->
           Optional.of("its beats came");
       case Cause.NodeTerminated c when !truth.isTerminated(c.node()) -> Optional.of("it is not");
       case Cause.NodeDraining c when !truth.hasNotice(c.node()) -> Optional.of("it has no notice");

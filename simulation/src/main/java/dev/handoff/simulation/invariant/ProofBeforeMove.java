@@ -12,6 +12,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +35,11 @@ final class ProofBeforeMove implements Invariant {
 
   /** A move that has begun, and the addresses that have not reached its target yet. */
   private record Move(
-      ClusterEvent.HandoverBegun begun, String from, String to, List<Address> behind) {}
+      ClusterEvent.HandoverBegun begun,
+      long begunNanos,
+      String from,
+      String to,
+      List<Address> behind) {}
 
   /** A function may be paused for so long between its decision and its commit. */
   private static final long PAUSE_NANOS = Duration.ofMinutes(4).toNanos();
@@ -42,6 +47,9 @@ final class ProofBeforeMove implements Invariant {
   private final Map<Boot, Long> bootedNanos = new HashMap<>();
   private final Map<Attempt, Long> failedNanos = new HashMap<>();
   private final Map<String, Move> moves = new HashMap<>();
+
+  /** Until when the cloud may show an address at a node that it has just left. */
+  private long staleUntilNanos = -1;
 
   @Override
   public String name() {
@@ -68,6 +76,8 @@ final class ProofBeforeMove implements Invariant {
         failedNanos.clear(); // Another record does not know these failures.
         moves.clear();
       }
+      case Fact.FaultBegan began when began.fault().kind() == FaultKind.CLOUD_STALE ->
+          staleUntilNanos = Math.max(staleUntilNanos, began.fault().untilNanos());
       case Fact.Led _ ->
           moves.values().forEach(move -> move.behind().removeIf(a -> truth.pointsTo(a, move.to())));
       case Fact.Ordered ordered ->
@@ -83,8 +93,13 @@ final class ProofBeforeMove implements Invariant {
         && !move.behind().isEmpty()
         && order.role() == Role.STANDBY
         && order.epoch() >= move.begun().epoch()) {
-      violations.report(
-          move.begun() + ", but its owner is told to stop before the addresses have moved");
+      if (staleUntilNanos >= move.begunNanos()) {
+        violations.excuse(Excuse.STALE_ANSWER);
+        moves.remove(order.group());
+      } else {
+        violations.report(
+            move.begun() + ", but its owner is told to stop before the addresses have moved");
+      }
     }
   }
 
@@ -149,7 +164,7 @@ final class ProofBeforeMove implements Invariant {
               || (ledger.announced().hasFallenBack(group.name())
                   && address instanceof Address.Route route
                   && route.otherwise() != null));
-      moves.put(group.name(), new Move(begun, from, to, behind));
+      moves.put(group.name(), new Move(begun, violations.nowNanos(), from, to, behind));
     }
   }
 

@@ -87,6 +87,10 @@ final class ServedDuringFaults implements Invariant {
     if (hidden || isWanted(intent, group) || awaitsAlarm(truth, nowNanos)) {
       wait.unseenNanos = nowNanos;
     }
+    if (hasUnprovenCheck(request, group, truth)) {
+      wait.unseenNanos = nowNanos;
+      count(wait, Excuse.UNPROVEN_CHECK, violations);
+    }
     wait.unseenNanos = Math.max(wait.unseenNanos, truth.strayed(request.address()));
     boolean known = alerts.about(group.name()).anyMatch(OpenAlerts::isCritical);
     if (known) {
@@ -114,9 +118,8 @@ final class ServedDuringFaults implements Invariant {
           stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, known, truth, nowNanos);
       if (excuse != null) {
         wait.excusedNanos.put(spare, nowNanos);
-        if (late && !wait.counted) {
-          wait.counted = true;
-          violations.excuse(excuse);
+        if (late) {
+          count(wait, excuse, violations);
         }
       } else if (late && wait.excusedNanos.getOrDefault(spare, 0L) < dueNanos) {
         violations.report(
@@ -124,6 +127,25 @@ final class ServedDuringFaults implements Invariant {
                 .formatted(group.name(), spare, bound));
       }
     }
+  }
+
+  private static void count(Wait wait, Excuse excuse, Violations violations) {
+    if (!wait.counted) {
+      wait.counted = true;
+      violations.excuse(excuse);
+    }
+  }
+
+  /**
+   * Whether the outage came with a spec, and a person has been told that its new check fails.
+   * Nothing can tell that from a mistyped check, unless the service runs on a spare node too.
+   */
+  private boolean hasUnprovenCheck(Fact.Unanswered request, GroupSpec group, GroundTruth truth) {
+    long recentNanos = GroundTruth.CONFIRMATION.toNanos();
+    return truth.specChangedBetween(
+            request.sinceNanos() - recentNanos, request.sinceNanos() + recentNanos)
+        && (request.spares().isEmpty() || group.exclusiveServices().equals(group.services()))
+        && alerts.about(group.name()).anyMatch(alert -> alert.text().contains("has never passed"));
   }
 
   /** Whether an operator has taken the group out of Handoff's hands, or left no node for it. */

@@ -10,6 +10,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -211,5 +212,21 @@ class ServedDuringFaultsTest {
       cluster.see(
           new Fact.Unanswered("shop", "web", "eip", "node-a", false, false, 0, List.of(spares)));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "600, false"})
+  void aWarningOfANewCheckExcusesOnlyAnOutageThatCameWithItsSpec(int since, boolean excused) {
+    Alert alert =
+        new Alert("1", "shop", "down", "it has never passed", "{}", Map.of("group", "web"));
+    cluster.see(new Fact.Received("shop", alert));
+    long sinceNanos = since * CheckedCluster.SECOND_NANOS;
+
+    cluster.pass(Duration.ofMinutes(20));
+    cluster.see(new Fact.FunctionBegan("shop", 1, Trigger.SCHEDULE));
+    cluster.see(
+        new Fact.Unanswered("shop", "web", "eip", "node-a", false, false, sinceNanos, List.of()));
+
+    assertEquals(excused, cluster.broken().isEmpty());
   }
 }
