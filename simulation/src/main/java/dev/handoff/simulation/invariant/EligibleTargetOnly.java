@@ -100,7 +100,8 @@ final class EligibleTargetOnly implements Invariant {
      * An address may return to a node that serves under its former plan. No other one may have it.
      */
     private Optional<String> refusal() {
-      boolean returns = ledger.announced().group(group.name()).keepsItsOwner();
+      Announced.Group now = ledger.announced().group(group.name());
+      boolean returns = now.keepsItsOwner() || now.isServedBy(target);
       return view.beat(target)
           .filter(beat -> !returns && lacksPlan(beat) && runsNothing(beat))
           .map(_ -> "it cannot use its plan");
