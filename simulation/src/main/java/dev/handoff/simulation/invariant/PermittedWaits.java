@@ -45,6 +45,7 @@ final class PermittedWaits {
     }
     boolean keptDown =
         awaitsCleanup(group, spare, truth)
+            || hasMissedItsStart(group, spare, truth, nowNanos)
             || spec(truth).constraints().stream()
                 .anyMatch(constraint -> keepsOff(constraint, group, spare, truth, nowNanos));
     return keptDown ? Excuse.KEPT_DOWN : null;
@@ -91,6 +92,14 @@ final class PermittedWaits {
     Duration learning = spec.beat().interval().multipliedBy(LEARNING_BEATS).plusSeconds(10);
     return spec.beat().link() != null
         && !peer.hasRunItsBeaconSince(silent.lastOrdersNanos() - learning.toNanos());
+  }
+
+  /** A start that isolation has delayed beyond its deadline counts as failed, like any other. */
+  private static boolean hasMissedItsStart(
+      GroupSpec group, String node, GroundTruth truth, long nowNanos) {
+    Ledger ledger = Objects.requireNonNull(truth.ledger());
+    return !ledger.spec().keepsTrying()
+        && ledger.mayHaveFailedToStart(group, node, truth, nowNanos);
   }
 
   /** Whether the spec answers a failure with a stop, and nobody has cleaned up since. */
