@@ -255,8 +255,10 @@ final class NoMoveWithoutReason implements Invariant {
             || node.wasSilentFor(timeoutNanos / 10 * 9, sinceNanos, violations.nowNanos()))) {
       return true;
     }
-    boolean accused =
-        node.wasAccusedSince(sinceNanos) && (linked || truth.wasAClockWrongSince(name, sinceNanos));
+    // A beat that was seconds on its way looks as old as one from a wrong clock.
+    boolean mayLookOld =
+        truth.wasAClockWrongSince(name, sinceNanos) || node.wasImpairedSince(sinceNanos);
+    boolean accused = node.wasAccusedSince(sinceNanos) && (linked || mayLookOld);
     if (accused) {
       violations.excuse(Excuse.FALSE_REPORT);
     }
