@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -228,6 +229,10 @@ public final class Host {
     String refused = commands.refusal(action.monitor().check());
     if (refused != null) {
       return new TaskResult.Unknown("cannot be run: " + refused);
+    }
+    Optional<TaskResult> asksItself = OwnAddress.refusal(action);
+    if (asksItself.isPresent()) {
+      return asksItself.get();
     }
     TaskResult outcome =
         MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), task);

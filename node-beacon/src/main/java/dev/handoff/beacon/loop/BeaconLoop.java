@@ -319,7 +319,7 @@ public final class BeaconLoop {
     registry.advance(this::desiredState, nowNanos, out);
     leases.advance(isolation, out);
     probes.advance(nowNanos, out);
-    outside.advance(orders, link.peers(), registry::isDown, nowNanos, out);
+    outside.advance(orders, link.peers(), nowNanos, out);
     peers.skipQuiet(link);
     peers.advance(nowNanos, out);
     plans.advance(nowNanos, out);

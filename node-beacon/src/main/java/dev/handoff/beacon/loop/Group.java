@@ -295,7 +295,7 @@ final class Group {
     return false;
   }
 
-  boolean exclusiveAllDown() {
+  private boolean exclusiveAllDown() {
     for (ServiceMachine member : members) {
       if (!member.isEverywhere() && !member.isDown()) {
         return false;

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,27 +47,13 @@ final class OutsideChecks {
     watched = plan.watch().stream().map(Plan.Peer::node).toList();
   }
 
-  /**
-   * Begins and ends checks as the orders have changed, and runs those that are due.
-   *
-   * @param isDownHere whether no exclusive service of the group with this name runs on this node
-   */
-  void advance(
-      AcceptedOrders orders,
-      List<LinkPeer> peers,
-      Predicate<String> isDownHere,
-      long nowNanos,
-      Outbox out) {
+  /** Begins and ends checks as the orders have changed, and runs those that are due. */
+  void advance(AcceptedOrders orders, List<LinkPeer> peers, long nowNanos, Outbox out) {
     if (groups.isEmpty() && watches.isEmpty()) {
       return;
     }
-    // An old owner still has the address on its interface. It would ask itself, and pass a check
-    // that a security group blocks between the nodes. Each failure after that would be an alert.
     List<Target> wanted =
-        groups.stream()
-            .filter(group -> isDownHere.test(group.name()))
-            .flatMap(group -> targets(group, orders.of(group.name()), peers))
-            .toList();
+        groups.stream().flatMap(group -> targets(group, orders.of(group.name()), peers)).toList();
     for (Target old : List.copyOf(watches.keySet())) {
       if (!wanted.contains(old)) {
         Objects.requireNonNull(watches.remove(old)).monitors.end(out);

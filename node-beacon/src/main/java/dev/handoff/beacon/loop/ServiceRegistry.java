@@ -155,12 +155,6 @@ final class ServiceRegistry {
     return groups;
   }
 
-  /** Whether no exclusive service of a group runs here. */
-  boolean isDown(String group) {
-    return groups.stream()
-        .anyMatch(any -> any.spec().name().equals(group) && any.exclusiveAllDown());
-  }
-
   /** Returns whether every service that must stop is down or stuck. */
   boolean isQuiet() {
     return Stream.concat(groups.stream(), retired.stream()).allMatch(Group::isQuiet);

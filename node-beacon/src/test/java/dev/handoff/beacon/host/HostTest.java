@@ -13,10 +13,13 @@ import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the task results that the loop receives. */
 final class HostTest {
@@ -152,5 +157,29 @@ final class HostTest {
         null,
         allowed,
         new BeaconConfig.TransportConfig.Http(URI.create("http://127.0.0.1:1"), "token"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tcp", "http"})
+  void aCheckFromOutsideOfTheNodesOwnAddressHasNoResult(String kind) throws Exception {
+    BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    try (StateDirectory state = StateDirectory.open(folder);
+        ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      int port = server.getLocalPort();
+      Monitor monitor =
+          Plans.monitor(
+              kind.equals("tcp")
+                  ? new Monitor.Check.Tcp("127.0.0.1", port)
+                  : new Monitor.Check.Http("http://127.0.0.1:" + port + "/"));
+      Service service =
+          Plans.service(OutsideReport.attribute("web", null), new Kind.External(), monitor);
+
+      new Host(state, config(), events::add, _ -> {})
+          .monitor(new Action.RunMonitor(7, service, monitor));
+
+      var monitored = assertInstanceOf(Event.Monitored.class, events.poll(1, TimeUnit.MINUTES));
+      assertEquals(
+          new TaskResult.Unknown("127.0.0.1 is an address of this node"), monitored.outcome());
+    }
   }
 }

@@ -41,19 +41,20 @@ final class OutsideAnswers {
     String ip = ((Monitor.Check.Tcp) action.monitor().check()).host();
     Machine target = machineAt(ip);
     boolean serves = target != null && serves(target, group);
-    boolean arrives = asker.equals(target);
-    if (!arrives) {
-      boolean open =
-          target != null && target.health().isReachable() && !target.health().dropsClients();
-      arrives = open && hasWayTo(Objects.requireNonNull(target));
-      history.emit(
-          new Fact.CheckedFromOutside(
-              truth.spec().cluster(),
-              group,
-              target == null ? null : target.name(),
-              open && serves,
-              arrives && serves));
+    if (asker.equals(target)) { // The real host refuses this too.
+      asker.feed(new Event.Monitored(action.task(), new TaskResult.Unknown("its own address")));
+      return;
     }
+    boolean open =
+        target != null && target.health().isReachable() && !target.health().dropsClients();
+    boolean arrives = open && hasWayTo(Objects.requireNonNull(target));
+    history.emit(
+        new Fact.CheckedFromOutside(
+            truth.spec().cluster(),
+            group,
+            target == null ? null : target.name(),
+            open && serves,
+            arrives && serves));
     if (arrives) {
       TaskResult result = serves ? TaskResult.OK : new TaskResult.Failed("connection refused");
       asker.feed(new Event.Monitored(action.task(), result));
