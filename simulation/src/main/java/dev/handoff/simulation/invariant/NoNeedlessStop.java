@@ -191,6 +191,10 @@ final class NoNeedlessStop implements Invariant {
           .bar(group.name(), to, truth, violations.nowNanos())
           .ifPresent(why -> violations.report(begun + ", but " + why));
     }
+    // The next owner may be withdrawn before the order for an unreachable one has been stored.
+    if (begun.cause() instanceof Cause.NodeSilent(String silent)) {
+      group.exclusiveServices().forEach(s -> permit(new Instance(silent, s.name())));
+    }
     // The owner waits until no other node can run the group, or until it is known where it runs.
     long recentNanos = violations.nowNanos() - GroundTruth.CONFIRMATION.toNanos();
     boolean isolates =
