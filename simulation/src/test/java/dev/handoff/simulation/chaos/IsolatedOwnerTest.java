@@ -97,4 +97,15 @@ class IsolatedOwnerTest extends ScriptedCluster {
 
     assertEquals(1, running("httpd").size());
   }
+
+  /** Its report may have been overtaken by a later beat, with whose reply it has started again. */
+  @Test
+  void theNextOwnerWaitsUntilNoReportFromBeforeTheHandoverCanArrive() {
+    start(SPEC);
+
+    fault("a", FaultKind.REPLIES_LOST);
+
+    Duration waited = events(OwnerChanged.class).getLast().move();
+    assertTrue(waited.toSeconds() >= 10, waited::toString);
+  }
 }

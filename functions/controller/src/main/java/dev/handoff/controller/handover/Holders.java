@@ -152,6 +152,14 @@ public final class Holders {
     }
     Holder holder = Objects.requireNonNull(assignment.holders().get(node));
     Clearance state = byEvidence(c, node, holder);
+    if (state == STOPPING && staysCutOff(c, node)) {
+      // The report is late, and has replaced a newer beat. With the reply to that one, the node has
+      // read its old order and started. So the report must be younger than the standby order.
+      if (!hasHadItsOrderForATimeout(c, assignment, node)) {
+        return STOPPING;
+      }
+      state = STOPPED;
+    }
     if (state == STOPPING && mayTakeMoreTime(c, assignment, node, holder)) {
       return STOPPING;
     }
@@ -183,6 +191,26 @@ public final class Holders {
                 .plus(timing.timeout().multipliedBy(3))
                 .plus(timing.quietDelay())
                 .plusSeconds(60));
+  }
+
+  /**
+   * A node whose reads of the store are refused never reports a later epoch. But it starts nothing
+   * before it has stored another beat, and it reads its orders after that.
+   */
+  private static boolean staysCutOff(HandoverContext c, String node) {
+    return c.record().node(node).staysIsolated()
+        && c.report(node)
+            .filter(r -> r.beat().saysCutOff() && r.hasStopped())
+            .filter(r -> !mayRunItUnderAnotherName(c.record(), c.group(), r.beat()))
+            .isPresent();
+  }
+
+  /** No beat is on its way for longer. The deadline has begun when the order was stored. */
+  private static boolean hasHadItsOrderForATimeout(
+      HandoverContext c, Assignment assignment, String node) {
+    return !(assignment.phase() instanceof Phase.Releasing releasing)
+        || !c.stopDeadline(assignment)
+            .isBefore(releasing.deadline().plus(c.record().timingOf(node).timeout()));
   }
 
   private static boolean mayTakeMoreTime(
@@ -276,13 +304,7 @@ public final class Holders {
       }
       return report.hasStopped() ? STOPPED : STOPPING;
     }
-    // A node whose reads of the store are refused never reports a later epoch. But it starts
-    // nothing before it has stored another beat, and it reads its orders after that.
-    if (report.beat().saysCutOff()
-        && c.record().node(report.beat().node()).staysIsolated()
-        && report.hasStopped()) {
-      return STOPPED;
-    }
+
     // A node that has given the group up stays down under its start order, so the failover need not
     // wait for another beat. But a partial order may leave out the failed service, and then the
     // node starts the rest. So does a node that reads a plan which has it keep trying.
