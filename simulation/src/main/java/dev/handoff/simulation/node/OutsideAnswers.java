@@ -14,6 +14,7 @@ import dev.handoff.simulation.invariant.Intent;
 import dev.handoff.simulation.port.Cloud;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ final class OutsideAnswers {
     String ip = ((Monitor.Check.Tcp) action.monitor().check()).host();
     Machine target = machineAt(ip);
     boolean serves = target != null && serves(target, group);
-    if (asker.equals(target)) { // The real host refuses this too.
+    if (isOnOwnInterface(ip)) { // The real host refuses this too.
       asker.feed(new Event.Monitored(action.task(), new TaskResult.Unknown("its own address")));
       return;
     }
@@ -62,23 +63,29 @@ final class OutsideAnswers {
   }
 
   private boolean hasWayTo(Machine target) {
-    return !asker.network().isPartitioned()
+    return !asker.equals(target) // The cloud has assigned it an address that it does not have.
+        && !asker.network().isPartitioned()
         && !asker.network().has(FaultKind.PORT_BLOCKED)
         && !target.network().has(FaultKind.PORT_BLOCKED);
   }
 
+  private Optional<Address> sharedAddress(String ip) {
+    return truth
+        .spec()
+        .addresses()
+        .filter(any -> any instanceof Address.PrivateIp its && its.address().equals(ip))
+        .findFirst();
+  }
+
+  private boolean isOnOwnInterface(String ip) {
+    return sharedAddress(ip)
+        .flatMap(Address::onMachine)
+        .filter(own -> asker.runs(own.name()))
+        .isPresent();
+  }
+
   private @Nullable Machine machineAt(String ip) {
-    Address shared =
-        truth
-            .spec()
-            .addresses()
-            .filter(any -> any instanceof Address.PrivateIp its && its.address().equals(ip))
-            .findFirst()
-            .orElse(null);
-    // Packets for an address on the machine's own interface never leave it.
-    if (shared != null && shared.onMachine().filter(own -> asker.runs(own.name())).isPresent()) {
-      return asker;
-    }
+    Address shared = sharedAddress(ip).orElse(null);
     return machines.values().stream()
         .filter(any ->
             shared == null ? any.network().ip().equals(ip) : truth.pointsTo(shared, any.name()))
