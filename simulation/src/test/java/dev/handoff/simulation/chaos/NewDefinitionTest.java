@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
@@ -150,5 +151,21 @@ class NewDefinitionTest extends ScriptedCluster {
     return facts.stream()
         .filter(fact -> fact instanceof Fact.ServiceChanged changed && !changed.running())
         .toList();
+  }
+
+  @Test
+  void aGroupIsReportedAsDownIfItsOwnerRefusesThePlanWithItsOnlyService() {
+    apply(boot(SPEC));
+    pass(Duration.ofMinutes(1));
+    apply(SPEC.replace("httpd: {type: process, command: [/bin/httpd]}", ""));
+    pass(Duration.ofMinutes(1));
+    begin("a", FaultKind.PLAN_REFUSED);
+
+    apply(SPEC);
+    pass(Duration.ofMinutes(2));
+
+    assertTrue(
+        events(ClusterEvent.WarningRaised.class).stream()
+            .anyMatch(raised -> raised.warning().kind() == Warning.Kind.GROUP_DOWN));
   }
 }

@@ -277,10 +277,15 @@ public final class Conditions {
             .anyMatch(w ->
                 group.name().equals(w.group())
                     && (w.kind() == Kind.GROUP_DOWN || w.kind() == Kind.FAILS_EVERYWHERE));
-    if (beat == null
-        || known
-        || assignment.phase().handoverUnderWay() != null
-        || new ReportedState(beat, group).progress() == Progress.ACTIVE) {
+    if (beat == null || known || assignment.phase().handoverUnderWay() != null) {
+      return;
+    }
+    if (knowsNoServiceOf(group, beat)) {
+      String why = beat.node() + " refuses the plan with its services";
+      found.add(new Warning(Kind.GROUP_DOWN, group.name(), null, null, why));
+      return;
+    }
+    if (new ReportedState(beat, group).progress() == Progress.ACTIVE) {
       return;
     }
     group.with(RequiredResources.of(group)).services().stream()
@@ -293,6 +298,22 @@ public final class Conditions {
         .ifPresent(report ->
             found.add(
                 new Warning(Kind.GROUP_DOWN, group.name(), null, null, whyDown(beat, report))));
+  }
+
+  /**
+   * A spec gives a group its first service, which the owner's beacon is too old to read. The owner
+   * then reports the group as active, because its former plan asks for nothing.
+   */
+  private boolean knowsNoServiceOf(GroupSpec group, Beat beat) {
+    List<String> wanted =
+        RequiredResources.of(group).stream()
+            .filter(Service.class::isInstance)
+            .map(Resource::name)
+            .toList();
+    return beat.attributes().containsKey(Beat.REFUSED_PLAN)
+        && !beat.showsMoreThan(record.spec())
+        && lackingResources(group, record.group(group.name())).stream().anyMatch(wanted::contains)
+        && wanted.stream().allMatch(name -> beat.resource(name).isEmpty());
   }
 
   private static String whyDown(Beat beat, ResourceReport report) {
