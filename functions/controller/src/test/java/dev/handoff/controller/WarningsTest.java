@@ -11,18 +11,24 @@ import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.memory.MemoryClusterStore;
 import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.ClusterStore.Commit;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Conditions that need a person are alerted when they last, repeated, and cleared. */
@@ -322,5 +328,19 @@ class WarningsTest {
     assertEquals(
         "httpd cannot be checked on node-b: its standby-check is skipped: not allowed",
         cluster.events(ClusterEvent.WarningRaised.class).getFirst().warning().describe());
+  }
+
+  @Test
+  void aGroupThatStaysDownIsAlertedSoonAfterTheAlertThatSaidSoHasEnded() {
+    var fails = new Warning(Warning.Kind.FAILS_EVERYWHERE, "web", "httpd", null, "");
+    var down = new Warning(Warning.Kind.GROUP_DOWN, "web", null, null, "it waits for db");
+    Instant now = cluster.time.now();
+    ClusterRecord record = Warnings.update(cluster.record(), List.of(fails, down), Map.of(), now);
+    record = Warnings.update(record, List.of(fails, down), Map.of(), now.plusSeconds(1));
+
+    record = Warnings.update(record, List.of(down), Map.of(), now.plusSeconds(2));
+    record = Warnings.update(record, List.of(down), Map.of(), now.plusSeconds(62));
+
+    assertTrue(ActiveWarning.raised(record, Warning.Kind.GROUP_DOWN, "web").isPresent());
   }
 }

@@ -114,7 +114,10 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
       return false;
     }
     return switch (warning.kind()) {
-      case GROUP_DOWN -> isKnownToBeDown(group.name());
+      case GROUP_DOWN ->
+          isKnownToBeDown(group.name())
+              || record.warnings().stream()
+                  .anyMatch(other -> other.raised() != null && announces(other.warning(), warning));
       case CANNOT_FAIL_OVER ->
           record.spec().nodes().stream()
               .map(NodeSpec::name)
@@ -122,6 +125,13 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
               .allMatch(node -> isKnownToBeOut(group, node));
       default -> false;
     };
+  }
+
+  /** Whether the alert of one warning tells people that the group of the other is down. */
+  static boolean announces(Warning alerted, Warning other) {
+    return other.kind() == Kind.GROUP_DOWN
+        && Objects.equals(alerted.group(), other.group())
+        && (alerted.kind() == Kind.FAILS_EVERYWHERE || alerted.kind() == Kind.OWNER_UNREACHABLE);
   }
 
   /** The alert of a failover names the failure. One on a standby has no alert of its own. */
@@ -154,11 +164,7 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
           case Phase.Moving moving -> moving.refusal() != null;
           case Phase.Releasing _, Phase.Waiting _, Phase.Starting _, Phase.Settled _ -> false;
         }
-        || (hold != null && !(hold instanceof Hold.MoveLimitReached))
-        || record.warnings().stream()
-            .filter(other -> other.raised() != null && group.equals(other.warning().group()))
-            .map(other -> other.warning().kind())
-            .anyMatch(kind -> kind == Kind.FAILS_EVERYWHERE || kind == Kind.OWNER_UNREACHABLE);
+        || (hold != null && !(hold instanceof Hold.MoveLimitReached));
   }
 
   private boolean isStartingOrStopping(String group) {

@@ -52,6 +52,7 @@ public final class Warnings {
         tracked.putIfAbsent(key, new ActiveWarning(warning, now, null, List.of())));
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
+    List<Warning> cleared = new ArrayList<>();
     Patience patience =
         new Patience(record.withWarnings(List.copyOf(tracked.values())), verdicts, now);
     tracked.replaceAll((_, active) ->
@@ -78,8 +79,16 @@ public final class Warnings {
         kept.add(active);
       } else if (active.raised() != null) {
         next = next.withEvent(now, new ClusterEvent.WarningCleared(active.warning()));
+        cleared.add(active.warning());
       }
     }
+    // A cleanup ends the alert that has said that a group is down, but the group still waits for
+    // another one. People have just been told of a recovery, so the outage counts as a new one.
+    kept.replaceAll(active ->
+        active.raised() == null
+                && cleared.stream().anyMatch(ended -> Patience.announces(ended, active.warning()))
+            ? new ActiveWarning(active.warning(), now, null, List.of())
+            : active);
     return next.withWarnings(kept);
   }
 
