@@ -191,11 +191,17 @@ public record GroupSpec(
     return new GroupSpec(name, resources, meta, targetRole, false, overlap);
   }
 
-  /** Returns a copy without these resources. It may be empty. */
+  /**
+   * Returns a copy without these resources. It may be empty. The check from outside goes with the
+   * address that it asks.
+   */
   public GroupSpec without(List<String> names) {
-    return names.isEmpty()
-        ? this
-        : with(resources.stream().filter(resource -> !names.contains(resource.name())).toList());
+    if (names.isEmpty()) {
+      return this;
+    }
+    GroupSpec rest =
+        with(resources.stream().filter(resource -> !names.contains(resource.name())).toList());
+    return rest.sharedAddress().equals(sharedAddress()) ? rest : rest.checkedBy(null);
   }
 
   /** The desired state of the group: Pacemaker's {@code target-role}. */

@@ -2,14 +2,19 @@ package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.change.DropBeforeAdd;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import java.util.List;
@@ -117,5 +122,20 @@ class RenamedProgramsTest {
   private static Service service(String name, Kind kind) {
     Service s = Specs.service(name, Service.Runs.ACTIVE);
     return new Service(name, kind, s.monitors(), s.startTimeout(), s.stopTimeout(), s.runs(), null);
+  }
+
+  @Test
+  void theFirstStepOfARenamedAddressHasNoOutsideCheckThatLacksIt() {
+    var check =
+        new OutsideCheck(
+            new Monitor.Check.Tcp("127.0.0.1", 80),
+            OutsideCheck.INTERVAL,
+            OutsideCheck.TIMEOUT,
+            OutsideCheck.OnFail.ALERT);
+    List<Resource> resources = List.of(Specs.EIP, new Address.PrivateIp("renamed", "10.0.0.9", 24));
+    ClusterSpec next =
+        cluster.record().spec().with(group -> group.with(resources).checkedBy(check));
+
+    assertNull(DropBeforeAdd.firstStep(cluster.record(), next).groups().getFirst().outside());
   }
 }
