@@ -29,7 +29,8 @@ final class OrderObeyed implements Invariant {
   /** After a fault, a node may count as lost for so long, because a function can be paused. */
   private static final long RECENT_NANOS = Duration.ofMinutes(4).toNanos();
 
-  private record Handover(long epoch, @Nullable String to, long atNanos) {}
+  /** A handover; {@code grows}: a part of the group runs there already. */
+  private record Handover(long epoch, @Nullable String to, long atNanos, boolean grows) {}
 
   private record Placed(String group, String node) {}
 
@@ -81,9 +82,12 @@ final class OrderObeyed implements Invariant {
     for (JournalEntry entry : commit.entries()) {
       if (entry.details() instanceof ClusterEvent.HandoverBegun begun
           && !begun.cause().movesOnlyAddresses()) {
+        Announced.Group was = before.announced().group(begun.group());
+        boolean grows =
+            was.stage() == Announced.Stage.PARTLY_SERVED && Objects.equals(was.owner(), begun.to());
         handovers
             .computeIfAbsent(begun.group(), _ -> new ArrayList<>())
-            .add(new Handover(begun.epoch(), begun.to(), nowNanos));
+            .add(new Handover(begun.epoch(), begun.to(), nowNanos, grows));
       }
     }
   }
@@ -102,7 +106,9 @@ final class OrderObeyed implements Invariant {
       GroundTruth truth,
       Violations violations) {
     Handover own = followed(order.then(), node);
-    if (own == null || !instances(order.then(), truth).contains(service)) {
+    if (own == null
+        || (own.grows() && !order.bothWays())
+        || !instances(order.then(), truth).contains(service)) {
       return;
     }
     List<Handover> all = handovers.getOrDefault(order.first(), List.of());
