@@ -144,6 +144,10 @@ final class Announced {
         hold = null;
         presence.replaceAll((_, was) -> was == Presence.UNREACHABLE ? Presence.ONLINE : was);
       }
+      // A destroy does not wait for unreachable nodes, and ends that hold without an entry.
+      case ClusterEvent.OperatorActed(OperatorCommand.Destroy _, _)
+          when hold instanceof Hold.AllSilent ->
+          hold = null;
       case ClusterEvent.ClusterDestroyed _ -> destroyed = true;
       default -> {}
     }
