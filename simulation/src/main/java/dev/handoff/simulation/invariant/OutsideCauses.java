@@ -87,7 +87,7 @@ final class OutsideCauses {
         instanceof
         ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NotReached(String node))) {
       Site site = new Site(group, node);
-      demandCause(event, site, site, violations);
+      demandCause(event, site, site, truth, violations);
       Departure last = departures.put(group, new Departure(node, view.boot(node)));
       if (ledger
           .spec()
@@ -108,13 +108,18 @@ final class OutsideCauses {
       String group = Objects.requireNonNull(warning.group());
       Ledger before = Objects.requireNonNullElse(truth.formerLedger(), ledger);
       Site site = new Site(group, before.announced().group(group).owner());
-      demandCause(event, site, new Site(group, null), violations);
+      demandCause(event, site, new Site(group, null), truth, violations);
     }
   }
 
   private void demandCause(
-      ClusterEvent event, Site failing, Site proven, Invariant.Violations violations) {
-    long sinceNanos = violations.nowNanos() - recentNanos;
+      ClusterEvent event,
+      Site failing,
+      Site proven,
+      GroundTruth truth,
+      Invariant.Violations violations) {
+    // The last report of a node that has died stands until its beats have timed out.
+    long sinceNanos = violations.nowNanos() - recentNanos - truth.slowestBeat().timeout().toNanos();
     if (!passed.contains(proven)) {
       violations.report(event + ", but the check has never passed");
     } else if (failedNanos.getOrDefault(failing, Long.MIN_VALUE) < sinceNanos) {
