@@ -197,6 +197,7 @@ final class ProofBeforeMove implements Invariant {
         && spec.symmetric()
         && spec.constraints().stream().noneMatch(c -> mayForce(c, group, spec))
         && !node.isEmptied(spec, sinceNanos)
+        && !node.isLeaving()
         && !node.wasImpairedSince(sinceNanos)
         && node.hasRunItsBeaconSince(sinceNanos)
         && !truth.specChangedBetween(sinceNanos, ledger.atNanos())
