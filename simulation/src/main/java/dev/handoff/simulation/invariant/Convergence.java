@@ -214,6 +214,7 @@ public final class Convergence {
     String owner = now.owner();
     return owner != null
         && now.isServedBy(owner)
+        && !isBlocked(group, owner)
         && group.services().stream()
             .allMatch(service ->
                 truth.node(owner).runs(service.name())
