@@ -1,4 +1,4 @@
-# Records, journals, orders and plans.
+# Records, applied specs, journals, orders and plans.
 resource "oci_objectstorage_bucket" "this" {
   compartment_id = local.compartment
   namespace      = local.namespace

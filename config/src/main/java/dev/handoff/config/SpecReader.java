@@ -31,7 +31,7 @@ public final class SpecReader {
   }
 
   private static SpecResult read(@Nullable String text, Problems problems) {
-    return read(text == null ? null : new YamlText(WHAT, problems).tree(text), problems);
+    return read(text == null ? null : new YamlText(WHAT, problems).tree(text), text, problems);
   }
 
   /**
@@ -41,10 +41,14 @@ public final class SpecReader {
    * @param problems of that document; an invalid result includes them
    */
   public static SpecResult read(@Nullable Node root, Problems problems) {
+    return read(root, null, problems);
+  }
+
+  private static SpecResult read(@Nullable Node root, @Nullable String text, Problems problems) {
     if (root != null) {
       ClusterSpec spec = problems.withoutFollowUps(found -> new ClusterReader(found).read(root));
       if (problems.none()) {
-        return new SpecResult.Valid(spec, problems.warnings());
+        return new SpecResult.Valid(spec, text, problems.warnings());
       }
     }
     return new SpecResult.Invalid(problems.sorted());

@@ -2,6 +2,7 @@ package dev.handoff.config;
 
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The result of reading a spec. */
 public sealed interface SpecResult {
@@ -9,9 +10,11 @@ public sealed interface SpecResult {
   /**
    * The file is a spec.
    *
+   * @param text the YAML as it was read; null: the spec is embedded in another document
    * @param warnings one line for each setting that is valid but probably unintended
    */
-  record Valid(ClusterSpec spec, List<String> warnings) implements SpecResult {
+  record Valid(ClusterSpec spec, @Nullable String text, List<String> warnings)
+      implements SpecResult {
     public Valid {
       warnings = List.copyOf(warnings);
     }

@@ -27,8 +27,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /** From a file to the tree of its one YAML document, with limits against hostile input. */
 public final class YamlText {
 
-  /** A spec of a hundred nodes has about 20 KB. */
-  static final int MAX_BYTES = 256 * 1024;
+  /** The size limit of a file. A spec of a hundred nodes has about 20 KB. */
+  public static final int MAX_BYTES = 256 * 1024;
 
   private static final int MAX_DEPTH = 20;
   private static final int MAX_ALIASES = 20;

@@ -67,18 +67,12 @@ class FailureSettingsTest {
   }
 
   @Test
-  void aListOfTargetsIsOneCheckThatSurvivesBeingWritten() {
+  void aListOfTargetsIsOneCheck() {
     for (String keys :
         List.of(
             "monitor: {tcp: ['example.com:443', 80]}",
             "monitor: {http: ['http://a/', 'https://b/']}")) {
-      ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read(keys)).spec();
-
       assertInstanceOf(Monitor.Check.AnyOf.class, service(keys).monitors().getFirst().check());
-      assertEquals(
-          spec,
-          assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", SpecYaml.write(spec)))
-              .spec());
     }
   }
 
@@ -97,7 +91,7 @@ class FailureSettingsTest {
   }
 
   @Test
-  void anOutsideCheckSurvivesBeingWritten() {
+  void anOutsideCheckIsRead() {
     for (String check :
         List.of(
             "{tcp: 443}",
@@ -106,10 +100,6 @@ class FailureSettingsTest {
           assertInstanceOf(SpecResult.Valid.class, outside("link: {}", check)).spec();
 
       assertNotNull(spec.groups().getFirst().outside());
-      assertEquals(
-          spec,
-          assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", SpecYaml.write(spec)))
-              .spec());
     }
   }
 

@@ -109,14 +109,10 @@ class SpecFilesTest {
 
   @ParameterizedTest
   @MethodSource("good")
-  void aWrittenSpecIsReadAsTheSameSpec(Path file) {
-    var spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(file)).spec();
-    String text = SpecYaml.write(spec);
+  void readerKeepsTheTextOfAFile(Path file) {
+    var valid = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(file));
 
-    SpecResult again = SpecReader.read("written", text);
-
-    assertEquals(spec, assertInstanceOf(SpecResult.Valid.class, again, again + text).spec());
-    assertEquals(List.of(), SpecSchema.complaints(text));
+    assertEquals(SpecFiles.text(file), valid.text());
   }
 
   @ParameterizedTest

@@ -14,8 +14,23 @@ public sealed interface OperatorCommand {
    */
   Duration DEFAULT_LIFETIME = Duration.ofHours(1);
 
-  /** Stores a spec, which creates the cluster if it is not there. */
-  record Apply(ClusterSpec spec) implements OperatorCommand {}
+  /**
+   * Stores a spec, which creates the cluster if it is not there.
+   *
+   * @param text the YAML that the spec was read from, for {@code handoff spec}; null: there is none
+   */
+  record Apply(ClusterSpec spec, @Nullable String text) implements OperatorCommand {
+
+    /** Creates the command for a spec that has no text, such as the first step of a rename. */
+    public Apply(ClusterSpec spec) {
+      this(spec, null);
+    }
+
+    /** Returns the command for the same text, with a spec that the caller has completed. */
+    public Apply withSpec(ClusterSpec completed) {
+      return new Apply(completed, text);
+    }
+  }
 
   /**
    * Moves a group to a node, or with no node named away from where it is.

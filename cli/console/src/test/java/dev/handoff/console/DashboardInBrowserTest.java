@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.console.browser.Browser;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.scenario.LabTarget;
@@ -67,7 +68,7 @@ final class DashboardInBrowserTest {
   private static LabSession lab() throws IOException {
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec();
     return LabSession.start(
-        spec,
+        new OperatorCommand.Apply(spec),
         new LabSession.Settings(Set.of("node-b"), Duration.ofSeconds(1), null, 0),
         new OperateTest.SilentListener());
   }

@@ -60,6 +60,41 @@ final class DeployedTest {
   }
 
   @Test
+  void specPrintsTheAppliedTextAndNothingElse() {
+    String text = "# Größe\r\ncluster: web";
+    world.addCluster(WEB, text, text);
+
+    assertEquals(ExitCode.DONE, world.handoff("spec"), world::err);
+
+    assertEquals(text, world.out());
+    assertEquals(List.of(), world.front.invoked());
+  }
+
+  @Test
+  void specDoesNotPrintTheTextOfAnotherApply() {
+    world.addCluster(WEB, "# live", "# former");
+
+    assertEquals(ExitCode.FAILED, world.handoff("spec"), world::out);
+
+    assertEquals("", world.out());
+    assertTrue(world.err().contains("run 'handoff apply FILE'"), world.err());
+  }
+
+  @Test
+  void applySendsTheTextOfItsFile() throws Exception {
+    String spec = specWithTheFirstNodeOfWeb("web");
+    world.front.function(call -> call.returns(reply(new Reply.Done("created"))));
+
+    assertEquals(ExitCode.DONE, world.handoff("apply", spec), world::err);
+
+    JsonObject event =
+        JsonParser.parseString(world.front.invoked().getFirst().event()).getAsJsonObject();
+    assertEquals(
+        Files.readString(Path.of(spec)),
+        event.getAsJsonObject("operator").getAsJsonObject("command").get("text").getAsString());
+  }
+
+  @Test
   void printsStatusAsJson() {
     world.addCluster(WEB);
 

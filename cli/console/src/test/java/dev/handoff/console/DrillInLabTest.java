@@ -9,6 +9,7 @@ import dev.handoff.cli.ExitCode;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioTarget;
@@ -41,7 +42,8 @@ final class DrillInLabTest {
     formerHome = String.valueOf(System.setProperty("user.home", home.toString()));
     session =
         LabSession.start(
-            assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec(),
+            new OperatorCommand.Apply(
+                assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec()),
             new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null),
             new OperateTest.SilentListener());
     terminal.awaitHealthyOn("node-a");

@@ -12,6 +12,7 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.LabListener;
 import dev.handoff.lab.command.LabSession;
@@ -42,7 +43,8 @@ final class OperateTest {
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec();
     LabSession.Settings settings =
         new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null);
-    try (LabSession session = LabSession.start(spec, settings, new SilentListener())) {
+    try (LabSession session =
+        LabSession.start(new OperatorCommand.Apply(spec), settings, new SilentListener())) {
       terminal.awaitHealthyOn("node-a");
 
       movesAndBans();

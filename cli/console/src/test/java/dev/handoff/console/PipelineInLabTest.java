@@ -10,6 +10,7 @@ import com.google.gson.JsonParser;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.command.LabSession;
 import dev.handoff.testing.Slow;
@@ -36,7 +37,11 @@ final class PipelineInLabTest {
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec();
     LabSession.Settings settings =
         new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null);
-    try (var _ = LabSession.start(spec, settings, new OperateTest.SilentListener())) {
+    try (var _ =
+        LabSession.start(
+            new OperatorCommand.Apply(spec, Files.readString(SPEC)),
+            settings,
+            new OperateTest.SilentListener())) {
       terminal.awaitHealthyOn("node-a");
       Path stopping = with("stop-all-resources: true");
       findsNoDifferenceToThePrintedSpec();
@@ -54,7 +59,8 @@ final class PipelineInLabTest {
 
   private void findsNoDifferenceToThePrintedSpec() throws IOException {
     terminal.done("spec");
-    terminal.assertOutput("# The live spec was applied ");
+    assertEquals(Files.readString(SPEC), terminal.out());
+    terminal.assertError("The live spec was applied ");
     Path live = Files.writeString(home.resolve("live.yaml"), terminal.out());
 
     terminal.done("apply --dry-run --exit-code " + live);

@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.console.browser.Browser;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.Lab;
 import dev.handoff.lab.command.LabSession;
@@ -88,7 +89,9 @@ final class ServedInLabTest {
     var settings = new LabSession.Settings(Set.of(), Duration.ofMinutes(1), null, 0);
     String former = System.setProperty("user.home", home.toString());
     try (Browser browser = new Browser();
-        LabSession session = LabSession.start(spec, settings, new OperateTest.SilentListener())) {
+        LabSession session =
+            LabSession.start(
+                new OperatorCommand.Apply(spec), settings, new OperateTest.SilentListener())) {
       terminal.await(() -> terminal.isActive("node-a"));
       browser.open(Objects.requireNonNull(session.page()), 1280, 900);
       browser.await("document.querySelector('#title')?.innerText === 'web is served by node-a.'");

@@ -96,6 +96,14 @@ final class TestInstallation implements AutoCloseable {
         .commit(spec.cluster(), 0, Operations.create(spec, 1, Instant.now(), null));
   }
 
+  /** Stores a new cluster that was applied from one text, with a text beside its record. */
+  void addCluster(ClusterSpec spec, String applied, String stored) {
+    var store = new DynamoDbClusterStore(dynamoDb, new Tables(tables));
+    store.commit(
+        spec.cluster(), 0, Operations.create(spec, 1, Instant.now(), null).appliedFrom(applied));
+    store.writeSpecText(spec.cluster(), stored);
+  }
+
   FakeNode node(ClusterSpec spec, String name) {
     AwsSettings settings = DynamoDbLocalServer.shared().settings(tables);
     String key = settings.instanceArn(String.valueOf(spec.node(name).orElseThrow().instance()));

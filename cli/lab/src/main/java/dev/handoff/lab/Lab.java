@@ -10,6 +10,7 @@ import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -133,18 +134,18 @@ public final class Lab implements AutoCloseable {
    * @throws IOException if a port, directory or process cannot be created
    */
   public static Lab start(
-      ClusterSpec spec,
+      OperatorCommand.Apply first,
       Set<String> off,
       CloudFactory factory,
       Duration schedule,
       LabListener listener)
       throws IOException {
-    Lab lab = new Lab(spec, factory, listener);
+    Lab lab = new Lab(first.spec(), factory, listener);
     try {
       lab.pools.ifPresent(all -> all.open(lab.spec));
       lab.network.open(lab.spec());
       lab.bootNodes(off);
-      Reply reply = lab.operator.run(spec.cluster(), new OperatorCommand.Apply(lab.spec));
+      Reply reply = lab.operator.run(lab.spec.cluster(), first.withSpec(lab.spec));
       if (!(reply instanceof Reply.Done)) {
         throw new IOException("the spec could not be stored: " + reply);
       }
@@ -202,7 +203,7 @@ public final class Lab implements AutoCloseable {
           "this lab runs cluster " + spec.cluster() + ", not " + apply.spec().cluster());
     }
     ClusterSpec prepared = cloud.prepare(apply.spec());
-    Reply reply = operator.run(prepared.cluster(), new OperatorCommand.Apply(prepared), by);
+    Reply reply = operator.run(prepared.cluster(), apply.withSpec(prepared), by);
     if (reply instanceof Reply.Done) {
       spec = prepared;
       try {
@@ -322,6 +323,15 @@ public final class Lab implements AutoCloseable {
     return controllerPorts.store().read(spec.cluster()) instanceof Reading.Found found
         ? Optional.of(found.record())
         : Optional.empty();
+  }
+
+  /**
+   * Returns the text that is stored beside the record.
+   *
+   * @throws CloudUnavailableException if the store cannot be read
+   */
+  public Optional<String> specText() {
+    return controllerPorts.store().readSpecText(spec.cluster());
   }
 
   public Place place(String address) {

@@ -187,7 +187,7 @@ final class ControllerInLabTest {
     server = LocalHttpServer.open();
     lab =
         Lab.start(
-            spec(yaml),
+            new OperatorCommand.Apply(spec(yaml)),
             Set.of(),
             (alerts, urgent, machines) -> {
               EmbeddedCloud cloud =

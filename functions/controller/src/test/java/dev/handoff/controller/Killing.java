@@ -41,7 +41,7 @@ final class Killing {
   }
 
   private static final Set<String> READS =
-      Set.of("read", "clusters", "locate", "newest", "lateBound", "key");
+      Set.of("read", "readSpecText", "clusters", "locate", "newest", "lateBound", "key");
   private static final Set<String> NO_CALLS = Set.of("lateBound", "key");
 
   private final Ports ports;

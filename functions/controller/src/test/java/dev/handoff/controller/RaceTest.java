@@ -12,6 +12,7 @@ import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -97,6 +98,21 @@ class RaceTest {
     @Override
     public Commit remove(String cluster, long expected) {
       return real.remove(cluster, expected);
+    }
+
+    @Override
+    public Optional<String> readSpecText(String cluster) {
+      return real.readSpecText(cluster);
+    }
+
+    @Override
+    public void writeSpecText(String cluster, String text) {
+      real.writeSpecText(cluster, text);
+    }
+
+    @Override
+    public void removeSpecText(String cluster) {
+      real.removeSpecText(cluster);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.handoff.events.ClusterEvent.OwnerChanged;
 import dev.handoff.events.JournalEntry;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** Collects metrics from the ports during one invocation, by cluster. Thread-safe. */
@@ -69,6 +70,21 @@ final class MetricsCollector {
     @Override
     public List<String> clusters() {
       return store.clusters();
+    }
+
+    @Override
+    public Optional<String> readSpecText(String cluster) {
+      return store.readSpecText(cluster);
+    }
+
+    @Override
+    public void writeSpecText(String cluster, String text) {
+      store.writeSpecText(cluster, text);
+    }
+
+    @Override
+    public void removeSpecText(String cluster) {
+      store.removeSpecText(cluster);
     }
 
     private Commit counted(String cluster, Commit commit) {

@@ -32,7 +32,7 @@ record Ledger(Intent intent, Announced announced, long atNanos) {
     for (ClusterEvent event : commit.events()) {
       if (event instanceof ClusterEvent.SpecApplied applied
           && applied.created() != null
-          && truth.commandOf(commit.view()) instanceof OperatorCommand.Apply(ClusterSpec spec)) {
+          && truth.commandOf(commit.view()) instanceof OperatorCommand.Apply(ClusterSpec spec, _)) {
         ledger = new Ledger(new Intent(spec.declared()), new Announced(), 0);
       } else if (ledger != null) {
         Intent intent = ledger.intentAfter(event, commit.view(), truth);

@@ -24,6 +24,7 @@ public final class RecordStore {
 
   private final Map<String, Row> rows = new TreeMap<>();
   private final Map<String, List<Row>> backups = new TreeMap<>();
+  private final Map<String, String> specTexts = new TreeMap<>();
   private final History history;
 
   private final boolean swapsBlindly;
@@ -39,6 +40,11 @@ public final class RecordStore {
     this.history = history;
 
     this.swapsBlindly = swapsBlindly;
+  }
+
+  /** Returns the applied texts, by cluster. No decision reads them, so they meet no faults. */
+  Map<String, String> specTexts() {
+    return specTexts;
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.FunctionView;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The table of records as a function sees it: reads are strongly consistent, as our adapter asks
@@ -96,6 +97,21 @@ final class SimulatedStore implements ClusterStore {
     boolean done = records.remove(cluster, expected, function.number());
     leave(function, "remove");
     return done ? new Commit.Committed(expected) : new Commit.Conflict();
+  }
+
+  @Override
+  public Optional<String> readSpecText(String cluster) {
+    return Optional.ofNullable(records.specTexts().get(cluster));
+  }
+
+  @Override
+  public void writeSpecText(String cluster, String text) {
+    records.specTexts().put(cluster, text);
+  }
+
+  @Override
+  public void removeSpecText(String cluster) {
+    records.specTexts().remove(cluster);
   }
 
   @Override

@@ -77,7 +77,8 @@ public final class ApplyCommand extends BaseCommand {
   public Integer call()
       throws InvalidInputException, NoControllerException, ClusterClientException {
     checkOptions();
-    ClusterSpec spec = verb.command(Path.of("")).spec();
+    OperatorCommand.Apply apply = verb.command(Path.of(""));
+    ClusterSpec spec = apply.spec();
     verb.warnings().forEach(err()::println);
     try (ClusterClient cluster = connection.openToApply(spec)) {
       if (verb.isDryRun()) {
@@ -95,7 +96,7 @@ public final class ApplyCommand extends BaseCommand {
       NewMonitors monitors = waits ? newMonitors(cluster, spec) : NewMonitors.NONE;
       new FirstStep(cluster, new SystemTime(), err())
           .takeIfNeeded(spec, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
-      String reply = cluster.operate(new OperatorCommand.Apply(spec));
+      String reply = cluster.operate(apply);
       out().println(json ? line("applied", spec).with("message", reply) : reply);
       return waits ? await(cluster, spec, monitors) : ExitCode.DONE;
     }

@@ -55,19 +55,19 @@ public final class InstallationClient implements ClusterClient {
   @Override
   public String operate(OperatorCommand given) throws ClusterClientException {
     OperatorCommand command =
-        given instanceof OperatorCommand.Apply(var spec)
-            ? new OperatorCommand.Apply(withTopic(spec))
+        given instanceof OperatorCommand.Apply apply
+            ? apply.withSpec(withTopic(apply.spec()))
             : given;
     String cluster =
-        named == null && command instanceof OperatorCommand.Apply(var spec)
+        named == null && command instanceof OperatorCommand.Apply(var spec, _)
             ? spec.cluster()
             : cluster();
-    if (command instanceof OperatorCommand.Apply(var spec)) {
+    if (command instanceof OperatorCommand.Apply(var spec, _)) {
       TakenNodes.refuse(installation, spec);
       TakenResources.refuse(installation, spec);
     }
     String note =
-        command instanceof OperatorCommand.Apply(var spec)
+        command instanceof OperatorCommand.Apply(var spec, _)
                 && installation instanceof OciInstallation
             ? checkCaseClash(spec.cluster())
             : "";
@@ -249,6 +249,15 @@ public final class InstallationClient implements ClusterClient {
   @Override
   public ClusterRecord record() throws ClusterClientException {
     return record(cluster());
+  }
+
+  @Override
+  public Optional<String> specText() throws ClusterClientException {
+    try {
+      return installation.store().readSpecText(cluster());
+    } catch (CloudUnavailableException e) {
+      throw new ClusterClientException(String.valueOf(e.getMessage()), false);
+    }
   }
 
   @Override

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DrillTest {
@@ -304,6 +305,11 @@ class DrillTest {
     @Override
     public BeatSnapshot pulse() {
       throw new AssertionError("a drill needs no pulse");
+    }
+
+    @Override
+    public Optional<String> specText() {
+      return Optional.empty();
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Talks to a running lab. */
@@ -71,6 +72,12 @@ public final class LabClient implements ClusterClient {
   @Override
   public ClusterRecord record() throws ClusterClientException {
     return read(call("GET", "/record", null), ClusterRecord.class);
+  }
+
+  @Override
+  public Optional<String> specText() throws ClusterClientException {
+    return Optional.ofNullable(
+        read(call("GET", "/spec", null), OperatorEndpoint.SpecText.class).text());
   }
 
   @Override

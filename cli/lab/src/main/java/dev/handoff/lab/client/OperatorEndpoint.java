@@ -1,6 +1,7 @@
 package dev.handoff.lab.client;
 
 import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
@@ -11,6 +12,7 @@ import dev.handoff.status.http.LocalHttpServer.Reply;
 import dev.handoff.status.http.LocalHttpServer.Request;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import org.jspecify.annotations.Nullable;
 
 /** Lets other processes of this user talk to the lab. */
 public final class OperatorEndpoint {
@@ -21,6 +23,13 @@ public final class OperatorEndpoint {
    * @param by the user
    */
   record CommandRequest(String by, OperatorCommand command) {}
+
+  /**
+   * Body of the reply with the stored text of the spec.
+   *
+   * @param text null: there is none
+   */
+  record SpecText(@Nullable String text) {}
 
   static final int REFUSED = 409;
   static final int UNAVAILABLE = 503;
@@ -44,6 +53,7 @@ public final class OperatorEndpoint {
     server.handle("/history", request -> endpoint.ifTrusted(request, endpoint::history));
     server.handle("/pulse", request -> endpoint.ifTrusted(request, endpoint::pulse));
     server.handle("/record", request -> endpoint.ifTrusted(request, endpoint::record));
+    server.handle("/spec", request -> endpoint.ifTrusted(request, endpoint::specText));
   }
 
   private Reply ifTrusted(Request request, java.util.function.Function<Request, Reply> handler) {
@@ -90,6 +100,14 @@ public final class OperatorEndpoint {
 
   private Reply record(Request request) {
     return lab.record().map(record -> Reply.json(Json.write(record))).orElseGet(this::gone);
+  }
+
+  private Reply specText(Request request) {
+    try {
+      return Reply.json(Json.write(new SpecText(lab.specText().orElse(null))));
+    } catch (CloudUnavailableException e) {
+      return Reply.refused(UNAVAILABLE, String.valueOf(e.getMessage()));
+    }
   }
 
   private Reply explain(Request request) {

@@ -7,6 +7,7 @@ import dev.handoff.cli.operator.OperatorVerbs.DurationWithUnit;
 import dev.handoff.cli.text.AnsiColors;
 import dev.handoff.config.SpecResult;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.lab.scenario.FailoverScenario;
@@ -113,7 +114,7 @@ public class LabCommand extends BaseCommand {
       case ScenarioResult.Invalid invalid -> refused(invalid.toString());
       case ScenarioResult.Valid valid ->
           runScenario(
-              valid.scenario().spec(),
+              new OperatorCommand.Apply(valid.scenario().spec(), valid.specText()),
               valid.scenario().off(),
               valid.warnings(),
               valid.scenario().isStory() && !verbose && !json
@@ -124,13 +125,13 @@ public class LabCommand extends BaseCommand {
   }
 
   private int runScenario(
-      ClusterSpec spec,
+      OperatorCommand.Apply first,
       Set<String> off,
       List<String> warnings,
       LabReporter reporter,
       Function<ScenarioTarget, Scenario> scenario)
       throws IOException {
-    try (LabSession session = LabSession.start(spec, settings(spec, off), reporter)) {
+    try (LabSession session = LabSession.start(first, settings(first.spec(), off), reporter)) {
       reporter.onLabStart(session.lab().spec(), session.lab().urls(), notes(session, warnings));
       boolean ok =
           new ScenarioPlayer(new LabTarget(session.lab()), reporter, new SystemTime())
@@ -165,16 +166,17 @@ public class LabCommand extends BaseCommand {
       case SpecResult.Invalid invalid -> refused(invalid.toString());
       case SpecResult.Valid valid when piped ->
           runScenario(
-              valid.spec(),
+              new OperatorCommand.Apply(valid.spec(), valid.text()),
               Set.of(),
               valid.warnings(),
               newReporter(),
               target -> FailoverScenario.await(valid.spec(), target, new SystemTime()));
       case SpecResult.Valid valid -> {
+        var first = new OperatorCommand.Apply(forInteractiveUse(valid.spec(), file), valid.text());
         if (!json && AnsiColors.isTerminal()) {
-          runOnTerminal(forInteractiveUse(valid.spec(), file));
+          runOnTerminal(first);
         } else {
-          runLineMode(forInteractiveUse(valid.spec(), file));
+          runLineMode(first);
         }
         yield ExitCode.DONE;
       }
@@ -195,20 +197,21 @@ public class LabCommand extends BaseCommand {
         : spec;
   }
 
-  private void runOnTerminal(ClusterSpec spec) throws IOException {
+  private void runOnTerminal(OperatorCommand.Apply first) throws IOException {
     AnsiColors colors = AnsiColors.ofEnvironment();
     try (TerminalScreen screen = TerminalScreen.open(colors)) {
       TextReporter textReporter = new TextReporter(screen.lines(), colors);
-      try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), textReporter)) {
+      try (LabSession session =
+          LabSession.start(first, settings(first.spec(), Set.of()), textReporter)) {
         textReporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
         screen.run(session.lab());
       }
     }
   }
 
-  private void runLineMode(ClusterSpec spec) throws IOException {
+  private void runLineMode(OperatorCommand.Apply first) throws IOException {
     LabReporter reporter = newReporter();
-    try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), reporter)) {
+    try (LabSession session = LabSession.start(first, settings(first.spec(), Set.of()), reporter)) {
       reporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
       LineMode.run(
           session.lab(),

@@ -1,7 +1,7 @@
 package dev.handoff.lab.command;
 
 import dev.handoff.dispatch.SystemTime;
-import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.Lab;
 import dev.handoff.lab.LabListener;
 import dev.handoff.lab.client.LabClient;
@@ -42,12 +42,13 @@ public final class LabSession implements AutoCloseable {
       @Nullable ExternalCloud aws,
       @Nullable Integer dashboard) {}
 
-  private LabSession(ClusterSpec spec, Settings settings, LabListener listener) throws IOException {
+  private LabSession(OperatorCommand.Apply first, Settings settings, LabListener listener)
+      throws IOException {
     ExternalCloud aws = settings.aws();
     server = LocalHttpServer.open();
     lab =
         Lab.start(
-            spec,
+            first,
             settings.off(),
             aws == null
                 ? (alerts, urgent, machines) -> new EmbeddedCloud(server, alerts, urgent, machines)
@@ -56,7 +57,7 @@ public final class LabSession implements AutoCloseable {
             listener);
     String token = LocalHttpServer.newToken();
     OperatorEndpoint.open(server, lab, token);
-    file = LabFile.write(LabFile.directory(), spec.cluster(), server.url(), token);
+    file = LabFile.write(LabFile.directory(), first.spec().cluster(), server.url(), token);
     page = settings.dashboard() == null ? null : page(settings.dashboard(), token);
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
@@ -74,9 +75,9 @@ public final class LabSession implements AutoCloseable {
     }
   }
 
-  public static LabSession start(ClusterSpec spec, Settings settings, LabListener listener)
-      throws IOException {
-    return new LabSession(spec, settings, listener);
+  public static LabSession start(
+      OperatorCommand.Apply first, Settings settings, LabListener listener) throws IOException {
+    return new LabSession(first, settings, listener);
   }
 
   /** Returns notes for the user. */

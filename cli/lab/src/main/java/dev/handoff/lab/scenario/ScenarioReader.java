@@ -26,6 +26,7 @@ public final class ScenarioReader {
   private final Problems problems;
   private final List<SpecProblem> problemsOfSpec = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private @Nullable String specText;
 
   private ScenarioReader(Path file, Variables variables) {
     this.file = file;
@@ -44,7 +45,7 @@ public final class ScenarioReader {
     Node root = text == null ? null : yaml.tree(variables.substitute(text, problems));
     Scenario scenario = root == null ? null : scenario(root);
     if (scenario != null && problems.none()) {
-      return new ScenarioResult.Valid(scenario, warnings);
+      return new ScenarioResult.Valid(scenario, specText, warnings);
     }
     List<SpecProblem> all = new ArrayList<>(problems.sorted());
     all.addAll(problemsOfSpec);
@@ -83,6 +84,7 @@ public final class ScenarioReader {
     return switch (result) {
       case SpecResult.Valid valid -> {
         warnings.addAll(valid.warnings());
+        specText = valid.text();
         yield valid.spec();
       }
       case SpecResult.Invalid invalid -> {

@@ -2,6 +2,7 @@ package dev.handoff.lab.scenario;
 
 import dev.handoff.config.SpecProblem;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Result of reading a scenario. */
 public sealed interface ScenarioResult {
@@ -9,9 +10,11 @@ public sealed interface ScenarioResult {
   /**
    * The file is valid.
    *
+   * @param specText the text of the spec's file; null: the scenario embeds its spec
    * @param warnings likely mistakes, one per line
    */
-  record Valid(Scenario scenario, List<String> warnings) implements ScenarioResult {
+  record Valid(Scenario scenario, @Nullable String specText, List<String> warnings)
+      implements ScenarioResult {
     public Valid {
       warnings = List.copyOf(warnings);
     }

@@ -9,6 +9,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.ClusterView;
 import java.util.List;
+import java.util.Optional;
 
 /** Access to one cluster, in a running lab or an installation. */
 public interface ClusterClient extends AutoCloseable {
@@ -55,6 +56,14 @@ public interface ClusterClient extends AutoCloseable {
 
   /** Returns the cluster record. */
   ClusterRecord record() throws ClusterClientException;
+
+  /**
+   * Returns the text that is stored beside the record. It belongs to the live spec only if {@link
+   * ClusterRecord#isAppliedFrom} says so.
+   *
+   * @throws ClusterClientException if the store cannot be read
+   */
+  Optional<String> specText() throws ClusterClientException;
 
   /** Returns the cluster's location for display, such as {@code the lab}. */
   String where();

@@ -16,6 +16,7 @@ import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,11 @@ final class FakeClient implements ClusterClient {
   @Override
   public ClusterRecord record() {
     return Operations.create(SampleViews.SPEC, 1, SampleViews.NOON, null);
+  }
+
+  @Override
+  public Optional<String> specText() {
+    return Optional.empty();
   }
 
   @Override

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A client for a cluster that is simulated in virtual time. */
@@ -83,6 +84,11 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
   @Override
   public ClusterRecord record() throws ClusterClientException {
     return found().record();
+  }
+
+  @Override
+  public Optional<String> specText() {
+    return Optional.empty();
   }
 
   @Override

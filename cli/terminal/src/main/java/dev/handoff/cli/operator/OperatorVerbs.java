@@ -60,7 +60,7 @@ public final class OperatorVerbs {
         case SpecResult.Valid valid -> {
           warnings = valid.warnings();
           placeholders = Placeholders.in(directory.resolve(file), valid.spec());
-          yield new OperatorCommand.Apply(valid.spec());
+          yield new OperatorCommand.Apply(valid.spec(), valid.text());
         }
         case SpecResult.Invalid invalid -> throw new InvalidInputException(invalid.toString());
       };

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -31,6 +32,8 @@ public final class DynamoDbClusterStore implements ClusterStore {
   private static final String RECORD = "record";
   private static final String VERSION = "version";
   private static final String WRITER = "writer";
+  private static final String SPEC = "spec";
+  private static final String YAML = "yaml";
 
   private final DynamoDbClient client;
   private final String table;
@@ -45,7 +48,9 @@ public final class DynamoDbClusterStore implements ClusterStore {
     Map<String, AttributeValue> item;
     try {
       item =
-          client.getItem(get -> get.tableName(table).key(key(cluster)).consistentRead(true)).item();
+          client
+              .getItem(get -> get.tableName(table).key(key(cluster, RECORD)).consistentRead(true))
+              .item();
     } catch (SdkException e) {
       return new Reading.Unreadable(errorMessage("reading", cluster, e));
     }
@@ -123,7 +128,7 @@ public final class DynamoDbClusterStore implements ClusterStore {
       client.deleteItem(
           DeleteItemRequest.builder()
               .tableName(table)
-              .key(key(cluster))
+              .key(key(cluster, RECORD))
               .conditionExpression(VERSION + " = :expected")
               .expressionAttributeValues(Map.of(":expected", number(expected)))
               .build());
@@ -162,8 +167,47 @@ public final class DynamoDbClusterStore implements ClusterStore {
     }
   }
 
-  private static Map<String, AttributeValue> key(String cluster) {
-    return Map.of(Tables.CLUSTER, text(cluster), Tables.ENTRY, text(RECORD));
+  @Override
+  public Optional<String> readSpecText(String cluster) {
+    try {
+      var item =
+          client
+              .getItem(get -> get.tableName(table).key(key(cluster, SPEC)).consistentRead(true))
+              .item();
+      return Optional.ofNullable(text(item, YAML));
+    } catch (SdkException e) {
+      throw specTextFailure("reading", cluster, e);
+    }
+  }
+
+  @Override
+  public void writeSpecText(String cluster, String text) {
+    var item = Map.of(Tables.CLUSTER, text(cluster), Tables.ENTRY, text(SPEC), YAML, text(text));
+    try {
+      client.putItem(put -> put.tableName(table).item(item));
+    } catch (SdkException e) {
+      throw specTextFailure("writing", cluster, e);
+    }
+  }
+
+  @Override
+  public void removeSpecText(String cluster) {
+    try {
+      client.deleteItem(delete -> delete.tableName(table).key(key(cluster, SPEC)));
+    } catch (SdkException e) {
+      throw specTextFailure("removing", cluster, e);
+    }
+  }
+
+  private CloudUnavailableException specTextFailure(String verb, String cluster, SdkException e) {
+    return new CloudUnavailableException(
+        "%s the spec's text of cluster %s in %s: %s"
+            .formatted(verb, cluster, table, e.getMessage()),
+        e);
+  }
+
+  private static Map<String, AttributeValue> key(String cluster, String entry) {
+    return Map.of(Tables.CLUSTER, text(cluster), Tables.ENTRY, text(entry));
   }
 
   private String errorMessage(String verb, String cluster, SdkException e) {

@@ -23,6 +23,7 @@ import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
  *   controller/ARN | plan     plan, planVersion, by
  * {prefix}-clusters   cluster | entry     GSI clusters: registry | cluster, keys only
  *   record            version, record, writer, registry
+ *   spec              yaml
  *   journal#%016d     entry, expires (TTL)
  * </pre>
  *

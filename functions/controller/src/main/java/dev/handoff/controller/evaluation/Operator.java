@@ -61,7 +61,7 @@ public final class Operator {
     if (objection.isPresent()) {
       return new Reply.Refused(objection.get());
     }
-    if (command instanceof OperatorCommand.Apply(ClusterSpec spec)
+    if (command instanceof OperatorCommand.Apply(ClusterSpec spec, _)
         && !spec.pools().isEmpty()
         && ports.pools().equals(Pools.NONE)) {
       return new Reply.Refused(
@@ -102,18 +102,20 @@ public final class Operator {
         && last.getLast().details() instanceof ClusterEvent.ClusterDestroyed) {
       return new Reply.Done("cluster " + cluster + " is already destroyed");
     }
-    if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec))) {
+    if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec, String text))) {
       return new Reply.Refused("there is no cluster '" + cluster + "'; apply a spec first");
     }
     if (!spec.cluster().equals(cluster)) {
       return new Reply.Refused("the spec is for cluster " + spec.cluster());
     }
-    ClusterRecord first = Operations.create(spec, entryAfter(last), ports.time().now(), by);
+    ClusterRecord first =
+        Operations.create(spec, entryAfter(last), ports.time().now(), by).appliedFrom(text);
     Commit commit = ports.store().commit(cluster, 0, first);
     return commit instanceof Commit.Conflict
         ? null
         : replyToCommit(
             cluster,
+            command,
             commit,
             "cluster " + cluster + " created; 'handoff status' shows when it serves");
   }
@@ -139,7 +141,8 @@ public final class Operator {
     return switch (Operations.decide(evidence, command, by)) {
       case OperationResult.Refused refused -> new Reply.Refused(refused.why());
       case OperationResult.Unchanged already ->
-          replyToDuplicate(cluster, found.record(), already.message());
+          replyToDuplicate(
+              cluster, found.record(), already.message() + storeText(cluster, command));
       case OperationResult.Granted(ClusterRecord next, String message) -> {
         String hooks = DroppedPools.release(ports.pools(), found.record(), next);
         Commit commit = ports.store().commit(cluster, found.version(), next);
@@ -147,7 +150,9 @@ public final class Operator {
           yield moved(next, move, message);
         }
         Reply reply =
-            commit instanceof Commit.Conflict ? null : replyToCommit(cluster, commit, message);
+            commit instanceof Commit.Conflict
+                ? null
+                : replyToCommit(cluster, command, commit, message);
         if (reply instanceof Reply.Done(String said)) {
           reply = new Reply.Done(said + hooks);
         }
@@ -212,7 +217,8 @@ public final class Operator {
     return record.deletion() == null ? new Reply.Done(message) : evaluated(cluster, message);
   }
 
-  private Reply replyToCommit(String cluster, Commit commit, String message) {
+  private Reply replyToCommit(
+      String cluster, OperatorCommand command, Commit commit, String message) {
     if (commit instanceof Commit.Unknown unknown) {
       evaluation.run(
           cluster, Trigger.OPERATOR); // If it is stored, no node knows that there is work.
@@ -222,7 +228,22 @@ public final class Operator {
     if (commit instanceof Commit.TooLarge tooLarge) {
       return new Reply.Refused(tooLarge.detail());
     }
-    return evaluated(cluster, message);
+    return evaluated(cluster, message + storeText(cluster, command));
+  }
+
+  /**
+   * Stores the text of an apply, and returns a note for the reply if that fails. It is called only
+   * once the record is known to name this text, so that a failed apply leaves the live one's text.
+   */
+  private String storeText(String cluster, OperatorCommand command) {
+    if (command instanceof OperatorCommand.Apply(_, String text) && text != null) {
+      try {
+        ports.store().writeSpecText(cluster, text);
+      } catch (CloudUnavailableException e) {
+        return "; 'handoff spec' may not print it until you apply it again: " + e.getMessage();
+      }
+    }
+    return "";
   }
 
   /** The controller withdraws a move that has failed, so that it is not repeated by itself. */

@@ -1,6 +1,7 @@
 package dev.handoff.controller.evaluation;
 
 import dev.handoff.controller.decision.Decision;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -175,6 +176,13 @@ public final class OutboxFlush {
   }
 
   private Outcome removeCluster(ClusterRecord record, long version, Decision decision) {
+    // The text goes first: without the record, no later evaluation would come back for it.
+    try {
+      ports.store().removeSpecText(cluster);
+    } catch (CloudUnavailableException e) {
+      problems.add("record not removed: " + e.getMessage());
+      return evaluated(record, decision);
+    }
     switch (ports.store().remove(cluster, version)) {
       case Commit.Committed _ -> {
         return new Outcome.Destroyed(cluster, Objects.requireNonNull(record.deletion()).policy());

@@ -6,12 +6,14 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Stores records as JSON text, so that every use also tests the codec. */
 public class MemoryClusterStore implements ClusterStore {
 
   private final Map<String, Item> items = new TreeMap<>();
+  private final Map<String, String> specTexts = new TreeMap<>();
 
   /** Increases independently of the items, so that no version repeats. */
   private long version;
@@ -54,6 +56,21 @@ public class MemoryClusterStore implements ClusterStore {
   public synchronized List<String> clusters() {
 
     return List.copyOf(items.keySet());
+  }
+
+  @Override
+  public synchronized Optional<String> readSpecText(String cluster) {
+    return Optional.ofNullable(specTexts.get(cluster));
+  }
+
+  @Override
+  public synchronized void writeSpecText(String cluster, String text) {
+    specTexts.put(cluster, text);
+  }
+
+  @Override
+  public synchronized void removeSpecText(String cluster) {
+    specTexts.remove(cluster);
   }
 
   /** Stores a text unconditionally, and returns its version. */

@@ -1,6 +1,7 @@
 package dev.handoff.controller.operation;
 
 import dev.handoff.config.SpecChecks;
+import dev.handoff.config.YamlText;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.orders.Plans;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -36,9 +37,16 @@ public final class Admission {
 
   /** Returns why a command is invalid in any cluster state; empty: it is valid. */
   public static Optional<String> objection(OperatorCommand command, Instant now) {
-    return command instanceof OperatorCommand.Apply(ClusterSpec spec)
-        ? objection(spec, now)
-        : Optional.empty();
+    if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec, String text))) {
+      return Optional.empty();
+    }
+    int bytes = text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > YamlText.MAX_BYTES) {
+      return Optional.of(
+          "the spec's text has %d bytes, at most %d; shorten its comments, or split the cluster"
+              .formatted(bytes, YamlText.MAX_BYTES));
+    }
+    return objection(spec, now);
   }
 
   /** Returns why a spec is invalid, however it was parsed; empty: it is valid. */

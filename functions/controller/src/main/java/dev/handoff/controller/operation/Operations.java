@@ -112,7 +112,8 @@ public final class Operations {
               .formatted(record.spec().cluster()));
     }
     return switch (command) {
-      case OperatorCommand.Apply apply -> applyInOneStep(apply.spec().withMembersOf(record.spec()));
+      case OperatorCommand.Apply apply ->
+          withText(applyInOneStep(apply.spec().withMembersOf(record.spec())), apply.text());
       case OperatorCommand.Move move -> new MoveAndBan(request).move(move);
       case OperatorCommand.Ban ban -> new MoveAndBan(request).ban(ban);
       case OperatorCommand.Clear clear -> new MoveAndBan(request).clear(clear);
@@ -121,6 +122,17 @@ public final class Operations {
       case OperatorCommand.Online online -> standby(online.node(), false);
       case OperatorCommand.Maintenance maintenance -> maintenance(maintenance);
       case OperatorCommand.Destroy destroy -> new DeleteCluster(request).destroy(destroy);
+    };
+  }
+
+  /** Notes the applied text in the record, also if only its comments or layout have changed. */
+  private OperationResult withText(OperationResult result, @Nullable String text) {
+    return switch (result) {
+      case Granted(ClusterRecord next, String message) ->
+          new Granted(next.appliedFrom(text), message);
+      case Unchanged(String message) when text != null && !record.isAppliedFrom(text) ->
+          new Granted(record.appliedFrom(text), message);
+      case Unchanged _, Refused _ -> result;
     };
   }
 

@@ -1,15 +1,12 @@
 package dev.handoff.controller.orders;
 
+import dev.handoff.controller.record.Digest;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Plan.Peer;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 
@@ -38,7 +35,7 @@ public final class Plans {
             spec.probes(),
             spec.options(),
             watched(spec.nodes(), node, key));
-    return content.versioned(digest(Json.write(content)));
+    return content.versioned(Digest.of(Json.write(content)));
   }
 
   private static List<Peer> watched(
@@ -52,15 +49,5 @@ public final class Plans {
       peers.add(new Peer(peer.name(), key.apply(peer)));
     }
     return peers;
-  }
-
-  private static String digest(String json) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(json.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash, 0, 8);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

@@ -4,8 +4,12 @@ import dev.handoff.controller.record.ClusterRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
-/** Keeps the record of each cluster, with compare-and-swap on its version. */
+/**
+ * Keeps the record of each cluster, with compare-and-swap on its version. Beside the record it
+ * keeps one text of the spec, which is too large to be rewritten with every commit.
+ */
 public interface ClusterStore {
 
   /** How often a caller repeats a compare-and-swap that it has lost. */
@@ -41,6 +45,28 @@ public interface ClusterStore {
    * @throws CloudUnavailableException if they cannot be listed
    */
   List<String> clusters();
+
+  /**
+   * Reads the text that was written last, strongly consistently. It belongs to the live spec only
+   * if {@link ClusterRecord#isAppliedFrom} says so.
+   *
+   * @throws CloudUnavailableException if the store refuses or does not answer
+   */
+  Optional<String> readSpecText(String cluster);
+
+  /**
+   * Replaces the cluster's text.
+   *
+   * @throws CloudUnavailableException if the store refuses or does not answer
+   */
+  void writeSpecText(String cluster, String text);
+
+  /**
+   * Deletes the cluster's text, if it has one.
+   *
+   * @throws CloudUnavailableException if the store refuses or does not answer
+   */
+  void removeSpecText(String cluster);
 
   /** The result of reading a record. */
   sealed interface Reading {

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * version. All pending work can be derived from it, so the next evaluation finishes what a dead one
  * began.
  *
+ * @param textDigest the {@link Digest} of the text that the spec was applied from; null: it had
+ *     none
  * @param incarnation the id of this record; see {@link Stamp}
  * @param specNumber grows with each spec that is applied; see {@link PlanVersions}
  * @param nodes what is known of each node of the spec, by name
@@ -47,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterRecord(
     ClusterSpec spec,
+    @Nullable String textDigest,
     String incarnation,
     long specNumber,
     Map<String, NodeRecord> nodes,
@@ -77,6 +80,7 @@ public record ClusterRecord(
       List<JournalEntry> outbox) {
     this(
         spec,
+        null,
         "",
         0,
         nodes,
@@ -195,6 +199,19 @@ public record ClusterRecord(
       draft.spec = next;
       draft.specNumber = number;
     });
+  }
+
+  /** Returns a copy whose spec was applied from this text; null: from none. */
+  public ClusterRecord appliedFrom(@Nullable String text) {
+    return copyWith(draft -> draft.textDigest = text == null ? null : Digest.of(text));
+  }
+
+  /**
+   * Returns whether the spec was applied from this text. The store writes the record and the text
+   * separately, so a crash, a concurrent apply or a restore can leave the text of another apply.
+   */
+  public boolean isAppliedFrom(String text) {
+    return Digest.of(text).equals(textDigest);
   }
 
   public ClusterRecord withMembers(Map<String, PoolMember> next) {
@@ -438,6 +455,7 @@ public record ClusterRecord(
   /** A mutable copy of a record. */
   private static final class Draft {
     private ClusterSpec spec;
+    private @Nullable String textDigest;
     private String incarnation;
     private long specNumber;
     private Map<String, NodeRecord> nodes;
@@ -457,6 +475,7 @@ public record ClusterRecord(
 
     Draft(ClusterRecord from) {
       spec = from.spec;
+      textDigest = from.textDigest;
       incarnation = from.incarnation;
       specNumber = from.specNumber;
       nodes = from.nodes;
@@ -478,6 +497,7 @@ public record ClusterRecord(
     ClusterRecord record() {
       return new ClusterRecord(
           spec,
+          textDigest,
           incarnation,
           specNumber,
           nodes,

@@ -14,6 +14,7 @@ public final class FaultyClusterStore extends MemoryClusterStore {
 
   private final Deque<Fault> faults = new ArrayDeque<>();
   private @Nullable String outage;
+  private @Nullable String specTextOutage;
   private long commits;
 
   private int limit = Integer.MAX_VALUE;
@@ -70,6 +71,29 @@ public final class FaultyClusterStore extends MemoryClusterStore {
     return super.clusters();
   }
 
+  @Override
+  public synchronized void writeSpecText(String cluster, String text) {
+    failIfSpecTextsAreDown();
+    super.writeSpecText(cluster, text);
+  }
+
+  @Override
+  public synchronized void removeSpecText(String cluster) {
+    failIfSpecTextsAreDown();
+    super.removeSpecText(cluster);
+  }
+
+  private void failIfSpecTextsAreDown() {
+    if (specTextOutage != null) {
+      throw new CloudUnavailableException(specTextOutage);
+    }
+  }
+
+  /** Makes only the changes of a spec's text fail, with this reason, until {@link #heal}. */
+  public synchronized void specTextOutage(String reason) {
+    specTextOutage = reason;
+  }
+
   /** Lets the next writes go wrong, one fault each. */
   public synchronized void failNext(Fault... next) {
     faults.addAll(List.of(next));
@@ -98,6 +122,7 @@ public final class FaultyClusterStore extends MemoryClusterStore {
   /** Removes the pending faults, and ends an outage. */
   public synchronized void heal() {
     faults.clear();
+    specTextOutage = null;
     outage = null;
   }
 

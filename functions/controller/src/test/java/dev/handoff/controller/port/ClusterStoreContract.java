@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.config.YamlText;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.events.json.Json;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -199,6 +202,73 @@ public abstract class ClusterStoreContract {
     poison(cluster, Json.write(Samples.record("another", 2)));
 
     assertInstanceOf(Reading.Unreadable.class, store().read(cluster));
+  }
+
+  @Test
+  void clusterWithoutASpecTextHasNone() {
+    String cluster = freshName();
+    create(cluster);
+
+    assertEquals(Optional.empty(), store().readSpecText(cluster));
+  }
+
+  @Test
+  void specTextOfTheLargestSizeIsReadBackUnchanged() {
+    String cluster = freshName();
+    String start = "\uFEFF# Größe \"✓\" 🚦\t \r\n\n";
+    String text =
+        start + "#".repeat(YamlText.MAX_BYTES - start.getBytes(StandardCharsets.UTF_8).length);
+
+    store().writeSpecText(cluster, text);
+
+    assertEquals(Optional.of(text), store().readSpecText(cluster));
+  }
+
+  @Test
+  void specTextReplacesTheFormerOneOfItsClusterOnly() {
+    String one = freshName();
+    String other = freshName();
+    store().writeSpecText(one, "# first");
+    store().writeSpecText(other, "# other");
+
+    store().writeSpecText(one, "# second");
+
+    assertEquals(Optional.of("# second"), store().readSpecText(one));
+    assertEquals(Optional.of("# other"), store().readSpecText(other));
+  }
+
+  @Test
+  void specTextIsNoCluster() {
+    String cluster = freshName();
+
+    store().writeSpecText(cluster, "# text");
+
+    assertEquals(new Reading.Absent(), store().read(cluster));
+    assertFalse(store().clusters().contains(cluster));
+  }
+
+  @Test
+  void commitLeavesTheSpecText() {
+    String cluster = freshName();
+    long version = create(cluster);
+    store().writeSpecText(cluster, "# text");
+
+    committed(store().commit(cluster, version, Samples.record(cluster, 3)));
+
+    assertEquals(Optional.of("# text"), store().readSpecText(cluster));
+  }
+
+  @Test
+  void removingASpecTextCanBeRepeatedAndLeavesTheRecord() {
+    String cluster = freshName();
+    create(cluster);
+    store().writeSpecText(cluster, "# text");
+
+    store().removeSpecText(cluster);
+    store().removeSpecText(cluster);
+
+    assertEquals(Optional.empty(), store().readSpecText(cluster));
+    assertInstanceOf(Reading.Found.class, store().read(cluster));
   }
 
   private long create(String cluster) {

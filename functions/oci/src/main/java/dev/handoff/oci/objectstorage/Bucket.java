@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * clusters/{cluster}/record           version, writer, record
+ * specs/{cluster}                     the text that was applied last
  * journal/{cluster}/{newest first}    an entry; the bucket's lifecycle rule removes old ones
  * nodes/{cluster}/{node}/orders|plan  written by the controller for a node
  * nodes/{cluster}/{node}/heard        last beat of a node with no recent beats
@@ -109,6 +110,11 @@ public final class Bucket {
   /** Writes an object unconditionally. */
   public void put(String name, String text) {
     calls.make("writing " + where(name), () -> write(request(name, text)));
+  }
+
+  /** Writes an object that is not JSON, unconditionally. */
+  void put(String name, String text, String contentType) {
+    calls.make("writing " + where(name), () -> write(request(name, text).contentType(contentType)));
   }
 
   /**

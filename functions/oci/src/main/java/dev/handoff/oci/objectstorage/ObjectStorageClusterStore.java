@@ -23,6 +23,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
 
   private static final String PREFIX = "clusters/";
   private static final String SUFFIX = "/record";
+  private static final String SPECS = "specs/";
 
   /** The stored format. */
   private record Versioned(long version, String writer, ClusterRecord record) {}
@@ -159,6 +160,21 @@ public final class ObjectStorageClusterStore implements ClusterStore {
         .filter(name -> name.endsWith(SUFFIX))
         .map(name -> name.substring(PREFIX.length(), name.length() - SUFFIX.length()))
         .toList();
+  }
+
+  @Override
+  public Optional<String> readSpecText(String cluster) {
+    return bucket.get(SPECS + cluster).map(Stored::text);
+  }
+
+  @Override
+  public void writeSpecText(String cluster, String text) {
+    bucket.put(SPECS + cluster, text, "application/yaml");
+  }
+
+  @Override
+  public void removeSpecText(String cluster) {
+    bucket.delete(SPECS + cluster, null);
   }
 
   private static String key(String cluster) {

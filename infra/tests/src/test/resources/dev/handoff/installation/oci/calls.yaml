@@ -73,6 +73,7 @@ refused:
     - {operation: GetMessages, target.stream.id: "${peer}"}
     - {operation: GetObject, target.bucket.name: "${bucket}", target.object.name: nodes/web/srv-lb02/orders}
     - {operation: GetObject, target.bucket.name: "${bucket}", target.object.name: clusters/web/record}
+    - {operation: GetObject, target.bucket.name: "${bucket}", target.object.name: specs/web}
     - {operation: GetObject, target.bucket.name: payroll, target.object.name: "${prefix}/plan"}
     - {operation: ListObjects, target.bucket.name: "${bucket}", target.object.name: "${prefix}/plan"}
     - {operation: PutObject, target.bucket.name: "${bucket}", target.object.name: "${prefix}/orders"}

@@ -2,6 +2,7 @@ package dev.handoff.tools.acceptance.aws;
 
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.Lab;
@@ -92,7 +93,7 @@ final class LocalTestbed implements Testbed {
     try {
       Lab lab =
           Lab.start(
-              spec,
+              new OperatorCommand.Apply(spec),
               Set.of(),
               (mails, urgent, machines) ->
                   new AwsCloud(
