@@ -87,23 +87,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- It checks that nothing of the run is left. This version speaks JSON. That of the other
-           clients speaks CBOR, which moto 5.1.22 answers with 404. -->
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>resourcegroupstaggingapi</artifactId>
-      <version>2.41.18</version>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>netty-nio-client</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>apache5-client</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <!-- Without it, the SDKs' logger prints three extra lines for each command. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>

@@ -1,8 +1,8 @@
-# Resources for `handoff acceptance --cloud aws`: an installation and a dedicated network with two nodes, a client and
-# one address of each kind. All are deleted when the run ends.
+# Resources for `handoff acceptance`: an installation and a dedicated network with two nodes, a client and one address of
+# each kind. See docs/guides/acceptance.md.
 
 provider "aws" {
-  s3_use_path_style = var.local
+  region = var.region
 
   default_tags {
     tags = { handoff-acceptance = var.run }
@@ -14,7 +14,7 @@ module "handoff" {
 
   name                = var.run
   artifact            = var.artifact
-  runtime             = var.local ? "java21" : "java25"
+  runtime             = var.runtime
   emails              = var.emails
   deletion_protection = false
 
@@ -40,18 +40,15 @@ module "node" {
   cluster    = local.cluster
   nodes      = local.nodes
   setup      = file("${path.module}/../nodes/service.sh")
-
-  # The nodes of a local run share one machine, so their link needs no security group.
-  link = var.local ? null : { vpc_id = module.network.vpc }
+  link       = { vpc_id = module.network.vpc }
 
   package = {
     url    = "s3://${local.bucket}/${local.package}"
     sha256 = filesha256(var.beacon)
   }
 
-  # The run injects faults with Systems Manager Run Command, which needs no open port or key. Local API servers lack AWS
-  # managed policies.
-  managed_policies = var.local ? {} : {
+  # The run injects faults with Systems Manager Run Command, which needs no open port or key.
+  managed_policies = {
     ssm = "arn:${data.aws_partition.this.partition}:iam::aws:policy/AmazonSSMManagedInstanceCore"
   }
 }
@@ -93,7 +90,7 @@ resource "aws_instance" "node" {
   ami                    = local.image
   instance_type          = var.instance_type
   subnet_id              = module.network.subnets[0]
-  vpc_security_group_ids = compact([module.network.security_group, module.node.link_security_group])
+  vpc_security_group_ids = [module.network.security_group, module.node.link_security_group]
   iam_instance_profile   = module.node.instance_profile
   user_data              = module.node.user_data[each.key]
   tags                   = merge(module.handoff.tag, { Name = "${var.run}-${each.key}" })

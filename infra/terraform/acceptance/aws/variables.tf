@@ -1,9 +1,10 @@
 variable "run" {
   description = <<-EOT
-    Name of this acceptance run and its installation. It is part of every resource name, and the value of the
-    `handoff-acceptance` tag on all taggable resources. Nothing else is ever deleted.
+    Name of the installation. It is a part of every resource's name, and the value of the tag `handoff-acceptance`.
+    Change it to run two tests in one account.
   EOT
   type        = string
+  default     = "acceptance-manual"
 
   validation {
     condition     = can(regex("^acceptance-[a-z0-9]{6}$", var.run))
@@ -24,6 +25,11 @@ variable "beacon" {
     condition     = fileexists(var.beacon) && endswith(var.beacon, ".rpm")
     error_message = "'${var.beacon}' does not exist or is not an .rpm."
   }
+
+  validation {
+    condition     = !strcontains(basename(var.beacon), "aarch64")
+    error_message = "'${var.beacon}' is for ARM, and the nodes are x86-64."
+  }
 }
 
 variable "emails" {
@@ -38,11 +44,14 @@ variable "instance_type" {
   default     = "t3.micro"
 }
 
-variable "local" {
-  description = <<-EOT
-    Whether the target is a local AWS API server. It uses path-style buckets and does not run the function, so a runtime
-    that older providers know is enough.
-  EOT
-  type        = bool
-  default     = false
+variable "region" {
+  description = "The region, such as eu-central-1; null: AWS_REGION, or the region of your profile."
+  type        = string
+  default     = null
+}
+
+variable "runtime" {
+  description = "See the module aws."
+  type        = string
+  default     = "java25"
 }

@@ -1,5 +1,5 @@
-# Resources for `handoff acceptance --cloud oci`: an installation and a dedicated network with two nodes, a client and
-# one address of each kind. All are deleted when the run ends.
+# Resources for `handoff acceptance`: an installation and a dedicated network with two nodes, a client and one address of
+# each kind. See docs/guides/acceptance.md.
 
 module "handoff" {
   source = "../../oci"

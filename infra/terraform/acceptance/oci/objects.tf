@@ -1,5 +1,5 @@
 # Holds the package, the machines' orders and the client's results. Each machine has its own URL for one object, valid
-# until the run ends.
+# for a day.
 resource "oci_objectstorage_bucket" "this" {
   compartment_id = var.compartment_id
   namespace      = module.handoff.deployment.namespace
@@ -46,9 +46,14 @@ resource "oci_objectstorage_preauthrequest" "this" {
   bucket       = oci_objectstorage_bucket.this.name
   namespace    = oci_objectstorage_bucket.this.namespace
   name         = each.key
-  time_expires = var.expires
+  time_expires = timeadd(plantimestamp(), "24h")
 
   # Reference the resource, not its name, so objects are deleted after the machines. Otherwise the machines would
   # recreate them, and a non-empty bucket cannot be deleted.
   object = each.key == "beacon" ? oci_objectstorage_object.beacon.object : oci_objectstorage_object.message[each.key].object
+
+  # Otherwise a second apply would make new URLs, and replace the machines that know the old ones.
+  lifecycle {
+    ignore_changes = [time_expires]
+  }
 }

@@ -1,9 +1,10 @@
 variable "run" {
   description = <<-EOT
-    Name of this acceptance run. It is the name of the installation, a part of every name, and the value of the tag
-    `handoff-acceptance` on everything that this module itself creates.
+    Name of the installation. It is a part of every resource's name, and the value of the tag `handoff-acceptance`.
+    Change it to run two tests in one tenancy.
   EOT
   type        = string
+  default     = "acceptance-manual"
 
   validation {
     condition     = can(regex("^acceptance-[a-z0-9]{6}$", var.run))
@@ -22,8 +23,9 @@ variable "region" {
 }
 
 variable "home_region" {
-  description = "The tenancy's home region, where groups and policies are made."
+  description = "The tenancy's home region, where groups and policies are made; null: the value of `region`."
   type        = string
+  default     = null
 }
 
 variable "compartment_id" {
@@ -44,11 +46,11 @@ variable "beacon" {
     condition     = fileexists(var.beacon) && endswith(var.beacon, ".rpm")
     error_message = "'${var.beacon}' does not exist or is not an .rpm."
   }
-}
 
-variable "expires" {
-  description = "When the nodes' access to the package and orders expires, such as 2026-12-31T12:00:00Z."
-  type        = string
+  validation {
+    condition     = !strcontains(basename(var.beacon), "aarch64")
+    error_message = "'${var.beacon}' is for ARM, and the nodes are x86-64."
+  }
 }
 
 variable "emails" {

@@ -16,5 +16,5 @@ provider "oci" {
 
 provider "oci" {
   alias  = "home"
-  region = var.home_region
+  region = coalesce(var.home_region, var.region)
 }

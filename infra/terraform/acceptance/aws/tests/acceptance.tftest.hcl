@@ -10,7 +10,7 @@ variables {
   artifact = "main.tf"
   beacon   = "tests/beacon.rpm"
   # The oldest supported provider does not know java25.
-  local = true
+  runtime = "java21"
 }
 
 run "the_spec_has_an_address_of_each_kind" {
@@ -73,4 +73,14 @@ run "another_name_is_refused" {
   }
 
   expect_failures = [var.run]
+}
+
+run "a_package_for_arm_is_refused" {
+  command = plan
+
+  variables {
+    beacon = "tests/beacon.aarch64.rpm"
+  }
+
+  expect_failures = [var.beacon]
 }

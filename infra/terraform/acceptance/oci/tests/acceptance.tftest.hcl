@@ -19,7 +19,6 @@ variables {
   compartment_id = "ocid1.compartment.oc1..c"
   image          = "fra.ocir.io/axexample/handoff:1.0"
   beacon         = "tests/beacon.rpm"
-  expires        = "2026-12-31T12:00:00Z"
 }
 
 override_resource {
@@ -89,4 +88,14 @@ run "a_machine_reads_the_package_and_may_not_change_it" {
     } == { beacon = "ObjectRead", client = "ObjectReadWrite", node-a = "ObjectReadWrite", node-b = "ObjectReadWrite" }
     error_message = "One object each."
   }
+}
+
+run "a_package_for_arm_is_refused" {
+  command = plan
+
+  variables {
+    beacon = "tests/beacon.aarch64.rpm"
+  }
+
+  expect_failures = [var.beacon]
 }

@@ -36,7 +36,6 @@ import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.ClusterView;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -345,11 +344,6 @@ public final class Lab implements AutoCloseable {
   /** Returns the outages seen by the address's client. */
   public Optional<OutageLog> gaps(String address) {
     return network.gaps(address);
-  }
-
-  /** Returns when the cloud last accepted a move of the address, if ever. */
-  public Optional<Instant> lastMove(String address) {
-    return network.lastMove(address);
   }
 
   public List<Alert> alerts() {

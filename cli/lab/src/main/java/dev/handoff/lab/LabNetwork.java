@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +43,6 @@ final class LabNetwork implements Addresses, AutoCloseable {
   private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
 
   /** When the cloud accepted the last move of each address. */
-  private final Map<String, Instant> lastMoves = new ConcurrentHashMap<>();
-
   private record Line(Address address, Forwarder forwarder, ProbeClient client) {}
 
   LabNetwork(Addresses cloud, NodePorts ports) {
@@ -125,21 +122,9 @@ final class LabNetwork implements Addresses, AutoCloseable {
   private List<Moved> each(
       ClusterSpec spec, List<Address> addresses, Function<List<Address>, List<Moved>> call) {
     List<Moved> results =
-        Parallel.map(addresses, address -> noted(address, call.apply(List.of(address)).getFirst()));
+        Parallel.map(addresses, address -> call.apply(List.of(address)).getFirst());
     refresh(spec, addresses);
     return results;
-  }
-
-  private Moved noted(Address address, Moved moved) {
-    if (moved instanceof Moved.Accepted) {
-      lastMoves.put(address.name(), Instant.now());
-    }
-    return moved;
-  }
-
-  /** Returns when the cloud last accepted a move of the address, if ever. */
-  Optional<Instant> lastMove(String address) {
-    return Optional.ofNullable(lastMoves.get(address));
   }
 
   @Override

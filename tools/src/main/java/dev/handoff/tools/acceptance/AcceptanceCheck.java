@@ -2,10 +2,6 @@ package dev.handoff.tools.acceptance;
 
 /** The checks of an acceptance run, in report order. */
 public enum AcceptanceCheck {
-  CREATION(
-      "Everything is created",
-      "The shipped Terraform modules install the controller, two nodes and an address of each"
-          + " kind."),
   START("The cluster starts", "Both beacons report, and one node serves every address."),
   OPERATOR_MOVE("An operator moves the group", "The addresses follow a planned move."),
   SERVICE_KILLED("The service is killed", "A failed service moves the addresses."),
@@ -45,8 +41,7 @@ public enum AcceptanceCheck {
       "Resource Scheduler invokes the function", "Its log has a line at the full hour."),
   ABSENT_BEATS_ALARM(
       "The alarm 'absent-beats' wakes the controller",
-      "With all beacons stopped, within how many minutes and how often."),
-  REMOVAL("Everything is removed", "Nothing that carries the run's tag is left.");
+      "With all beacons stopped, within how many minutes and how often.");
 
   private final String title;
   private final String proves;

@@ -13,23 +13,14 @@ public final class AcceptancePage {
 
   /** Returns the complete file. */
   public static String html(AcceptanceReport report) {
-    Run run = report.run();
-    Html html = Html.page("Acceptance run " + run.id());
+    Html html = Html.page("Acceptance run of " + report.site());
     html.raw("<p class=\"kind\">").text("Acceptance report").raw("</p>\n");
     html.element("h1", report.summary());
     html.facts(
         List.of(
-            List.of("Run", run.id()),
-            List.of("Where", run.target().describe()),
-            List.of("Begun", Timestamps.iso(run.begun())),
-            List.of("Ended", run.ended() == null ? "not finished" : Timestamps.iso(run.ended()))));
-    if (!report.standIns().isEmpty()) {
-      html.element("h2", "Simulated");
-      html.element("p", "This run used no account. These parts were simulated:");
-      html.raw("<ul>\n");
-      report.standIns().forEach(each -> html.element("li", each));
-      html.raw("</ul>\n");
-    }
+            List.of("Where", report.site()),
+            List.of("Begun", Timestamps.iso(report.begun())),
+            List.of("Ended", Timestamps.iso(report.ended()))));
     html.element("h2", "Checks");
     html.table(
         List.of("Outcome", "Check", "Details"),
@@ -40,7 +31,7 @@ public final class AcceptancePage {
                     result.check().title() + ". " + result.check().proves(),
                     result.detail()))
             .toList());
-    failovers(run.failovers(), html);
+    failovers(report.failovers(), html);
     return html.endPage();
   }
 

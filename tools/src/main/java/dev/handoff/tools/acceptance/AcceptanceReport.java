@@ -1,43 +1,36 @@
 package dev.handoff.tools.acceptance;
 
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.time.Instant;
 import java.util.List;
 
 /**
  * The report of a run. Text, JSON and HTML show the same results.
  *
- * @param standIns the simulated parts, one per line; empty on a real account
+ * @param site the installation, and its cloud, account and region
  * @param results in the order of {@link AcceptanceCheck}
+ * @param passed whether no check failed
  */
 public record AcceptanceReport(
-    Run run, List<String> standIns, List<CheckResult> results, boolean passed) {
+    String site,
+    Instant begun,
+    Instant ended,
+    List<CheckResult> results,
+    List<Failover> failovers,
+    boolean passed) {
 
   public AcceptanceReport {
-    standIns = List.copyOf(standIns);
     results = List.copyOf(results);
-  }
-
-  /** Builds the report of a finished run. */
-  public static AcceptanceReport of(Run run, Site site) {
-    List<CheckResult> results = new ArrayList<>(run.results());
-    results.addAll(site.manualChecks(run));
-    results.sort(Comparator.comparing(CheckResult::check));
-    return new AcceptanceReport(run, site.standIns(), results, run.isPassed());
+    failovers = List.copyOf(failovers);
   }
 
   /** Returns the overall outcome as a sentence. */
   String summary() {
-    long failed = count(Outcome.FAILED);
     String rest =
-        "%d passed, %d simulated, %d not checked, %d for a person"
+        "%d passed, %d not checked, %d for a person"
             .formatted(
-                count(Outcome.PASSED),
-                count(Outcome.SIMULATED),
-                count(Outcome.NOT_CHECKED),
-                count(Outcome.FOR_A_PERSON));
-    return failed == 0 ? "No check failed: " + rest : failed + " failed, " + rest;
+                count(Outcome.PASSED), count(Outcome.NOT_CHECKED), count(Outcome.FOR_A_PERSON));
+    return passed ? "No check failed: " + rest : count(Outcome.FAILED) + " failed, " + rest;
   }
 
   private long count(Outcome outcome) {

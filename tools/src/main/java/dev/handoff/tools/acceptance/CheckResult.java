@@ -14,8 +14,6 @@ public record CheckResult(AcceptanceCheck check, Outcome outcome, String detail)
   public enum Outcome {
     PASSED,
     FAILED,
-    /** Passed on a simulated cloud. */
-    SIMULATED,
     /** Skipped. The detail gives the reason. */
     NOT_CHECKED,
     /** Needs a manual check. */

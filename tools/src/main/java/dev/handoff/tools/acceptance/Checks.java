@@ -1,18 +1,21 @@
 package dev.handoff.tools.acceptance;
 
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Runs the checks of a running cluster in order. */
-final class Checks {
+public final class Checks {
 
   private static final List<AcceptanceCheck> FAILOVERS =
       List.of(
@@ -20,6 +23,9 @@ final class Checks {
           AcceptanceCheck.SERVICE_KILLED,
           AcceptanceCheck.STORE_CUT_OFF,
           AcceptanceCheck.NODE_STOPPED);
+
+  /** New permissions can take minutes to take effect. */
+  private static final Duration PERMISSIONS_TIMEOUT = Duration.ofMinutes(5);
 
   /** Machines boot, fetch the package and install it. */
   private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(10);
@@ -32,60 +38,81 @@ final class Checks {
   private final Poller poller;
   private final Time time;
   private final Consumer<String> progress;
-  private final Consumer<CheckResult> results;
+  private final Map<AcceptanceCheck, CheckResult> results = new EnumMap<>(AcceptanceCheck.class);
   private final List<Failover> failovers = new ArrayList<>();
   private boolean alertMissing;
 
-  Checks(Testbed testbed, Time time, Consumer<String> progress, Consumer<CheckResult> results) {
+  /**
+   * Prepares one run.
+   *
+   * @param progress receives a line for each step and each result
+   */
+  public Checks(Testbed testbed, Time time, Consumer<String> progress) {
     this.testbed = testbed;
     this.time = time;
     this.player = new FailoverPlayer(testbed, time);
     this.poller = new Poller(time);
     this.progress = progress;
-    this.results = results;
   }
 
   /**
-   * Runs the checks that have no result yet.
-   *
-   * @param measured receives all failovers whenever there is a new one
-   * @throws ClusterClientException if the cluster does not start
+   * Applies the spec and runs the checks. If the cluster does not start, that is the one failure.
    */
-  void run(Run run, Consumer<List<Failover>> measured) throws ClusterClientException {
-    failovers.addAll(run.failovers());
-    alertMissing = run.hasFailed(AcceptanceCheck.ALERTS);
+  public AcceptanceReport run() {
+    Instant begun = time.now();
+    try {
+      start();
+      checkAll();
+    } catch (ClusterClientException e) {
+      add(CheckResult.failed(AcceptanceCheck.START, String.valueOf(e.getMessage())));
+    }
+    testbed
+        .manualChecks()
+        .forEach((check, step) ->
+            results.put(check, new CheckResult(check, Outcome.FOR_A_PERSON, step)));
+    boolean passed = results.values().stream().noneMatch(r -> r.outcome() == Outcome.FAILED);
+    return new AcceptanceReport(
+        testbed.site(), begun, time.now(), List.copyOf(results.values()), failovers, passed);
+  }
+
+  private void start() throws ClusterClientException {
     progress.accept("waiting until the cluster is healthy");
     Instant begin = time.now();
+    poller.until(
+        "the controller accepts a command",
+        PERMISSIONS_TIMEOUT,
+        () ->
+            Poller.PollResult.found(
+                testbed.controller().operate(new OperatorCommand.Apply(testbed.spec()))));
     player.awaitHealthy(BOOT_TIMEOUT);
-    if (!run.has(AcceptanceCheck.START)) {
-      pass(AcceptanceCheck.START, "after " + TimeText.span(Duration.between(begin, time.now())));
-    }
-    for (AcceptanceCheck check : FAILOVERS) {
-      if (!run.has(check)) {
-        failover(check, measured);
-      }
-    }
+    pass(AcceptanceCheck.START, "after " + TimeText.span(Duration.between(begin, time.now())));
+  }
+
+  private void checkAll() {
+    FAILOVERS.forEach(this::failover);
     urgent();
-    testbed.checkCloud(results);
+    testbed.checkCloud(this::add);
+    // The cloud's call history lags by minutes, so it may know more by now.
     Failover.AcceptedCalls calls = acceptedCalls();
-    measured.accept(failovers.stream().map(failover -> failover.withAcceptedCalls(calls)).toList());
+    failovers.replaceAll(failover -> failover.withAcceptedCalls(calls));
+  }
+
+  private void add(CheckResult result) {
+    results.put(result.check(), result);
+    progress.accept(ReportText.line(result));
   }
 
   private void pass(AcceptanceCheck check, String detail) {
-    results.accept(new CheckResult(check, Outcome.PASSED, detail));
+    add(new CheckResult(check, Outcome.PASSED, detail));
   }
 
-  private void failover(AcceptanceCheck check, Consumer<List<Failover>> measured) {
+  private void failover(AcceptanceCheck check) {
     progress.accept(check.title() + " ...");
     try {
       // Discard earlier, unrelated alerts.
       boolean mailbox = testbed.alerts().isPresent();
       Failover failover = player.run(check).withAcceptedCalls(acceptedCalls());
-      // The command is killed after the result is saved. A resumed run skips this check, so the
-      // measurement must be saved first. If it is killed in between, the check is repeated.
-      failovers.removeIf(earlier -> earlier.check() == check);
       failovers.add(failover);
-      measured.accept(failovers);
       pass(
           check,
           "%s -> %s, clients waited %s at most"
@@ -94,7 +121,7 @@ final class Checks {
         alert(failover);
       }
     } catch (ClusterClientException e) {
-      results.accept(CheckResult.failed(check, String.valueOf(e.getMessage())));
+      add(CheckResult.failed(check, String.valueOf(e.getMessage())));
     }
   }
 
@@ -118,11 +145,11 @@ final class Checks {
               if (failover.reported().compareTo(MAX_URGENT_DELAY) <= 0) {
                 pass(AcceptanceCheck.URGENT_HEARTBEAT, detail);
               } else {
-                results.accept(CheckResult.failed(AcceptanceCheck.URGENT_HEARTBEAT, detail));
+                add(CheckResult.failed(AcceptanceCheck.URGENT_HEARTBEAT, detail));
               }
             },
             () ->
-                results.accept(
+                add(
                     new CheckResult(
                         AcceptanceCheck.URGENT_HEARTBEAT,
                         Outcome.NOT_CHECKED,
@@ -142,7 +169,7 @@ final class Checks {
       pass(AcceptanceCheck.ALERTS, "for example: " + subject);
     } catch (ClusterClientException e) {
       alertMissing = true;
-      results.accept(
+      add(
           CheckResult.failed(
               AcceptanceCheck.ALERTS,
               "%s: %s".formatted(failover.check().title(), e.getMessage())));

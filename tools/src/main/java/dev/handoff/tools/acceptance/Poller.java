@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 /** Polls a condition with a timeout. */
 public final class Poller {
 
-  private static final Duration PERMISSIONS_TIMEOUT = Duration.ofMinutes(5);
-
   private final Time time;
 
   public Poller(Time time) {
@@ -38,21 +36,6 @@ public final class Poller {
     public static <T> PollResult<T> missing(String what) {
       return new PollResult<>(null, what);
     }
-  }
-
-  /** A call that needs permissions. */
-  @FunctionalInterface
-  public interface Call {
-    Object send() throws ClusterClientException;
-  }
-
-  /** Retries a call until new permissions take effect, which can take minutes. */
-  public static void forPermissions(Time time, Call call) throws ClusterClientException {
-    new Poller(time)
-        .until(
-            "the controller accepts a command",
-            PERMISSIONS_TIMEOUT,
-            () -> PollResult.found(call.send()));
   }
 
   /**

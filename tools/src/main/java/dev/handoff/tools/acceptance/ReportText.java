@@ -35,25 +35,16 @@ public final class ReportText {
 
   /** Returns all lines, without line breaks. */
   public static List<String> lines(AcceptanceReport report) {
-    Run run = report.run();
     List<String> lines = new ArrayList<>();
-    lines.add("Acceptance run %s on %s".formatted(run.id(), run.target().describe()));
+    lines.add("Acceptance run of " + report.site());
     lines.add(
-        "from %s to %s"
-            .formatted(
-                Timestamps.iso(run.begun()),
-                run.ended() == null ? "(not finished)" : Timestamps.iso(run.ended())));
-    if (!report.standIns().isEmpty()) {
-      lines.add("");
-      lines.add("SIMULATED. These stood in for the cloud:");
-      report.standIns().forEach(each -> lines.add("  " + each));
-    }
+        "from %s to %s".formatted(Timestamps.iso(report.begun()), Timestamps.iso(report.ended())));
     lines.add("");
     report.results().forEach(result -> lines.add(line(result)));
-    if (!run.failovers().isEmpty()) {
+    if (!report.failovers().isEmpty()) {
       lines.add("");
       LEGEND.forEach(each -> lines.add("%-8s  %s".formatted(each.getFirst(), each.getLast())));
-      run.failovers().forEach(failover -> lines.addAll(lines(failover)));
+      report.failovers().forEach(failover -> lines.addAll(lines(failover)));
     }
     lines.add("");
     lines.add(report.summary());

@@ -1,5 +1,6 @@
 package dev.handoff.tools.acceptance;
 
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
@@ -14,6 +15,12 @@ public interface Testbed extends AutoCloseable {
 
   /** A message of the alert topic. Its attributes are empty if the controller did not send it. */
   record ReceivedAlert(String subject, Map<String, String> attributes) {}
+
+  /** Names the installation, and its cloud, account and region. */
+  String site();
+
+  /** Returns the spec to apply. */
+  ClusterSpec spec();
 
   /** Returns the controller's client. */
   ClusterClient controller();
@@ -43,7 +50,10 @@ public interface Testbed extends AutoCloseable {
   Optional<List<ReceivedAlert>> alerts() throws ClusterClientException;
 
   /** Runs the cloud-specific checks. Requires a working cluster. */
-  void checkCloud(Consumer<CheckResult> results) throws ClusterClientException;
+  void checkCloud(Consumer<CheckResult> results);
+
+  /** Returns the checks that a run leaves to a person, each with the step to take. */
+  Map<AcceptanceCheck, String> manualChecks();
 
   @Override
   void close();

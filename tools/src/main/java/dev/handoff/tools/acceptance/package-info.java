@@ -1,7 +1,4 @@
-/**
- * An acceptance run creates an installation and two nodes in an account, causes and measures
- * failovers, and removes everything.
- */
+/** An acceptance run causes and measures failovers on a cluster that Terraform has created. */
 @NullMarked
 package dev.handoff.tools.acceptance;
 

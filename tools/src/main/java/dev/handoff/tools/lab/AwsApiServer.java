@@ -52,7 +52,7 @@ public record AwsApiServer(URI endpoint, Region region, String account) implemen
    *
    * @throws IllegalArgumentException if it is invalid or points to AWS
    */
-  public static URI check(String endpoint) {
+  private static URI check(String endpoint) {
     URI uri = URI.create(endpoint);
     String host = uri.getHost();
     if (host == null || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {

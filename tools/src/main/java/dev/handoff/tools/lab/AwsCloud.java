@@ -49,7 +49,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
  * Runs the lab on the AWS adapters. EC2 and SNS use an API server. DynamoDB uses DynamoDB Local,
  * because compare-and-swap must be real. Created resources stay on the server for inspection.
  */
-public final class AwsCloud implements LabCloud {
+final class AwsCloud implements LabCloud {
 
   private static final String TABLES = "handoff";
 
@@ -86,7 +86,7 @@ public final class AwsCloud implements LabCloud {
   private final List<String> notes = new ArrayList<>();
 
   /** The callbacks of this cloud. */
-  public record Listeners(
+  record Listeners(
       Consumer<Alert> alerts,
       Consumer<dev.handoff.events.Beat> urgent,
       Consumer<String> trouble,
@@ -97,7 +97,7 @@ public final class AwsCloud implements LabCloud {
    *
    * @throws IOException if DynamoDB Local cannot be started
    */
-  public AwsCloud(AwsApiServer server, Listeners listeners) throws IOException {
+  AwsCloud(AwsApiServer server, Listeners listeners) throws IOException {
     this.server = server;
     this.listeners = listeners;
     local = LocalDynamoDb.start();

@@ -8,6 +8,7 @@ import dev.handoff.console.installation.InstallationClient;
 import dev.handoff.console.installation.OciAccess;
 import dev.handoff.console.installation.OciInstallation;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.local.LocalInstallation;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.Principal;
@@ -78,6 +79,21 @@ final class FailoverOnOracleIT {
     private final ClusterClient client = new InstallationClient(installation, "acceptance");
 
     @Override
+    public String site() {
+      return "the emulator";
+    }
+
+    @Override
+    public ClusterSpec spec() {
+      throw new UnsupportedOperationException("the installation has applied its spec");
+    }
+
+    @Override
+    public Map<AcceptanceCheck, String> manualChecks() {
+      return Map.of();
+    }
+
+    @Override
     public ClusterClient controller() {
       return client;
     }
@@ -117,26 +133,6 @@ final class FailoverOnOracleIT {
 
     @Override
     public void close() {}
-  }
-
-  private record ServedClient() implements Testbed.Client {
-    @Override
-    public void mark() {}
-
-    @Override
-    public boolean isServed() {
-      return true;
-    }
-
-    @Override
-    public Duration waited() {
-      return Duration.ZERO;
-    }
-
-    @Override
-    public String place() {
-      return "nowhere";
-    }
   }
 
   private Failover played(FailoverPlayer player, AcceptanceCheck check) {

@@ -5,22 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.json.Json;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Tests a recorded report of a run on a local server. */
+/** Tests the three forms of a report. */
 final class ReportTest {
 
-  private static AcceptanceReport report() throws Exception {
-    try (InputStream in =
-        Objects.requireNonNull(ReportTest.class.getResourceAsStream("report.json"))) {
-      return Json.read(
-          new String(in.readAllBytes(), StandardCharsets.UTF_8), AcceptanceReport.class);
-    }
+  private static AcceptanceReport report() {
+    return new ScriptedTestbed().run();
   }
 
   /** Prints the text, so it can be copied into the documentation. */
@@ -38,7 +31,7 @@ final class ReportTest {
   }
 
   @Test
-  void htmlHasSameResultsAndIsSelfContained() throws Exception {
+  void htmlHasSameResultsAndIsSelfContained() {
     AcceptanceReport report = report();
 
     String html = AcceptancePage.html(report);
@@ -46,7 +39,6 @@ final class ReportTest {
     for (CheckResult result : report.results()) {
       assertTrue(html.contains(escaped(result.check().title())), result::toString);
     }
-    report.standIns().forEach(each -> assertTrue(html.contains(escaped(each)), each));
     assertFalse(html.contains("<script"), "no script");
     assertFalse(html.contains(" src="), "no other file");
   }

@@ -5,7 +5,6 @@ import com.oracle.bmc.core.Compute;
 import com.oracle.bmc.functions.requests.InvokeFunctionRequest;
 import com.oracle.bmc.functions.responses.InvokeFunctionResponse;
 import com.oracle.bmc.model.BmcException;
-import com.oracle.bmc.objectstorage.ObjectStorage;
 import com.oracle.bmc.objectstorage.requests.ListObjectsRequest;
 import com.oracle.bmc.ons.model.NotificationTopic;
 import com.oracle.bmc.ons.model.SubscriptionSummary;
@@ -138,11 +137,6 @@ public final class OciInstallation implements Installation {
   /** Powers instances on and off. */
   public Compute compute() {
     return clients.compute();
-  }
-
-  /** Returns the client used to delete the installation's objects. */
-  public ObjectStorage objectStorage() {
-    return clients.objectStorage();
   }
 
   private Bucket bucket() {

@@ -167,7 +167,7 @@ class FirstUseOnOracleIT {
     assertEquals(process, haproxy("lb2"), "the service was restarted");
   }
 
-  /** {@code handoff acceptance} removes nothing if one resource of the modules lacks the tag. */
+  /** Returns the resources that a search for the installation's tag would miss. */
   private List<String> untagged() {
     return tenancy.records.ids().stream()
         .filter(id ->

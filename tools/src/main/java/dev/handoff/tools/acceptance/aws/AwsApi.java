@@ -14,7 +14,6 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.cloudtrail.CloudTrailClient;
 import software.amazon.awssdk.services.cloudwatchlogs.CloudWatchLogsClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
-import software.amazon.awssdk.services.resourcegroupstaggingapi.ResourceGroupsTaggingApiClient;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.ssm.SsmClient;
 
@@ -25,8 +24,7 @@ record AwsApi(
     SqsClient sqs,
     SsmClient ssm,
     CloudWatchLogsClient logs,
-    CloudTrailClient cloudTrail,
-    ResourceGroupsTaggingApiClient tagging)
+    CloudTrailClient cloudTrail)
     implements AutoCloseable {
 
   /**
@@ -47,14 +45,7 @@ record AwsApi(
         access.configure(SqsClient.builder(), "SQS", region, LIMITS).build(),
         access.configure(SsmClient.builder(), "SSM", region, LIMITS).build(),
         access.configure(CloudWatchLogsClient.builder(), "CLOUDWATCH_LOGS", region, LIMITS).build(),
-        access.configure(CloudTrailClient.builder(), "CLOUDTRAIL", region, LIMITS).build(),
-        access
-            .configure(
-                ResourceGroupsTaggingApiClient.builder(),
-                "RESOURCE_GROUPS_TAGGING_API",
-                region,
-                LIMITS)
-            .build());
+        access.configure(CloudTrailClient.builder(), "CLOUDTRAIL", region, LIMITS).build());
   }
 
   /**
@@ -73,6 +64,6 @@ record AwsApi(
 
   @Override
   public void close() {
-    List.of(ec2, sqs, ssm, logs, cloudTrail, tagging).forEach(SdkClient::close);
+    List.of(ec2, sqs, ssm, logs, cloudTrail).forEach(SdkClient::close);
   }
 }

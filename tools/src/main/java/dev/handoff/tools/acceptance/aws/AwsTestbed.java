@@ -1,10 +1,12 @@
 package dev.handoff.tools.acceptance.aws;
 
-import com.google.gson.JsonObject;
+import dev.handoff.cli.InvalidInputException;
+import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.console.installation.AwsInstallation;
+import dev.handoff.console.installation.Deployment;
 import dev.handoff.console.installation.InstallationClient;
+import dev.handoff.console.installation.NoCredentialsException;
 import dev.handoff.controller.port.Time;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.net.ProbeClient;
@@ -17,7 +19,6 @@ import dev.handoff.tools.acceptance.Failover.AcceptedCalls;
 import dev.handoff.tools.acceptance.LocalClient;
 import dev.handoff.tools.acceptance.NodeClock;
 import dev.handoff.tools.acceptance.Outputs;
-import dev.handoff.tools.acceptance.Poller;
 import dev.handoff.tools.acceptance.RemoteClient;
 import dev.handoff.tools.acceptance.Testbed;
 import java.net.URI;
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 
 /** Instances of an account, and the function that AWS runs. */
-final class AwsTestbed implements Testbed {
+public final class AwsTestbed implements Testbed {
 
   /** A node's units, as named in the Terraform module. */
   private static final String SERVICE = "handoff-acceptance";
@@ -56,21 +57,47 @@ final class AwsTestbed implements Testbed {
   private final Instant begun;
 
   /**
-   * @param outputs of the root module
+   * Connects to what the module {@code acceptance/aws} has created. It changes nothing yet.
+   *
+   * @throws InvalidInputException if the outputs are not those of that module
+   * @throws ClusterClientException if there are no credentials
    */
-  AwsTestbed(AwsInstallation installation, AwsApi api, ClusterSpec spec, JsonObject outputs) {
+  public static Testbed open(Outputs outputs, Map<String, String> environment)
+      throws InvalidInputException, ClusterClientException {
+    Deployment deployment = outputs.deployment(Deployment::parse);
+    outputs.requireDisposable(deployment.tables());
+    ClusterSpec spec = outputs.spec();
+    String publicIp = outputs.publicIp();
+    String queue = outputs.text("alerts");
+    String clientInstance = outputs.text("client");
+    AwsAccess access = AwsAccess.of(environment);
+    try {
+      access.check();
+    } catch (NoCredentialsException e) {
+      throw new ClusterClientException(e.getMessage() + "; " + NoCredentialsException.FIX, false);
+    }
+    return new AwsTestbed(
+        new AwsInstallation(deployment, access), spec, publicIp, queue, clientInstance);
+  }
+
+  private AwsTestbed(
+      AwsInstallation installation,
+      ClusterSpec spec,
+      String publicIp,
+      String queue,
+      String clientInstance) {
     this.installation = installation;
     this.client = new InstallationClient(installation, spec.cluster());
-    this.api = api;
+    this.api = AwsApi.open(installation.access(), installation.region());
     this.spec = spec;
     this.time = installation.time();
     this.begun = time.now();
     this.commands = new NodeCommands(api, time);
-    this.alerts = new AlertQueue(api, Outputs.text(outputs, "alerts"));
-    this.publicIp = Outputs.text(outputs, "public_ip");
+    this.alerts = new AlertQueue(api, queue);
+    this.publicIp = publicIp;
     this.publicClient = ProbeClient.start(new UrlProbe(URI.create(url(publicIp))));
-    String other = Outputs.text(outputs, "client");
-    RemoteClient.Source file = () -> commands.run(other, "cat /run/handoff-acceptance/seen.json");
+    RemoteClient.Source file =
+        () -> commands.run(clientInstance, "cat /run/handoff-acceptance/seen.json");
     spec.addresses()
         .forEach(address ->
             clients.put(
@@ -88,9 +115,16 @@ final class AwsTestbed implements Testbed {
     return "http://" + address + "/";
   }
 
-  /** Stores the spec. Idempotent. */
-  void apply() throws ClusterClientException {
-    Poller.forPermissions(time, () -> client.operate(new OperatorCommand.Apply(spec)));
+  @Override
+  public String site() {
+    Deployment deployment = installation.deployment();
+    return "%s on AWS, account %s, region %s"
+        .formatted(deployment.tables(), deployment.account(), deployment.region());
+  }
+
+  @Override
+  public ClusterSpec spec() {
+    return spec;
   }
 
   @Override
@@ -178,6 +212,13 @@ final class AwsTestbed implements Testbed {
   @Override
   public void checkCloud(Consumer<CheckResult> results) {
     new AwsChecks(installation, api, commands, this).run(spec, publicIp, results);
+  }
+
+  @Override
+  public Map<AcceptanceCheck, String> manualChecks() {
+    return Map.of(
+        AcceptanceCheck.MAIL,
+        "did alerts and an alarm arrive at the addresses in the module's variable 'emails'?");
   }
 
   @Override

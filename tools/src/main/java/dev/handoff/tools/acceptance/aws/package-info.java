@@ -1,4 +1,4 @@
-/** Acceptance runs on AWS, and on a local AWS API server with beacons on this machine. */
+/** Acceptance runs on AWS. */
 @NullMarked
 package dev.handoff.tools.acceptance.aws;
 

@@ -1,4 +1,4 @@
-/** The options of {@code handoff acceptance}. */
+/** The command {@code handoff acceptance}. */
 @NullMarked
 package dev.handoff.tools.acceptance.command;
 

@@ -1,16 +1,20 @@
 package dev.handoff.tools.acceptance.oci;
 
-import com.google.gson.JsonObject;
 import com.oracle.bmc.core.model.Instance.LifecycleState;
 import com.oracle.bmc.core.requests.GetInstanceRequest;
 import com.oracle.bmc.core.requests.InstanceActionRequest;
 import com.oracle.bmc.model.BmcException;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.console.doctor.OciDoctor;
+import dev.handoff.console.installation.Deployments;
 import dev.handoff.console.installation.InstallationClient;
+import dev.handoff.console.installation.NoCredentialsException;
+import dev.handoff.console.installation.OciAccess;
+import dev.handoff.console.installation.OciDeployment;
 import dev.handoff.console.installation.OciInstallation;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.net.ProbeClient;
 import dev.handoff.lab.net.UrlProbe;
 import dev.handoff.status.client.ClusterClient;
@@ -37,7 +41,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Instances of a tenancy, and the function that Oracle runs. */
-final class OciTestbed implements Testbed {
+public final class OciTestbed implements Testbed {
+
+  /** The third machine, as named in the Terraform module. */
+  private static final String CLIENT = "client";
 
   private static final Duration POWER_TIMEOUT = Duration.ofMinutes(10);
 
@@ -50,22 +57,39 @@ final class OciTestbed implements Testbed {
   private final Map<String, Client> clients = new LinkedHashMap<>();
 
   /**
-   * @param outputs of the root module
+   * Connects to what the module {@code acceptance/oci} has created. It changes nothing yet.
+   *
+   * @throws InvalidInputException if the outputs are not those of that module
+   * @throws ClusterClientException if there are no credentials
    */
-  OciTestbed(OciInstallation installation, ClusterSpec spec, JsonObject outputs) {
+  public static Testbed open(Outputs outputs, Map<String, String> environment)
+      throws InvalidInputException, ClusterClientException {
+    OciDeployment deployment = outputs.deployment(Deployments::onOci);
+    outputs.requireDisposable(deployment.name());
+    ClusterSpec spec = outputs.spec();
+    String publicIp = outputs.publicIp();
+    Map<String, URI> urls = new HashMap<>();
+    urls.put(CLIENT, outputs.url("messages", CLIENT));
+    for (NodeSpec node : spec.nodes()) {
+      urls.put(node.name(), outputs.url("messages", node.name()));
+    }
+    try {
+      var installation =
+          new OciInstallation(deployment, OciAccess.credentials(environment), environment);
+      return new OciTestbed(installation, spec, publicIp, urls);
+    } catch (NoCredentialsException e) {
+      throw new ClusterClientException(e.getMessage() + "; 'oci setup config' makes them", false);
+    }
+  }
+
+  private OciTestbed(
+      OciInstallation installation, ClusterSpec spec, String publicIp, Map<String, URI> urls) {
     this.installation = installation;
     this.spec = spec;
     this.client = new InstallationClient(installation, spec.cluster());
     this.poller = new Poller(installation.time());
-    Map<String, URI> urls = new HashMap<>();
-    outputs
-        .getAsJsonObject("messages")
-        .getAsJsonObject("value")
-        .asMap()
-        .forEach((machine, url) -> urls.put(machine, URI.create(url.getAsString())));
     this.messages = new Messages(urls, installation.time());
-    this.publicClient =
-        ProbeClient.start(new UrlProbe(URI.create(url(Outputs.text(outputs, "public_ip")))));
+    this.publicClient = ProbeClient.start(new UrlProbe(URI.create(url(publicIp))));
     spec.addresses().forEach(address -> clients.put(address.name(), client(address)));
   }
 
@@ -74,7 +98,7 @@ final class OciTestbed implements Testbed {
   }
 
   private Client client(Address address) {
-    RemoteClient.Source file = () -> messages.read("client");
+    RemoteClient.Source file = () -> messages.read(CLIENT);
     return switch (address) {
       case Address.Route route ->
           new RemoteClient(file, url(route.destination().replaceFirst("/.*", "")));
@@ -83,10 +107,16 @@ final class OciTestbed implements Testbed {
     };
   }
 
-  /** Stores the spec. Idempotent. */
-  void apply() throws ClusterClientException {
-    Poller.forPermissions(
-        installation.time(), () -> client.operate(new OperatorCommand.Apply(spec)));
+  @Override
+  public String site() {
+    OciDeployment deployment = installation.deployment();
+    return "%s on Oracle Cloud, compartment %s, region %s"
+        .formatted(deployment.name(), deployment.compartment(), deployment.region());
+  }
+
+  @Override
+  public ClusterSpec spec() {
+    return spec;
   }
 
   @Override
@@ -180,6 +210,21 @@ final class OciTestbed implements Testbed {
     // A run cannot subscribe to its topic. The report asks a person about the alerts.
     found.removeIf(check -> check.area().equals("topic"));
     results.accept(CheckResult.ofDoctor(found));
+  }
+
+  @Override
+  public Map<AcceptanceCheck, String> manualChecks() {
+    return Map.of(
+        AcceptanceCheck.MAIL,
+        "a run cannot subscribe to Notifications: check that the alerts arrived",
+        AcceptanceCheck.FIRST_ANSWER,
+        "run 'handoff status' on an installation that was idle for a night",
+        AcceptanceCheck.OPEN_CONNECTION,
+        "if you run a NAT gateway, move it during a download: see docs/guides/gateways.md",
+        AcceptanceCheck.HOURLY_SCHEDULE,
+        "check the function's log on the hour",
+        AcceptanceCheck.ABSENT_BEATS_ALARM,
+        "stop all beacons of an installation and check the log");
   }
 
   @Override
