@@ -11,7 +11,7 @@
   </parent>
   <artifactId>init</artifactId>
   <name>Handoff: init</name>
-  <description>Plans an installation: handoff init and handoff cost.</description>
+  <description>Plans an installation: handoff init and handoff enroll.</description>
 
   <dependencies>
     <dependency>

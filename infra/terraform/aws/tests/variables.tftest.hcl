@@ -141,6 +141,6 @@ run "the_default_has_four_alarms_one_metric_and_no_dashboard" {
       keys(aws_cloudwatch_log_metric_filter.taken) == ["Troubles"] &&
       length(aws_cloudwatch_dashboard.this) == 0
     )
-    error_message = "The default must match what `handoff cost` counts."
+    error_message = "The default must match what docs/reference/cost-and-limits.md counts."
   }
 }

@@ -20,7 +20,6 @@ import dev.handoff.console.status.StatusCommand;
 import dev.handoff.console.validate.ValidateCommand;
 import dev.handoff.importer.ImportCommand;
 import dev.handoff.init.InitCommand;
-import dev.handoff.init.cost.CostCommand;
 import dev.handoff.init.enroll.EnrollCommand;
 import dev.handoff.lab.command.LabCommand;
 import java.util.List;
@@ -117,8 +116,7 @@ public final class Subcommands {
         new Entry(
             EnrollCommand.class,
             () -> new EnrollCommand(new UserAccounts(environment), environment)),
-        new Entry(ImportCommand.class, () -> new ImportCommand()),
-        new Entry(CostCommand.class, () -> new CostCommand()));
+        new Entry(ImportCommand.class, () -> new ImportCommand()));
   }
 
   private List<Entry> inspect() {

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.init.cost;
-
-import org.jspecify.annotations.NullMarked;
