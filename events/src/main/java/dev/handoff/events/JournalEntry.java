@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param number counts from one within the cluster. After a restore it continues from the backup's
  *     number, so it identifies an entry only together with the time
  * @param at the controller's wall clock
- * @param incident its incident, in the state after this entry; null: there is none, or an older
- *     version wrote the entry
+ * @param incident its incident, in the state after this entry; null: there is none
  * @param refused only in the outbox. True: the journal has it, but the topic has refused its alert;
  *     otherwise null
  */

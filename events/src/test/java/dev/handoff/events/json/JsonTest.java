@@ -46,7 +46,7 @@ class JsonTest {
   }
 
   @Test
-  void readsLifetimesOfEarlierVersionsAndForever() throws MalformedMessageException {
+  void readsALifetimeAsADurationOrForever() throws MalformedMessageException {
     String json = "{\"type\":\"ban\",\"group\":\"web\",\"lifetime\":\"PT30M\"}";
     OperatorCommand half =
         new OperatorCommand.Ban("web", null, Lifetime.of(Duration.ofMinutes(30)));
@@ -61,7 +61,7 @@ class JsonTest {
   }
 
   @Test
-  void readsADestroyOfEarlierVersions() throws MalformedMessageException {
+  void readsADestroyWithoutAPolicy() throws MalformedMessageException {
     assertEquals(
         new OperatorCommand.Destroy(), Json.read("{\"type\":\"destroy\"}", OperatorCommand.class));
   }

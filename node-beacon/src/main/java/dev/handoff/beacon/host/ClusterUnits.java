@@ -37,8 +37,6 @@ final class ClusterUnits {
   /** systemd sorts the drop-ins of all folders by name, and the last one wins. */
   static final String FILE = "zz-handoff-beacon.conf";
 
-  private static final String FORMER_FILE = "50-handoff-beacon.conf";
-
   private static final String ORDER =
       """
       # Written by handoff-beacon, see handoff-beacon(8).
@@ -186,7 +184,6 @@ final class ClusterUnits {
       for (Path own : folders) {
         Path file = own.resolve(FILE);
         changed |= !wanted.contains(file) && Files.deleteIfExists(file);
-        changed |= Files.deleteIfExists(own.resolve(FORMER_FILE));
       }
     }
     return changed;

@@ -48,8 +48,7 @@ record SupervisedPid(long pid, long started) {
   static Optional<SupervisedPid> parse(String text) {
     String[] fields = text.strip().split(" ", -1);
     try {
-      // Earlier versions wrote no boot.
-      boolean thisBoot = fields.length == 2 || (fields.length == 3 && fields[2].equals(BOOT));
+      boolean thisBoot = fields.length == 3 && fields[2].equals(BOOT);
       return thisBoot && Long.parseLong(fields[0]) > 1
           ? Optional.of(new SupervisedPid(Long.parseLong(fields[0]), Long.parseLong(fields[1])))
           : Optional.empty();

@@ -32,16 +32,6 @@ class ClusterUnitsTest {
   }
 
   @Test
-  void removesTheDropInOfAnEarlierVersion() throws Exception {
-    Path own = Files.createDirectories(folder.resolve("a.service.d"));
-    Files.createFile(own.resolve("50-handoff-beacon.conf"));
-
-    unitsIn(run).mark(exclusive("a"));
-
-    assertEquals(List.of(own.resolve(ClusterUnits.FILE)), files());
-  }
-
-  @Test
   void aLateInspectionDoesNotBlockAUnitThatIsBeingStarted() {
     UnitFlags flags = unitsIn(run).flags();
     flags.block("a");

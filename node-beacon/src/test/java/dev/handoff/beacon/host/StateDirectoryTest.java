@@ -156,7 +156,8 @@ class StateDirectoryTest {
 
   @Test
   void ignoresCorruptPidFile() throws Exception {
-    Files.writeString(root.resolve("services/web.pid"), "12 abc\n");
+    String valid = new SupervisedPid(12, 34).text();
+    Files.writeString(root.resolve("services/web.pid"), valid.replace("12 34 ", "12 abc "));
 
     assertEquals(Optional.empty(), state.running("web"));
   }

@@ -168,7 +168,7 @@ class ImportDifferentialTest {
    * Returns whether each side reaches the other's placement by breaking its own ties differently.
    * One direction is not enough: a spec that lost a location has a tie where Pacemaker has none.
    */
-  static boolean equalExceptForTies(PlacementProblem spec, PlacementProblem cib) {
+  private static boolean equalExceptForTies(PlacementProblem spec, PlacementProblem cib) {
     return reaches(spec, placed(cib)) && reaches(cib, placed(spec));
   }
 

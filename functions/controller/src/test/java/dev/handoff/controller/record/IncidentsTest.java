@@ -4,15 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
-import dev.handoff.events.JournalEntry;
-import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedMessageException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -124,19 +119,5 @@ class IncidentsTest {
     }
 
     assertEquals(100, grown.incidents().size());
-  }
-
-  @Test
-  void recordsAndEntriesOfAnOlderVersionAreRead() throws MalformedMessageException {
-    JsonObject old = JsonParser.parseString(Json.write(record)).getAsJsonObject();
-    JsonObject alerting = old.getAsJsonObject("alerting");
-    alerting.remove("incidents");
-    alerting.getAsJsonArray("outbox").forEach(entry -> entry.getAsJsonObject().remove("incident"));
-
-    ClusterRecord read = Json.read(old.toString(), ClusterRecord.class);
-
-    assertEquals(record, read);
-    JournalEntry entry = read.outbox().getFirst();
-    assertEquals(entry, Json.read(Json.write(entry), JournalEntry.class));
   }
 }
