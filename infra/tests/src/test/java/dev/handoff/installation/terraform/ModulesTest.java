@@ -51,10 +51,8 @@ final class ModulesTest {
       strings = {
         "aws",
         "aws-node",
-        "examples/eip",
+        "examples/web-servers",
         "examples/nat",
-        "examples/route",
-        "examples/private-ip",
         "acceptance/aws",
         "oci",
         "oci-node",
@@ -99,15 +97,16 @@ final class ModulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "examples/eip/main.tf, ../../aws-node, ../../missing, Unreadable module directory",
-    "examples/eip/versions.tf, hashicorp/aws, hashicorp/missing, hashicorp/missing",
-    "examples/eip/versions.tf, '>= 5.100, < 7.0', < 1.0, no available releases match"
+    "examples/web-servers/main.tf, ../../aws-node, ../../missing, Unreadable module directory",
+    "examples/web-servers/versions.tf, hashicorp/aws, hashicorp/missing, hashicorp/missing",
+    "examples/web-servers/versions.tf, '>= 5.100, < 7.0', < 1.0, no available releases match"
   })
   void aWrongSourceOrVersionIsNoticed(String file, String right, String wrong, String complaint)
       throws IOException {
     replace(file, right, wrong);
 
-    var failure = assertThrows(IllegalStateException.class, () -> run("examples/eip", "validate"));
+    var failure =
+        assertThrows(IllegalStateException.class, () -> run("examples/web-servers", "validate"));
 
     String reported = String.valueOf(failure.getMessage()).replaceAll("\\s+", " ");
     assertTrue(reported.contains(complaint), reported);

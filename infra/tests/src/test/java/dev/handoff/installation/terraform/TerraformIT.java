@@ -37,6 +37,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,13 +76,15 @@ class TerraformIT {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"eip", "route", "private-ip"})
+  @ValueSource(strings = {"elastic-ip", "route", "private-ip"})
   void anAddressMovesAndTheNextApplyDoesNotMoveItBack(String example) throws Exception {
     URI server = MotoServer.shared().endpoint();
     Infra.copy(folder);
     try (Terraform terraform =
-        Terraform.onAws(server, folder.resolve("terraform/examples/" + example))) {
-      terraform.with(variables(example)).apply();
+        Terraform.onAws(server, folder.resolve("terraform/examples/web-servers"))) {
+      Map<String, String> variables = new HashMap<>(variables(example));
+      variables.put("address_type", example);
+      terraform.with(variables).apply();
       moveAndApplyAgain(terraform, server, example);
 
       // moto keeps an interface attached to an instance that is gone, and refuses to delete it.

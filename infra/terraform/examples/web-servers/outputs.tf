@@ -9,16 +9,20 @@ output "spec" {
     nodes = {
       for name, instance in aws_instance.node : name => {
         instance  = instance.id
-        interface = instance.primary_network_interface_id
+        interface = local.interfaces[name]
         zone      = instance.availability_zone
       }
     }
-    allocation = aws_eip.web.allocation_id
+    type       = var.address_type
+    allocation = one(aws_eip.web[*].allocation_id)
+    address    = local.address
+    table      = module.network.route_table
+    prefix     = split("/", module.network.cidrs[0])[1]
     topic      = module.handoff.topic
   })
 }
 
 output "address" {
   description = "The address that clients use."
-  value       = aws_eip.web.public_ip
+  value       = coalesce(one(aws_eip.web[*].public_ip), local.address)
 }

@@ -1,5 +1,4 @@
-# Two web servers in two zones with the same address on their loopback interface, and a route that points to one of
-# them.
+# Two web servers that share an Elastic IP, a route or a private IP. See the variable `address_type`.
 
 module "handoff" {
   source = "../../aws"
@@ -15,7 +14,8 @@ module "network" {
   source = "../network"
 
   name             = var.name
-  route_table_tags = module.handoff.tag
+  subnets          = local.private ? 1 : 2
+  route_table_tags = local.routed ? module.handoff.tag : {}
 }
 
 module "node" {
@@ -35,8 +35,18 @@ data "aws_ssm_parameter" "ami" {
 }
 
 locals {
-  # Each node and its subnet.
-  nodes = { srv-lb01 = 0, srv-lb02 = 1 }
+  routed  = var.address_type == "route"
+  private = var.address_type == "private-ip"
+  address = coalesce(var.address, local.routed ? "192.168.1.1" : "10.0.0.200")
+
+  # Each node and its number.
+  nodes           = { srv-lb01 = 0, srv-lb02 = 1 }
+  security_groups = [module.network.security_group, module.node.link_security_group]
+
+  interfaces = {
+    for name, instance in aws_instance.node :
+    name => local.private ? aws_network_interface.node[name].id : instance.primary_network_interface_id
+  }
 }
 
 resource "aws_instance" "node" {
@@ -44,14 +54,24 @@ resource "aws_instance" "node" {
 
   ami                    = coalesce(var.ami, nonsensitive(data.aws_ssm_parameter.ami.value))
   instance_type          = var.instance_type
-  subnet_id              = module.network.subnets[each.value]
-  vpc_security_group_ids = [module.network.security_group, module.node.link_security_group]
+  subnet_id              = local.private ? null : module.network.subnets[each.value]
+  vpc_security_group_ids = local.private ? null : local.security_groups
   iam_instance_profile   = module.node.instance_profile
   user_data              = module.node.user_data[each.key]
   tags                   = merge(module.handoff.tag, { Name = each.key })
 
-  # Otherwise AWS drops traffic for addresses that the interface does not have.
-  source_dest_check = false
+  # Otherwise AWS drops what a route brings for an address that the interface does not have.
+  source_dest_check = local.routed ? false : null
+
+  # Deprecated since provider 6.0, but 5.x lacks the replacement block.
+  dynamic "network_interface" {
+    for_each = local.private ? [aws_network_interface.node[each.key].id] : []
+
+    content {
+      device_index         = 0
+      network_interface_id = network_interface.value
+    }
+  }
 
   metadata_options {
     http_tokens                 = "required"
@@ -63,26 +83,5 @@ resource "aws_instance" "node" {
   # interface's ids, `handoff online`.
   lifecycle {
     ignore_changes = [ami, user_data]
-  }
-}
-
-# The route points to the interface, which does not inherit the instance's tags.
-resource "aws_ec2_tag" "interface" {
-  for_each = local.nodes
-
-  resource_id = aws_instance.node[each.key].primary_network_interface_id
-  key         = "handoff"
-  value       = module.handoff.tag.handoff
-}
-
-# The route starts on the first node, so it works before the controller takes over. Without `ignore_changes`, an apply
-# after a failover would move it back, and the controller would move it again.
-resource "aws_route" "web" {
-  route_table_id         = module.network.route_table
-  destination_cidr_block = "${var.address}/32"
-  network_interface_id   = aws_instance.node["srv-lb01"].primary_network_interface_id
-
-  lifecycle {
-    ignore_changes = [network_interface_id]
   }
 }

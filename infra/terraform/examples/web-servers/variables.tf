@@ -1,3 +1,26 @@
+variable "address_type" {
+  description = <<-EOT
+    What moves between the nodes: `elastic-ip` or `route`, with the nodes in two zones, or `private-ip`, with both in
+    one subnet.
+  EOT
+  type        = string
+  default     = "elastic-ip"
+
+  validation {
+    condition     = contains(["elastic-ip", "route", "private-ip"], var.address_type)
+    error_message = "The type must be elastic-ip, route or private-ip."
+  }
+}
+
+variable "address" {
+  description = <<-EOT
+    The address that internal clients use. For a route it must be outside the network's CIDR block; null: 192.168.1.1.
+    A private IP must be free in the subnet; null: 10.0.0.200. An Elastic IP does not use it.
+  EOT
+  type        = string
+  default     = null
+}
+
 variable "name" {
   description = "Name of the installation."
   type        = string
@@ -29,8 +52,8 @@ variable "deletion_protection" {
 
 variable "package" {
   description = <<-EOT
-    URL and SHA-256 of the beacon's .rpm, or null if the image includes it. Use s3:// with a bucket in the same region.
-    These nodes have no public address and reach only S3 and DynamoDB.
+    URL and SHA-256 of the beacon's .rpm; null: the image has it. The nodes of a private IP have no public address and
+    reach only S3 and DynamoDB, so use s3:// with a bucket in the same region for them.
   EOT
   type        = object({ url = string, sha256 = string })
   default     = null
@@ -46,10 +69,4 @@ variable "instance_type" {
   description = "The nodes' type."
   type        = string
   default     = "t3.micro"
-}
-
-variable "address" {
-  description = "The address that clients use. Must be free in the subnet."
-  type        = string
-  default     = "10.0.0.200"
 }
