@@ -19,26 +19,23 @@
   </licenses>
 
   <modules>
-    <module>test-support</module>
-    <module>events</module>
-    <module>config</module>
+    <module>events/model</module>
+    <module>events/config</module>
     <module>node-beacon</module>
     <module>functions/placement</module>
     <module>functions/controller</module>
     <module>functions/dispatch</module>
     <module>functions/aws</module>
     <module>functions/oci</module>
-    <module>simulation</module>
-    <module>cli/terminal</module>
+    <module>cli/ui</module>
     <module>cli/import</module>
-    <module>cli/status</module>
     <module>cli/lab</module>
-    <module>cli/init</module>
-    <module>cli/console</module>
-    <module>tools</module>
-    <module>infra/packages</module>
-    <module>infra/tests</module>
+    <module>cli/commands</module>
     <module>infra/release</module>
+    <module>testing/fixtures</module>
+    <module>testing/simulation</module>
+    <module>testing/tools</module>
+    <module>testing/system</module>
   </modules>
 
   <properties>
@@ -91,7 +88,7 @@
     <!-- JUnit tags: "full" is that of @Slow and @Requires. The profiles of these names add their tests. -->
     <test.excluded>full,on-demand</test.excluded>
     <test.level>default</test.level>
-    <!-- The beacon's packages and the SBOMs are built only by the profiles "full" and "release". -->
+    <!-- The packages, the SBOMs and the release folder are built only by the profiles "full" and "release". -->
     <packages.skip>true</packages.skip>
 
     <pitest.version>1.20.4</pitest.version>
@@ -106,23 +103,39 @@
     <dependencies>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>test-support</artifactId>
+        <artifactId>fixtures</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>events</artifactId>
+        <artifactId>model</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>events</artifactId>
+        <artifactId>model</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
         <artifactId>config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>node-beacon</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>node-beacon</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>placement</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -143,22 +156,6 @@
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>node-beacon</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.handoff</groupId>
-        <artifactId>node-beacon</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>dev.handoff</groupId>
-        <artifactId>simulation</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.handoff</groupId>
         <artifactId>aws</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -181,38 +178,23 @@
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>placement</artifactId>
+        <artifactId>ui</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>terminal</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.handoff</groupId>
-        <artifactId>init</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.handoff</groupId>
-        <artifactId>import</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.handoff</groupId>
-        <artifactId>import</artifactId>
+        <artifactId>ui</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>status</artifactId>
+        <artifactId>import</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>status</artifactId>
+        <artifactId>import</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -223,14 +205,35 @@
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>console</artifactId>
+        <artifactId>commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>console</artifactId>
+        <artifactId>commands</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>release</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>simulation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>simulation</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>tools</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <!-- JSON for all messages: records without annotations, one small jar. -->
@@ -674,9 +677,10 @@
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED ${test.jvm.flags}</argLine>
           <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
-          <!-- No test may find the developer's files, accounts or installation. See also Surroundings in test-support. -->
+          <!-- No test may find the developer's files, accounts or installation. See also Surroundings in testing/fixtures. -->
           <environmentVariables>
             <HOME>${project.basedir}/target/home</HOME>
+            <DDB_LOCAL_TELEMETRY>0</DDB_LOCAL_TELEMETRY>
           </environmentVariables>
           <excludedEnvironmentVariables>
             <name>AWS_ACCESS_KEY_ID</name>
@@ -702,6 +706,8 @@
           <excludedGroups>${test.excluded}</excludedGroups>
           <systemPropertyVariables>
             <handoff.level>${test.level}</handoff.level>
+            <!-- The beacon sets this at startup; the JDK reads it only once. -->
+            <sun.net.http.allowRestrictedHeaders>true</sun.net.http.allowRestrictedHeaders>
           </systemPropertyVariables>
         </configuration>
       </plugin>

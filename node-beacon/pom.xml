@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
-      <artifactId>events</artifactId>
+      <artifactId>model</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.handoff</groupId>
@@ -97,7 +97,7 @@
                     <exclude>io.micronaut</exclude>
                   </excludes>
                   <includes>
-                    <include>dev.handoff:events</include>
+                    <include>dev.handoff:model</include>
                     <include>dev.handoff:config</include>
                   </includes>
                 </bannedDependencies>
@@ -125,15 +125,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- The beacon sets this at startup; the JDK reads it only once. -->
-            <sun.net.http.allowRestrictedHeaders>true</sun.net.http.allowRestrictedHeaders>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 
@@ -149,13 +140,13 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>
-          <artifactId>events</artifactId>
+          <artifactId>model</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -1,5 +1,5 @@
-// Asks another evaluator of IAM policies what the tests in infra/tests have asked ours:
-//   node simulate.mjs ../../infra/tests/target/iam-questions.jsonl
+// Asks another evaluator of IAM policies what the tests in testing/system have asked ours:
+//   node simulate.mjs ../../testing/system/target/iam-questions.jsonl
 // @cloud-copilot/iam-simulate has the AGPL, so it runs here only, and is no part of the product.
 import { readFileSync } from 'node:fs'
 import { runSimulation } from '@cloud-copilot/iam-simulate'

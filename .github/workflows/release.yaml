@@ -55,13 +55,13 @@ jobs:
           check-latest: true
       - name: Check that the tag names the version
         run: test "v$(sed -n '0,/<version>/s|.*<version>\(.*\)</version>|\1|p' pom.xml)" = "$TAG"
-      - run: ./mvnw package -pl infra/packages -am
+      - run: ./mvnw package -pl infra/release -am
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: beacon-${{ matrix.runner }}
           path: |
-            infra/packages/target/*.deb
-            infra/packages/target/*.rpm
+            infra/release/target/*.deb
+            infra/release/target/*.rpm
 
   folder:
     needs: beacon
@@ -84,7 +84,7 @@ jobs:
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
           name: beacon-${{ matrix.other }}
-          path: infra/packages/target/other-architectures
+          path: infra/release/target/other-architectures
       - run: ./mvnw package "-Drelease.url=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$TAG"
       - if: runner.arch == 'X64'
         run: .ci/build-image functions/oci/target/image infra/release/target/release/handoff-oci-image.tar

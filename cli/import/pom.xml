@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
-      <artifactId>terminal</artifactId>
+      <artifactId>ui</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.handoff</groupId>
@@ -31,7 +31,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Publishes test fixtures for the tests of the console. -->
+        <!-- Publishes test fixtures for the tests of the command line. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -56,12 +56,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>controller</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

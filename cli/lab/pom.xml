@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
-      <artifactId>status</artifactId>
+      <artifactId>ui</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.handoff</groupId>
@@ -46,12 +46,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>events</artifactId>
+          <artifactId>model</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -112,7 +112,7 @@
       <artifactId>micronaut-context</artifactId>
     </dependency>
     <dependency>
-      <!-- Sends SDK and Micronaut warnings to the function's log. Optional, because the console
+      <!-- Sends SDK and Micronaut warnings to the function's log. Optional, because the command line
            has its own logger. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
@@ -135,9 +135,9 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>aws may not know the beacon, the console or Oracle's cloud, must not ship DynamoDB Local (its licence), and stays small.</message>
+                  <message>aws may not know the beacon, the command line or Oracle's cloud, must not ship DynamoDB Local (its licence), and stays small.</message>
                   <excludes>
-                    <exclude>dev.handoff:console</exclude>
+                    <exclude>dev.handoff:commands</exclude>
                     <exclude>dev.handoff:node-beacon</exclude>
                     <exclude>dev.handoff:oci</exclude>
                     <exclude>com.oracle.oci.sdk:*</exclude>
@@ -185,33 +185,6 @@
                   <version>${micronaut.version}</version>
                 </path>
               </annotationProcessorPaths>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <environmentVariables>
-            <!-- Disables DynamoDB Local's telemetry. -->
-            <DDB_LOCAL_TELEMETRY>0</DDB_LOCAL_TELEMETRY>
-          </environmentVariables>
-        </configuration>
-        <executions>
-          <execution>
-            <!-- After packaging: the tests of the zip itself. -->
-            <id>artifact</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <handoff.artifact>${project.build.directory}/handoff-aws-lambda.zip</handoff.artifact>
-              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>
@@ -271,13 +244,13 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>
-          <artifactId>events</artifactId>
+          <artifactId>model</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
@@ -300,23 +273,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Reads the queue that is subscribed to the topic. -->
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>sqs</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- EC2 and SNS as LocalStack emulates them, where Docker runs. -->
-          <groupId>org.testcontainers</groupId>
-          <artifactId>testcontainers-localstack</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.testcontainers</groupId>
-          <artifactId>testcontainers-junit-jupiter</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- The contract suites that every implementation of a port passes. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
@@ -324,25 +280,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <!-- Measures the zip after packaging; the command is in LambdaBenchmark. -->
-      <id>lambda-benchmark</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <skip>true</skip>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
-      <artifactId>events</artifactId>
+      <artifactId>model</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.handoff</groupId>
@@ -53,7 +53,7 @@
                     <include>com.google.errorprone:error_prone_annotations</include>
                     <include>org.jspecify:jspecify</include>
                     <include>org.yaml:snakeyaml</include>
-                    <include>dev.handoff:events</include>
+                    <include>dev.handoff:model</include>
                     <include>dev.handoff:config</include>
                     <include>dev.handoff:placement</include>
                   </includes>
@@ -97,13 +97,13 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>
-          <artifactId>events</artifactId>
+          <artifactId>model</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -45,7 +45,7 @@
                     <include>com.google.errorprone:error_prone_annotations</include>
                     <include>org.jspecify:jspecify</include>
                     <include>org.yaml:snakeyaml</include>
-                    <include>dev.handoff:events</include>
+                    <include>dev.handoff:model</include>
                     <include>dev.handoff:config</include>
                     <include>dev.handoff:placement</include>
                     <include>dev.handoff:controller</include>
@@ -82,7 +82,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

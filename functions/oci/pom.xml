@@ -33,7 +33,7 @@
       <artifactId>micronaut-context</artifactId>
     </dependency>
     <dependency>
-      <!-- Sends SDK and Micronaut warnings to the function's log. Optional, because the console
+      <!-- Sends SDK and Micronaut warnings to the function's log. Optional, because the command line
            has its own logger. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
@@ -97,11 +97,10 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>oci may not know the console or AWS, and the beacon only in tests.</message>
+                  <message>oci may not know the commands, the beacon or AWS.</message>
                   <excludes>
-                    <exclude>dev.handoff:console</exclude>
-                    <exclude>dev.handoff:node-beacon:*:*:compile</exclude>
-                    <exclude>dev.handoff:node-beacon:*:*:runtime</exclude>
+                    <exclude>dev.handoff:commands</exclude>
+                    <exclude>dev.handoff:node-beacon</exclude>
                     <exclude>dev.handoff:aws</exclude>
                     <exclude>software.amazon.awssdk:*:*:*:compile</exclude>
                     <exclude>software.amazon.awssdk:*:*:*:runtime</exclude>
@@ -174,27 +173,6 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- After packaging: the tests of the image's own jars. -->
-            <id>artifact</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
-              <systemPropertyVariables>
-                <handoff.image>${project.build.directory}/image</handoff.image>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- Publishes the local server for the tests of other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -236,13 +214,13 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>
-          <artifactId>events</artifactId>
+          <artifactId>model</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
@@ -251,12 +229,6 @@
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- Runs real beacons against the local server, to test both sides of the protocol. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>node-beacon</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

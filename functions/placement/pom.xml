@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
-      <artifactId>events</artifactId>
+      <artifactId>model</artifactId>
     </dependency>
   </dependencies>
 
@@ -42,7 +42,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
+          <artifactId>fixtures</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -11,35 +11,61 @@
   </parent>
   <artifactId>release</artifactId>
   <name>Handoff: release</name>
-  <description>The packages of the handoff command, and all files of a release in target/release.</description>
+  <description>The packages of the beacon and of the command, and all files of a release in target/release. They are made on Linux only.</description>
 
   <properties>
+    <artifact.name>handoff-beacon</artifact.name>
     <!-- The address at which target/release will be published, for the Homebrew formula. -->
     <release.url/>
-    <release.skip>true</release.skip>
-    <!-- The JUnit tag of the tests that need the folder. -->
-    <release.excluded>release</release.excluded>
   </properties>
 
+  <!-- The runtime dependencies of this module are the jars in the beacon's package. -->
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
-      <artifactId>packages</artifactId>
-      <version>${project.version}</version>
+      <artifactId>node-beacon</artifactId>
     </dependency>
     <dependency>
+      <!-- This and the next two are the beacon's optional SDKs. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>dynamodb</artifactId>
+      <exclusions>
+        <!-- The beacon has its own HTTP client. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Signs requests to Oracle Cloud, and gets the instance's token. -->
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-common</artifactId>
+    </dependency>
+    <dependency>
+      <!-- The HTTP client with which Oracle's SDK asks for that token. -->
+      <groupId>com.oracle.oci.sdk</groupId>
+      <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Writes the packages, and is not part of them. -->
       <groupId>org.eclipse.packager</groupId>
       <artifactId>packager-rpm</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <scope>runtime</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <!-- Only sets the build order: the files of the command and of both functions are collected. -->
       <groupId>dev.handoff</groupId>
-      <artifactId>console</artifactId>
+      <artifactId>commands</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
@@ -50,72 +76,18 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>dev.handoff</groupId>
-      <artifactId>packages</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <!-- Selects JDK 25 even if Maven runs on it, because only the toolchain starts programs. -->
-        <artifactId>maven-toolchains-plugin</artifactId>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- After compiling: Error Prone runs only in Maven's own JVM. -->
-            <id>for-programs</id>
-            <phase>process-test-classes</phase>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,26)</version>
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
-        <executions>
-          <execution>
-            <id>release-folder</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${release.skip}</skip>
-              <executable>java</executable>
-              <arguments>
-                <argument>-Drelease.url=${release.url}</argument>
-                <argument>-classpath</argument>
-                <classpath/>
-                <argument>dev.handoff.release.ReleaseFolder</argument>
-                <argument>${project.basedir}/../..</argument>
-                <argument>${project.version}</argument>
-                <argument>${project.build.outputTimestamp}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- The tests run after the artifacts are built. -->
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${test.excluded},${release.excluded}</excludedGroups>
-        </configuration>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>integration-test</phase>
+            <!-- Before the files are laid out, which adds the Java runtime to it. -->
+            <id>sbom</id>
+            <phase>prepare-package</phase>
           </execution>
         </executions>
       </plugin>
@@ -124,28 +96,102 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
-      <id>tests</id>
+      <!-- The runtime comes from the build machine, so Linux packages are built on Linux. -->
+      <id>packages</id>
       <activation>
-        <property>
-          <name>!handoff.launcher</name>
-        </property>
+        <os>
+          <name>linux</name>
+        </os>
       </activation>
-      <dependencies>
-        <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>test-support</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <!-- Writes the folder, and fails if one of its files is missing. -->
-      <id>release</id>
-      <properties>
-        <release.skip>false</release.skip>
-        <release.excluded>none</release.excluded>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Selects JDK 25 even if Maven runs on it, because only the toolchain starts
+                 programs. -->
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- After compiling: Error Prone runs only in Maven's own JVM. -->
+                <id>for-programs</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,26)</version>
+                  <useJdk>Never</useJdk>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-path</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <outputProperty>beacon.class.path</outputProperty>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Runs the program of this module with the JDK that the toolchain found, whose jlink it calls. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.5.1</version>
+            <executions>
+              <execution>
+                <id>stage</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${packages.skip}</skip>
+                  <executable>java</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>dev.handoff.packages.Assembly</argument>
+                    <argument>${project.basedir}</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                    <argument>${beacon.class.path}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>release-folder</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${packages.skip}</skip>
+                  <executable>java</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>-Drelease.url=${release.url}</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>dev.handoff.release.ReleaseFolder</argument>
+                    <argument>${project.basedir}/../..</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -1,6 +1,6 @@
 package dev.handoff.importer;
 
-import dev.handoff.cli.ExitCode;
+import dev.handoff.ui.ExitCode;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.importer.draft.ImportResult.Refused;

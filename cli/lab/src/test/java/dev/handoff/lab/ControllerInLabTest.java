@@ -27,7 +27,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.cloud.EmbeddedCloud;
 import dev.handoff.lab.net.LabLink;
 import dev.handoff.lab.node.LabMachine;
-import dev.handoff.status.http.LocalHttpServer;
+import dev.handoff.ui.http.LocalHttpServer;
 import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.time.Duration;

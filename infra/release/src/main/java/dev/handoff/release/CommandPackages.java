@@ -51,8 +51,8 @@ final class CommandPackages {
   CommandPackages(SourceTree tree, PackageBuild build) {
     this.tree = tree;
     this.build = build;
-    this.sources = tree.resolve("infra/release/src/main");
-    this.stage = tree.resolve("infra/release/target/stage");
+    this.sources = tree.resolve("infra/release/src/main/command");
+    this.stage = tree.resolve("infra/release/target/command");
     this.home = stage.resolve("home");
   }
 
@@ -63,8 +63,8 @@ final class CommandPackages {
    */
   void layOut(List<Path> artifacts) throws IOException, InterruptedException {
     BuildSteps.delete(stage);
-    Path console = tree.resolve("cli/console/target");
-    String checksum = copyJars(console).substring(0, 12);
+    Path commands = tree.resolve("cli/commands/target");
+    String checksum = copyJars(commands).substring(0, 12);
     BuildSteps.write(
         Files.readString(sources.resolve("package/environment")).replace("@CHECKSUM@", checksum),
         home.resolve("libexec/environment"));
@@ -73,7 +73,7 @@ final class CommandPackages {
         sources.resolve("package/create-class-archive"),
         home.resolve("libexec/create-class-archive"));
     copy(tree.resolve("LICENSE"), home.resolve("LICENSE"));
-    copy(console.resolve("classes/META-INF/THIRD-PARTY.txt"), home.resolve("THIRD-PARTY.txt"));
+    copy(commands.resolve("classes/META-INF/THIRD-PARTY.txt"), home.resolve("THIRD-PARTY.txt"));
     for (var file : tree.infra("examples", "terraform", "policies").entrySet()) {
       copy(file.getValue(), home.resolve("infra/" + file.getKey()));
     }
@@ -93,13 +93,13 @@ final class CommandPackages {
   }
 
   /** Returns a checksum of all jars. The launcher reads the class path from their list. */
-  private String copyJars(Path console) throws IOException {
+  private String copyJars(Path commands) throws IOException {
     String classPath =
-        "%s/console-%s.jar:%s"
+        "%s/commands-%s.jar:%s"
             .formatted(
-                console,
+                commands,
                 build.projectVersion(),
-                Files.readString(console.resolve("class-path")).strip());
+                Files.readString(commands.resolve("class-path")).strip());
     StringBuilder list = new StringBuilder();
     for (Path jar : Stream.of(classPath.split(":", -1)).map(Path::of).toList()) {
       copy(jar, home.resolve("lib/" + jar.getFileName()));

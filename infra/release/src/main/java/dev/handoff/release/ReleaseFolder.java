@@ -62,14 +62,14 @@ public final class ReleaseFolder {
   }
 
   private void collectFromModules() throws IOException {
-    String beacon = "infra/packages/target/handoff-beacon";
-    String portable = "infra/packages/target/portable/handoff-beacon";
+    String beacon = "infra/release/target/handoff-beacon";
+    String portable = "infra/release/target/portable/handoff-beacon";
     for (String path :
         List.of(
             "functions/aws/target/handoff-aws-lambda.zip",
             "functions/aws/target/handoff-aws-lambda.cdx.json",
             "functions/oci/target/handoff-oci-function.cdx.json",
-            "cli/console/target/handoff-command-line.cdx.json",
+            "cli/commands/target/handoff-command-line.cdx.json",
             beacon + ".cdx.json",
             "%s_%s_%s.deb".formatted(beacon, build.version(), build.debArchitecture()),
             "%s-%s.%s.rpm".formatted(beacon, build.version(), build.rpmArchitecture()),
@@ -83,7 +83,7 @@ public final class ReleaseFolder {
       BuildSteps.copy(file, folder.resolve(file.getFileName()));
     }
     // The release workflow puts the beacons that other machines have built here.
-    Path others = tree.resolve("infra/packages/target/other-architectures");
+    Path others = tree.resolve("infra/release/target/other-architectures");
     for (Path file : Files.isDirectory(others) ? BuildSteps.files(others) : List.<Path>of()) {
       BuildSteps.copy(file, folder.resolve(file.getFileName()));
     }
@@ -114,7 +114,7 @@ public final class ReleaseFolder {
     String url = System.getProperty("release.url", "").replaceFirst("/$", "");
     Files.writeString(
         folder.resolve("handoff.rb"),
-        Files.readString(tree.resolve("infra/release/src/main/package/handoff.rb"))
+        Files.readString(tree.resolve("infra/release/src/main/command/package/handoff.rb"))
             .replace(
                 "@URL@", (url.isEmpty() ? "file://#{__dir__}" : url) + "/" + tarball.getFileName())
             .replace("@VERSION@", build.projectVersion())

@@ -39,7 +39,7 @@ record SourceTree(Path root) {
 
   /** Returns the JSON Schemas of the files that users write. */
   List<Path> schemas() throws IOException {
-    return BuildSteps.files(resolve("config/src/main/resources")).stream()
+    return BuildSteps.files(resolve("events/config/src/main/resources")).stream()
         .filter(file -> file.toString().endsWith(".schema.json"))
         .toList();
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.packages.Built;
 import dev.handoff.packages.DebianTree;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -15,7 +16,6 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // The tree is set before the first test.
 @Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
-@Tag("release")
 abstract class InstalledCommandCase {
 
   DebianTree tree;
@@ -42,7 +41,7 @@ abstract class InstalledCommandCase {
 
   /** Returns the release's file that matches a pattern. */
   static Path released(String glob) throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("target/release"), glob)) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(Built.folder().resolve("release"), glob)) {
       return files.iterator().next().toAbsolutePath();
     }
   }
@@ -93,7 +92,7 @@ abstract class InstalledCommandCase {
   void helpLoadsItsClassesFromTheArchive() throws Exception {
     String log = asUser("HANDOFF_JAVA_OPTIONS=-Xlog:class+load handoff --help");
 
-    assertTrue(log.contains("dev.handoff.console.Handoff source: shared objects file"), log);
+    assertTrue(log.contains("dev.handoff.commands.Handoff source: shared objects file"), log);
   }
 
   @Test

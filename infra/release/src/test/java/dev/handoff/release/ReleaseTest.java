@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
+import dev.handoff.packages.Built;
 import dev.handoff.packages.format.Checksums;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -17,22 +18,20 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a release's SBOMs, notices and checksums match its artifacts. */
 @Requires(Tool.LINUX)
-@Tag("release")
 class ReleaseTest {
 
   /** Maven writes no SBOM in offline mode. */
-  private static final Path RELEASE = Path.of("target", "release");
+  private static final Path RELEASE = Built.folder().resolve("release");
 
   private static final Path FUNCTIONS = Path.of("..", "..", "functions");
   private static final Path BEACON =
-      Path.of("..", "packages", "target", "stage", "usr", "lib", "handoff-beacon");
+      Built.folder().resolve("stage/usr/lib/handoff-beacon");
 
   private static Sbom sbom(String artifact) throws IOException {
     return Sbom.read(RELEASE.resolve(artifact + ".cdx.json"));
@@ -65,7 +64,7 @@ class ReleaseTest {
 
   @Test
   void sbomOfTheCommandLineNamesThePackagedJars() throws Exception {
-    try (Stream<Path> jars = Files.list(Path.of("target/stage/home/lib"))) {
+    try (Stream<Path> jars = Files.list(Built.folder().resolve("command/home/lib"))) {
       assertDescribes(sbom("handoff-command-line"), jars);
     }
   }
@@ -108,7 +107,7 @@ class ReleaseTest {
       strings = {
         "functions/aws,handoff-aws-lambda",
         "functions/oci,handoff-oci-function",
-        "cli/console,handoff-command-line"
+        "cli/commands,handoff-command-line"
       })
   void noticesNameEveryLibrary(String names) throws IOException {
     String module = names.substring(0, names.indexOf(','));

@@ -2,16 +2,15 @@ package dev.handoff.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.packages.Built;
 import dev.handoff.packages.Programs;
 import dev.handoff.packages.format.BuildSteps;
 import dev.handoff.testing.OnDemand;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Builds a copy of the sources with another path, time zone, locale and umask. */
 @OnDemand
-@Tag("release")
 class ReproducibleBuildTest {
 
   private static final String REBUILD =
@@ -42,6 +41,6 @@ class ReproducibleBuildTest {
             .start();
 
     assertEquals(0, build.waitFor(), "the second build failed; see " + log);
-    Programs.run("diff", "-rq", "target/release", copy + "/infra/release/target/release").orFail();
+    Programs.run("diff", "-rq", Built.folder() + "/release", copy + "/infra/release/target/release").orFail();
   }
 }

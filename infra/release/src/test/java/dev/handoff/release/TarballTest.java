@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.packages.Built;
 import dev.handoff.packages.Programs;
 import dev.handoff.packages.Programs.Result;
 import dev.handoff.packages.format.BuildSteps;
@@ -16,16 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unpacks the tarballs with the system's tar and uses them. */
 @Requires(Tool.LINUX)
-@Tag("release")
 class TarballTest {
 
-  private static final Path RELEASE = Path.of("target/release").toAbsolutePath();
+  private static final Path RELEASE = Built.folder().resolve("release");
 
   @TempDir Path folder;
 
@@ -43,7 +42,7 @@ class TarballTest {
             .orFail()
             .said();
 
-    assertTrue(log.contains("dev.handoff.console.Handoff source: shared objects file"), log);
+    assertTrue(log.contains("dev.handoff.commands.Handoff source: shared objects file"), log);
   }
 
   @Test

@@ -12,7 +12,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.net.LabLink;
-import dev.handoff.status.http.LocalHttpServer;
+import dev.handoff.ui.http.LocalHttpServer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.handoff.lab.cloud;
 
 import dev.handoff.controller.memory.MemoryPools;
 import dev.handoff.events.Notice;
-import dev.handoff.status.http.LocalHttpServer;
-import dev.handoff.status.http.LocalHttpServer.Reply;
+import dev.handoff.ui.http.LocalHttpServer;
+import dev.handoff.ui.http.LocalHttpServer.Reply;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

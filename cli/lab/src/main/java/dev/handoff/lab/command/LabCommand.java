@@ -1,10 +1,10 @@
 package dev.handoff.lab.command;
 
-import dev.handoff.cli.BaseCommand;
-import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.Variables;
-import dev.handoff.cli.operator.OperatorVerbs.DurationWithUnit;
-import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.Variables;
+import dev.handoff.ui.operator.OperatorVerbs.DurationWithUnit;
+import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.config.SpecResult;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.OperatorCommand;

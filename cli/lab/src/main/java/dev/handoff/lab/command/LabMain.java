@@ -1,6 +1,6 @@
 package dev.handoff.lab.command;
 
-import dev.handoff.cli.run.Commands;
+import dev.handoff.ui.run.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

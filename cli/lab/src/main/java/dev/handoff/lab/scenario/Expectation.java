@@ -3,7 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
-import dev.handoff.status.GroupState;
+import dev.handoff.ui.status.GroupState;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

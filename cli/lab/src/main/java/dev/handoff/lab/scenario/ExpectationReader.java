@@ -4,7 +4,7 @@ import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
 import dev.handoff.config.Problems;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.status.GroupState;
+import dev.handoff.ui.status.GroupState;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

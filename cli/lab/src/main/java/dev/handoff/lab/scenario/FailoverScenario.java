@@ -3,7 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.status.GroupState;
+import dev.handoff.ui.status.GroupState;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

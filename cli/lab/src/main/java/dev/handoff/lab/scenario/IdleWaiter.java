@@ -2,10 +2,10 @@ package dev.handoff.lab.scenario;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.status.ClusterView;
-import dev.handoff.status.ClusterView.GroupView;
-import dev.handoff.status.ClusterView.ServiceView;
-import dev.handoff.status.GroupState;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.ServiceView;
+import dev.handoff.ui.status.GroupState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

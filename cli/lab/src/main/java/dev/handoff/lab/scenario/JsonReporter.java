@@ -1,6 +1,6 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.cli.text.JsonLine;
+import dev.handoff.ui.text.JsonLine;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;

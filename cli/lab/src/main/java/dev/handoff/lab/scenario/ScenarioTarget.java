@@ -6,7 +6,7 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.net.OutageLog;
-import dev.handoff.status.ClusterView;
+import dev.handoff.ui.status.ClusterView;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.cli.Variables;
+import dev.handoff.ui.Variables;
 import dev.handoff.config.Problems;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;

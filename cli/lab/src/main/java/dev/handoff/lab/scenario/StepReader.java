@@ -1,7 +1,7 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.cli.InvalidInputException;
-import dev.handoff.cli.operator.OperatorLine;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.OperatorLine;
 import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
 import dev.handoff.config.Place;

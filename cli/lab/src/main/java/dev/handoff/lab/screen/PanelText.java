@@ -1,17 +1,17 @@
 package dev.handoff.lab.screen;
 
-import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
-import dev.handoff.status.ClusterHealth;
-import dev.handoff.status.ClusterView;
-import dev.handoff.status.ClusterView.AddressView;
-import dev.handoff.status.ClusterView.GroupView;
-import dev.handoff.status.ClusterView.NodeView;
-import dev.handoff.status.ClusterView.ServiceView;
+import dev.handoff.ui.status.ClusterHealth;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.ClusterView.AddressView;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.NodeView;
+import dev.handoff.ui.status.ClusterView.ServiceView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package dev.handoff.lab.screen;
 
-import dev.handoff.cli.text.AnsiColors;
-import dev.handoff.cli.text.LineWrapper;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.LineWrapper;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.lab.Lab;
 import java.io.IOException;

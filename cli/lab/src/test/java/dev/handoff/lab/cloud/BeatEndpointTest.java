@@ -11,7 +11,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.status.http.LocalHttpServer;
+import dev.handoff.ui.http.LocalHttpServer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

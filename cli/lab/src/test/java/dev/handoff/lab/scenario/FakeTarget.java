@@ -14,7 +14,7 @@ import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.net.OutageLog;
-import dev.handoff.status.ClusterView;
+import dev.handoff.ui.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.Hold;
-import dev.handoff.status.GroupState;
+import dev.handoff.ui.status.GroupState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,150 @@
+package dev.handoff.commands;
+
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.help.CommandIndex;
+import dev.handoff.ui.help.HelpPage;
+import dev.handoff.ui.help.HelpText;
+import dev.handoff.ui.operator.OperatorVerb;
+import dev.handoff.ui.run.Commands;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
+
+/** The command line {@code handoff}. */
+@Command(
+    name = "handoff",
+    description = {
+      "Handoff moves an IP address to a healthy node when its node or service fails.",
+      "Run 'handoff COMMAND --help' for the details of a command."
+    },
+    versionProvider = Handoff.Version.class,
+    footer = "handoff lab")
+public final class Handoff implements CommandIndex {
+
+  private static final HelpPage.Item HELP = new HelpPage.Item("-h, --help", "Show this help.");
+  private static final HelpPage.Item VERSION =
+      new HelpPage.Item("-V, --version", "Show the version.");
+
+  private final Subcommands subcommands;
+
+  private Handoff(Subcommands subcommands) {
+    this.subcommands = subcommands;
+  }
+
+  /** Runs a command and exits with its exit code. */
+  public static void main(String[] args) {
+    runAndExit(new Subcommands(System.getenv()), args);
+  }
+
+  /** Runs one of these commands and exits with its exit code. */
+  public static void runAndExit(Subcommands subcommands, String[] args) {
+    if (args.length == 1 && List.of("-h", "--help").contains(args[0])) {
+      System.out.print(HelpText.of(new Handoff(subcommands).overview()));
+      return;
+    }
+    Commands.runAndExit(() -> build(subcommands, subcommands.neededFor(List.of(args))), args);
+  }
+
+  @Override
+  public List<HelpPage.Section> commandGroups() {
+    return subcommands.groups().stream().map(Handoff::section).toList();
+  }
+
+  /** Returns the top-level help without building a parser, which is slow. */
+  HelpPage overview() {
+    Command command = Handoff.class.getAnnotation(Command.class);
+    List<HelpPage.Section> sections = new ArrayList<>(commandGroups());
+    sections.add(new HelpPage.Section("Options", List.of(HELP, VERSION)));
+    sections.add(HelpPage.EXIT_CODES);
+    return new HelpPage(
+        "handoff COMMAND [OPTIONS]",
+        List.of(command.description()),
+        sections,
+        List.of(command.footer()));
+  }
+
+  private static HelpPage.Section section(Subcommands.Group group) {
+    return new HelpPage.Section(
+        group.heading(),
+        group.entries().stream()
+            .map(entry -> new HelpPage.Item(entry.name(), entry.summary()))
+            .toList());
+  }
+
+  /** Builds the command tree with this process's environment. */
+  static CommandLine commandLine() {
+    return commandLine(System.getenv());
+  }
+
+  /** Builds the command tree with the given environment variables. */
+  static CommandLine commandLine(Map<String, String> environment) {
+    return commandLine(new Subcommands(environment));
+  }
+
+  /** Builds the tree of all these commands. */
+  public static CommandLine commandLine(Subcommands subcommands) {
+    return build(subcommands, subcommands.all());
+  }
+
+  private static CommandLine build(Subcommands subcommands, List<Subcommands.Entry> needed) {
+    CommandLine line = new CommandLine(new Handoff(subcommands));
+    Commands.addHelp(line);
+    line.getCommandSpec()
+        .addOption(
+            CommandLine.Model.OptionSpec.builder("-V", "--version")
+                .versionHelp(true)
+                .description(VERSION.text())
+                .build());
+    needed.forEach(entry -> line.addSubcommand(entry.factory().get()));
+    return Commands.configure(line, Handoff::execute);
+  }
+
+  /** Sends operator commands to the controller. Runs all other commands locally. */
+  private static int execute(ParseResult parsed) {
+
+    CommandSpec leaf = parsed.subcommand().commandSpec();
+    return leaf.userObject() instanceof OperatorVerb verb
+        ? send(leaf, verb)
+        : new RunLast().execute(parsed);
+  }
+
+  private static int send(CommandSpec leaf, OperatorVerb verb) {
+    CommandSpec mixin = leaf.mixins().get(Subcommands.CONNECTION);
+    if (mixin == null || !(mixin.userObject() instanceof TargetOptions connection)) {
+      throw new IllegalStateException(leaf.name() + " was added without a connection");
+    }
+    try {
+      OperatorCommand wanted = verb.command(Path.of(""));
+      try (ClusterClient controller = connection.openToChange()) {
+        leaf.commandLine().getOut().println(controller.operate(wanted));
+      }
+      return ExitCode.DONE;
+    } catch (InvalidInputException
+        | NoControllerException
+        | ClusterClientException
+        | RuntimeException e) {
+      return Commands.printError(e, leaf.commandLine());
+    }
+  }
+
+  /** The version that the build wrote into the jar. */
+  static final class Version implements CommandLine.IVersionProvider {
+    @Override
+    public String[] getVersion() {
+      String version = Handoff.class.getPackage().getImplementationVersion();
+      return new String[] {"handoff " + (version == null ? "(not packaged)" : version)};
+    }
+  }
+}

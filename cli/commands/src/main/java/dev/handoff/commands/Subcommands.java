@@ -1,0 +1,161 @@
+package dev.handoff.commands;
+
+import dev.handoff.ui.TerminalOptions;
+import dev.handoff.ui.help.ManCommand;
+import dev.handoff.ui.operator.OperatorVerb;
+import dev.handoff.ui.operator.OperatorVerbs;
+import dev.handoff.commands.apply.ApplyCommand;
+import dev.handoff.commands.apply.SpecCommand;
+import dev.handoff.commands.completion.CompletionCommand;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.UserAccounts;
+import dev.handoff.commands.doctor.DoctorCommand;
+import dev.handoff.commands.drill.DrillCommand;
+import dev.handoff.commands.status.DashboardCommand;
+import dev.handoff.commands.status.ExplainCommand;
+import dev.handoff.commands.status.FailcountCommand;
+import dev.handoff.commands.status.HistoryCommand;
+import dev.handoff.commands.status.ReportCommand;
+import dev.handoff.commands.status.StatusCommand;
+import dev.handoff.commands.validate.ValidateCommand;
+import dev.handoff.importer.ImportCommand;
+import dev.handoff.commands.init.InitCommand;
+import dev.handoff.commands.enroll.EnrollCommand;
+import dev.handoff.lab.command.LabCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/**
+ * All subcommands, the common ones first. Building one takes reflection and loads its classes, so
+ * each is built only on demand.
+ */
+public final class Subcommands {
+
+  /** The name of the mixin that selects the controller for an operator command. */
+  static final String CONNECTION = "connection";
+
+  /** What an operator needs to install and run a cluster, in the order of first use. */
+  private static final List<String> COMMON =
+      List.of(
+          "init", "enroll", "apply", "status", "doctor", "explain", "history", "move", "standby",
+          "online", "cleanup", "drill");
+
+  /** The commands under one heading of the help. */
+  public record Group(String heading, List<Entry> entries) {}
+
+  /** A command: its annotated class, and how to create it. */
+  public record Entry(Class<?> type, Supplier<Object> factory) {
+    String name() {
+      return type.getAnnotation(Command.class).name();
+    }
+
+    String summary() {
+      return type.getAnnotation(Command.class).description()[0];
+    }
+
+    /** Whether this command inspects the other commands. */
+    boolean needsAll() {
+      return type == ManCommand.class || type == CompletionCommand.class;
+    }
+  }
+
+  private final Map<String, String> environment;
+  private final Supplier<Object> lab;
+  private final List<Entry> added;
+
+  /** Creates the commands that are installed. */
+  public Subcommands(Map<String, String> environment) {
+    this(environment, () -> new LabCommand(), List.of());
+  }
+
+  /** Creates the installed commands with another {@link LabCommand} and with further commands. */
+  public Subcommands(Map<String, String> environment, Supplier<Object> lab, List<Entry> added) {
+    this.environment = environment;
+    this.lab = lab;
+    this.added = added;
+  }
+
+  List<Group> groups() {
+    List<Entry> verbs = OperatorVerbs.all().stream().map(this::verb).toList();
+    List<Entry> all =
+        Stream.of(start(), inspect(), verbs, check(), other(), added)
+            .flatMap(List::stream)
+            .toList();
+    List<Entry> common =
+        COMMON.stream().flatMap(name -> all.stream().filter(e -> e.name().equals(name))).toList();
+    return List.of(
+        new Group("Common commands", common),
+        new Group("More commands", all.stream().filter(e -> !common.contains(e)).toList()));
+  }
+
+  /** Returns the subcommands that are needed to run a command line. */
+  List<Entry> neededFor(List<String> args) {
+    if (List.of("-h", "--help", "-V", "--version").containsAll(args)) {
+      return List.of();
+    }
+    // An unknown name needs all commands, too: the error suggests a similar one.
+    return all().stream()
+        .filter(entry -> entry.name().equals(args.getFirst()) && !entry.needsAll())
+        .findFirst()
+        .map(List::of)
+        .orElseGet(this::all);
+  }
+
+  List<Entry> all() {
+    return groups().stream().flatMap(group -> group.entries().stream()).toList();
+  }
+
+  private List<Entry> start() {
+    return List.of(
+        new Entry(LabCommand.class, lab),
+        new Entry(InitCommand.class, () -> new InitCommand(new UserAccounts(environment))),
+        new Entry(
+            EnrollCommand.class,
+            () -> new EnrollCommand(new UserAccounts(environment), environment)),
+        new Entry(ImportCommand.class, () -> new ImportCommand()));
+  }
+
+  private List<Entry> inspect() {
+    return List.of(
+        new Entry(StatusCommand.class, () -> new StatusCommand(target(), terminal())),
+        new Entry(HistoryCommand.class, () -> new HistoryCommand(target(), terminal())),
+        new Entry(ExplainCommand.class, () -> new ExplainCommand(target(), terminal())),
+        new Entry(SpecCommand.class, () -> new SpecCommand(target())),
+        new Entry(FailcountCommand.class, () -> new FailcountCommand(target())),
+        new Entry(DashboardCommand.class, () -> new DashboardCommand(target())),
+        new Entry(ReportCommand.class, () -> new ReportCommand(target())));
+  }
+
+  private Entry verb(Class<? extends OperatorVerb> type) {
+    if (type == OperatorVerbs.Apply.class) {
+      return new Entry(ApplyCommand.class, () -> new ApplyCommand(target()));
+    }
+    return new Entry(type, () -> new CommandLine(type).addMixin(CONNECTION, target()));
+  }
+
+  private List<Entry> check() {
+    return List.of(
+        new Entry(ValidateCommand.class, () -> new ValidateCommand()),
+        new Entry(DoctorCommand.class, () -> new DoctorCommand(target())),
+        new Entry(DrillCommand.class, () -> new DrillCommand(target())));
+  }
+
+  private List<Entry> other() {
+    return List.of(
+        new Entry(CompletionCommand.class, () -> new CompletionCommand(environment)),
+        new Entry(ManCommand.class, () -> new ManCommand()),
+        new Entry(BeaconCommand.class, () -> new BeaconCommand()));
+  }
+
+  private TargetOptions target() {
+    return new TargetOptions(environment);
+  }
+
+  private TerminalOptions terminal() {
+    return new TerminalOptions(environment);
+  }
+}

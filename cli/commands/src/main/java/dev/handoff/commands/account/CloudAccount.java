@@ -1,0 +1,110 @@
+package dev.handoff.commands.account;
+
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.commands.pool.PoolSetup;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One region of an account. Only {@link #attach}, {@link #detach} and {@link #poolSetup} change it.
+ * A call throws an {@link IOException} with the cloud's message if the cloud denies it or does not
+ * answer.
+ */
+public interface CloudAccount extends AutoCloseable {
+
+  /** Opens an account with the user's credentials. */
+  interface Opener {
+    /**
+     * Opens an account.
+     *
+     * @param region null for the region of the user's profile
+     * @param compartment the OCID of the compartment to read; empty on AWS
+     * @throws InvalidInputException if the region is unknown
+     * @throws IOException if there are no credentials
+     */
+    CloudAccount open(CloudName cloud, @Nullable String region, String compartment)
+        throws InvalidInputException, IOException;
+  }
+
+  /** Returns the instances that are not terminated. */
+  List<CloudResource> instances() throws IOException;
+
+  /** Returns the instances of each Auto Scaling group that has any, by the name of the group. */
+  default Map<String, List<String>> pools() throws IOException {
+    return Map.of();
+  }
+
+  /** Returns the way to this account's Auto Scaling groups. */
+  default PoolSetup poolSetup() throws IOException {
+    throw new IOException("only AWS has pools");
+  }
+
+  /** Returns the primary network interface of an instance. */
+  PrimaryInterface primaryInterface(String instance) throws IOException;
+
+  /** Returns the Elastic IPs or the reserved public IPs. */
+  List<CloudResource> publicIps() throws IOException;
+
+  /**
+   * Oracle Cloud: returns the secondary private IP that has a public IP in a node's subnet, or else
+   * one that is free there.
+   */
+  default Optional<String> carrier(String publicIp, PrimaryInterface node) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Oracle Cloud: returns a sentence for each node, and for the function, that would not reach the
+   * store. Each says what to do.
+   */
+  default List<String> cutOff(ClusterSpec spec, String functionSubnet) {
+    return List.of();
+  }
+
+  /** Oracle Cloud: returns the compartments of a spec's VNICs, public IPs and route tables. */
+  default Set<String> networkCompartments(ClusterSpec spec) throws IOException {
+    return Set.of();
+  }
+
+  /** Returns the route tables of a VPC or VCN. */
+  List<CloudResource> routeTables(String network) throws IOException;
+
+  /**
+   * Returns the installation of each of these resources that has the tag {@code handoff}, by ID.
+   */
+  Map<String, String> installations(List<String> ids) throws IOException;
+
+  /**
+   * Returns the ID of the route table of an interface's subnet, if that table needs an endpoint to
+   * reach the store without a public IP.
+   *
+   * @param moved the tables in which Handoff moves a route, so that their gateways do not count
+   */
+  Optional<String> tableWithoutStore(PrimaryInterface node, List<String> moved) throws IOException;
+
+  /**
+   * Gives a node what Terraform cannot add to a machine that it does not manage. It can be
+   * repeated.
+   *
+   * @param attachment on AWS, the name of the instance profile for a node that has none; on Oracle
+   *     Cloud, the OCID of the peer link's security group
+   * @return what was changed, for the user; empty if nothing was
+   */
+  Optional<String> attach(NodeSpec node, String attachment) throws IOException;
+
+  /** Undoes {@link #attach}, and leaves everything else on the node. */
+  void detach(NodeSpec node, String attachment) throws IOException;
+
+  /** Returns the Terraform variables that identify the account, such as {@code region}. */
+  Map<String, String> variables();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,298 @@
+package dev.handoff.commands.account;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.handoff.aws.client.CallLimits;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.commands.pool.PoolSetup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.DescribeInstancesRequest;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.IamInstanceProfileAssociation;
+import software.amazon.awssdk.services.ec2.model.IamInstanceProfileAssociationState;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceNetworkInterface;
+import software.amazon.awssdk.services.ec2.model.InstanceStateName;
+import software.amazon.awssdk.services.ec2.model.RouteState;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
+import software.amazon.awssdk.services.ec2.model.Subnet;
+import software.amazon.awssdk.services.ec2.model.Tag;
+import software.amazon.awssdk.services.ec2.model.TagDescription;
+
+/** An AWS account, through EC2's API. */
+public final class Ec2Inventory implements CloudAccount {
+
+  private static final CallLimits LIMITS =
+      CallLimits.retrying(3, Duration.ofSeconds(60), Duration.ofSeconds(90));
+
+  private static final Set<InstanceStateName> GONE =
+      Set.of(InstanceStateName.SHUTTING_DOWN, InstanceStateName.TERMINATED);
+
+  private final Ec2Client ec2;
+  private final Region region;
+
+  private final PoolSetup poolSetup;
+
+  /** Prepares the calls to one server that answers for all services. */
+  public Ec2Inventory(Region region, URI endpoint, AwsCredentialsProvider credentials) {
+    this(region, _ -> endpoint, credentials);
+  }
+
+  /**
+   * Prepares the calls.
+   *
+   * @param endpoints takes a service as the SDK's variables name it, such as {@code EC2}, and
+   *     returns its endpoint; null for the region's own
+   */
+  public Ec2Inventory(
+      Region region,
+      Function<String, @Nullable URI> endpoints,
+      AwsCredentialsProvider credentials) {
+    this.ec2 =
+        LIMITS.configure(Ec2Client.builder(), region, endpoints.apply("EC2"), credentials).build();
+    this.region = region;
+    URI scaling = endpoints.apply("AUTO_SCALING");
+    URI store = endpoints.apply("DYNAMODB");
+    this.poolSetup =
+        new PoolSetup(
+            ec2,
+            () ->
+                LIMITS.configure(AutoScalingClient.builder(), region, scaling, credentials).build(),
+            () -> LIMITS.configure(DynamoDbClient.builder(), region, store, credentials).build());
+  }
+
+  @Override
+  public PoolSetup poolSetup() {
+    return poolSetup;
+  }
+
+  @Override
+  public List<CloudResource> instances() throws IOException {
+    return instances(DescribeInstancesRequest.builder().maxResults(500).build()).stream()
+        .filter(instance -> !GONE.contains(instance.state().name()))
+        .map(instance ->
+            CloudResource.of(
+                instance.instanceId(),
+                "",
+                name(instance.tags()),
+                instance.privateIpAddress(),
+                requireNonNullElse(instance.privateDnsName(), "").replaceFirst("\\..*", "")))
+        .toList();
+  }
+
+  @Override
+  public Map<String, List<String>> pools() throws IOException {
+    Map<String, List<String>> pools = new TreeMap<>();
+    for (Instance instance :
+        instances(DescribeInstancesRequest.builder().maxResults(500).build())) {
+      for (var tag : instance.tags()) {
+        if (tag.key().equals("aws:autoscaling:groupName")
+            && !GONE.contains(instance.state().name())) {
+          pools.computeIfAbsent(tag.value(), _ -> new ArrayList<>()).add(instance.instanceId());
+        }
+      }
+    }
+    return pools;
+  }
+
+  private List<Instance> instances(DescribeInstancesRequest request) throws IOException {
+    return read(
+        "DescribeInstances",
+        () ->
+            ec2.describeInstancesPaginator(request).reservations().stream()
+                .flatMap(reservation -> reservation.instances().stream()));
+  }
+
+  @Override
+  public PrimaryInterface primaryInterface(String instance) throws IOException {
+    InstanceNetworkInterface primary =
+        instances(DescribeInstancesRequest.builder().instanceIds(instance).build()).stream()
+            .flatMap(found -> found.networkInterfaces().stream())
+            .filter(eni ->
+                eni.attachment() != null
+                    && Integer.valueOf(0).equals(eni.attachment().deviceIndex()))
+            .findFirst()
+            .orElseThrow(() -> new IOException(instance + " has no primary network interface"));
+    List<String> blocks =
+        read(
+            "DescribeSubnets",
+            () ->
+                ec2.describeSubnets(r -> r.subnetIds(primary.subnetId())).subnets().stream()
+                    .map(Subnet::cidrBlock)
+                    .flatMap(Stream::ofNullable));
+    return new PrimaryInterface(
+        primary.networkInterfaceId(),
+        requireNonNullElse(primary.privateIpAddress(), ""),
+        primary.subnetId(),
+        blocks,
+        primary.vpcId(),
+        !Boolean.FALSE.equals(primary.sourceDestCheck()));
+  }
+
+  @Override
+  public List<CloudResource> publicIps() throws IOException {
+    return read("DescribeAddresses", () -> ec2.describeAddresses().addresses().stream()).stream()
+        .map(address ->
+            CloudResource.of(
+                address.allocationId(),
+                requireNonNullElse(address.networkInterfaceId(), ""),
+                address.publicIp(),
+                name(address.tags())))
+        .toList();
+  }
+
+  @Override
+  public List<CloudResource> routeTables(String network) throws IOException {
+    return tablesOf(network).stream()
+        .map(table -> CloudResource.of(table.routeTableId(), "", name(table.tags())))
+        .toList();
+  }
+
+  private List<RouteTable> tablesOf(String vpc) throws IOException {
+    Filter inVpc = filter("vpc-id", List.of(vpc));
+    return read(
+        "DescribeRouteTables",
+        () -> ec2.describeRouteTablesPaginator(r -> r.filters(inVpc)).routeTables().stream());
+  }
+
+  @Override
+  public Map<String, String> installations(List<String> ids) throws IOException {
+    List<Filter> filters = List.of(filter("resource-id", ids), filter("key", List.of("handoff")));
+    return read(
+            "DescribeTags",
+            () -> ec2.describeTagsPaginator(r -> r.filters(filters)).tags().stream())
+        .stream()
+        .collect(Collectors.toMap(TagDescription::resourceId, TagDescription::value));
+  }
+
+  @Override
+  public Optional<String> tableWithoutStore(PrimaryInterface node, List<String> moved)
+      throws IOException {
+    List<RouteTable> tables = tablesOf(node.network());
+    Set<String> withEndpoint = tablesWithDynamoDb(node.network());
+    return associated(tables, association -> node.subnet().equals(association.subnetId()))
+        .or(() -> associated(tables, association -> Boolean.TRUE.equals(association.main())))
+        .filter(table -> moved.contains(table.routeTableId()) || !hasNatGateway(table))
+        .map(RouteTable::routeTableId)
+        .filter(id -> !withEndpoint.contains(id));
+  }
+
+  private static Optional<RouteTable> associated(
+      List<RouteTable> tables, Predicate<RouteTableAssociation> wanted) {
+    return tables.stream()
+        .filter(table -> table.associations().stream().anyMatch(wanted))
+        .findFirst();
+  }
+
+  /**
+   * An internet gateway does not count: a node that loses the Elastic IP has no public IP, at least
+   * for some minutes.
+   */
+  private static boolean hasNatGateway(RouteTable table) {
+    return table.routes().stream()
+        .filter(route -> route.natGatewayId() != null && route.state() != RouteState.BLACKHOLE)
+        .anyMatch(route -> "0.0.0.0/0".equals(route.destinationCidrBlock()));
+  }
+
+  private Set<String> tablesWithDynamoDb(String vpc) throws IOException {
+    Filter inVpc = filter("vpc-id", List.of(vpc));
+    return Set.copyOf(
+        read(
+            "DescribeVpcEndpoints",
+            () ->
+                ec2.describeVpcEndpointsPaginator(r -> r.filters(inVpc)).vpcEndpoints().stream()
+                    .filter(endpoint -> endpoint.serviceName().endsWith(".dynamodb"))
+                    .filter(endpoint -> "available".equalsIgnoreCase(endpoint.stateAsString()))
+                    .flatMap(endpoint -> endpoint.routeTableIds().stream())));
+  }
+
+  @Override
+  public Optional<String> attach(NodeSpec node, String profile) throws IOException {
+    var request = DescribeInstancesRequest.builder().instanceIds(node.instance()).build();
+    if (instances(request).stream().anyMatch(instance -> instance.iamInstanceProfile() != null)) {
+      return Optional.empty();
+    }
+    call(
+        "AssociateIamInstanceProfile",
+        () ->
+            ec2.associateIamInstanceProfile(
+                r -> r.instanceId(node.instance()).iamInstanceProfile(p -> p.name(profile))));
+    return Optional.of("attached the instance profile " + profile);
+  }
+
+  @Override
+  public void detach(NodeSpec node, String profile) throws IOException {
+    Filter ofNode = filter("instance-id", List.of(String.valueOf(node.instance())));
+    for (IamInstanceProfileAssociation association :
+        call(
+                "DescribeIamInstanceProfileAssociations",
+                () -> ec2.describeIamInstanceProfileAssociations(r -> r.filters(ofNode)))
+            .iamInstanceProfileAssociations()) {
+      if (association.state() == IamInstanceProfileAssociationState.ASSOCIATED
+          && association.iamInstanceProfile().arn().endsWith("/" + profile)) {
+        call(
+            "DisassociateIamInstanceProfile",
+            () ->
+                ec2.disassociateIamInstanceProfile(
+                    r -> r.associationId(association.associationId())));
+      }
+    }
+  }
+
+  private static Filter filter(String name, List<String> values) {
+    return Filter.builder().name(name).values(values).build();
+  }
+
+  @Override
+  public Map<String, String> variables() {
+    return Map.of("region", region.id());
+  }
+
+  private static <T> List<T> read(String action, Supplier<Stream<T>> pages) throws IOException {
+    return call(action, () -> pages.get().toList());
+  }
+
+  private static <T> T call(String action, Supplier<T> request) throws IOException {
+    try {
+      return request.get();
+    } catch (SdkException | UncheckedIOException e) {
+      throw new IOException(action + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static String name(List<Tag> tags) {
+    return tags.stream()
+        .filter(tag -> tag.key().equals("Name"))
+        .map(Tag::value)
+        .flatMap(Stream::ofNullable)
+        .findFirst()
+        .orElse("");
+  }
+
+  @Override
+  public void close() {
+    ec2.close();
+  }
+}

@@ -1,0 +1,198 @@
+package dev.handoff.commands.apply;
+
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.OperatorVerbs;
+import dev.handoff.ui.text.JsonLine;
+import dev.handoff.ui.text.Timestamps;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.json.JsonBuilder;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.client.LabClient;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.io.Console;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows what a spec would change, applies it, and waits for its effect. */
+@Command(
+    name = "apply",
+    description = {
+      "Create or update a cluster from its spec.",
+      "The controller stores the spec. It then starts, stops and moves resources to match it."
+          + " If that interrupts a group that is served, the command asks first. Without a"
+          + " terminal, it then needs --yes."
+    },
+    footer = {
+      "handoff apply cluster.yaml --dry-run --exit-code",
+      "handoff apply cluster.yaml --yes --wait"
+    })
+public final class ApplyCommand extends BaseCommand {
+
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+
+  @Mixin private final OperatorVerbs.Apply verb = new OperatorVerbs.Apply();
+  @Mixin private final TargetOptions connection;
+
+  @Option(
+      names = "--exit-code",
+      description = "With --dry-run: exit with 4 if the spec differs from the live one.")
+  private boolean exitCode;
+
+  @Option(
+      names = "--wait",
+      description =
+          "Return when all reachable nodes follow the spec and its groups are served. Exit with 1"
+              + " if that does not happen in time. The spec stays applied.")
+  private boolean waits;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      converter = OperatorVerbs.DurationWithUnit.class,
+      description = "With --wait: how long to wait. Default: 5m.")
+  private @Nullable Duration timeout;
+
+  @Option(names = "--json", description = "Print one line of JSON per step. Never ask.")
+  private boolean json;
+
+  public ApplyCommand(TargetOptions connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public Integer call()
+      throws InvalidInputException, NoControllerException, ClusterClientException {
+    checkOptions();
+    OperatorCommand.Apply apply = verb.command(Path.of(""));
+    ClusterSpec spec = apply.spec();
+    verb.warnings().forEach(err()::println);
+    try (ClusterClient cluster = connection.openToApply(spec)) {
+      if (verb.isDryRun()) {
+        ApplyPreview preview = preview(cluster, spec);
+        out().println(describe(cluster, spec, preview));
+        return exitCode && !preview.changes().isEmpty() ? ExitCode.DIFFERS : ExitCode.DONE;
+      }
+      if (!(cluster instanceof LabClient) && !verb.placeholders().isEmpty()) {
+        throw new InvalidInputException(
+            String.join("\n", verb.placeholders()) + "\nnothing was changed");
+      }
+      if (!verb.isConfirmed()) {
+        confirm(cluster, spec);
+      }
+      NewMonitors monitors = waits ? newMonitors(cluster, spec) : NewMonitors.NONE;
+      new FirstStep(cluster, new SystemTime(), err())
+          .takeIfNeeded(spec, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
+      String reply = cluster.operate(apply);
+      out().println(json ? line("applied", spec).with("message", reply) : reply);
+      return waits ? await(cluster, spec, monitors) : ExitCode.DONE;
+    }
+  }
+
+  private void checkOptions() {
+    if (exitCode && !verb.isDryRun()) {
+      throw usageError("--exit-code needs --dry-run");
+    }
+    if (waits && verb.isDryRun()) {
+      throw usageError("a dry run changes nothing, so there is nothing to --wait for");
+    }
+    if (timeout != null && !waits) {
+      throw usageError("--timeout needs --wait");
+    }
+  }
+
+  /** Returns the preview of a spec that the controller would accept. */
+  private static ApplyPreview preview(ClusterClient cluster, ClusterSpec spec)
+      throws ClusterClientException {
+    ApplyPreview preview = cluster.preview(spec);
+    if (preview.refusal() != null) {
+      throw new ClusterClientException(preview.refusal(), true);
+    }
+    return preview;
+  }
+
+  private void confirm(ClusterClient cluster, ClusterSpec spec)
+      throws ClusterClientException, InvalidInputException {
+    ApplyPreview preview;
+    try {
+      preview = preview(cluster, spec);
+    } catch (ClusterClientException e) {
+      if (e.kind() != ClusterClientException.Kind.UNREACHABLE) {
+        throw e;
+      }
+      throw new ClusterClientException(
+          ("nothing was changed: it is not known whether this spec interrupts a group, because"
+                  + " the cluster cannot be read (%s); --yes applies it without that check")
+              .formatted(e.getMessage()),
+          e.kind());
+    }
+    Console terminal =
+        Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
+    ApplyQuestion.ask(
+        preview,
+        () -> describe(cluster, spec, preview),
+        terminal == null || json ? null : terminal::readLine,
+        out());
+  }
+
+  private String describe(ClusterClient cluster, ClusterSpec spec, ApplyPreview preview) {
+    Optional<LastApply> last;
+    try {
+      last = LastApply.of(cluster);
+    } catch (ClusterClientException e) {
+      err().println("It is not known who applied the live spec: " + e.getMessage());
+      last = Optional.empty();
+    }
+    if (!json) {
+      return last.map(known -> known.describe() + "\n").orElse("") + preview.describe();
+    }
+    return line("preview", spec)
+        .with("differs", !preview.changes().isEmpty())
+        .with("interrupts", preview.interrupts())
+        .with("changes", preview.changes())
+        .with("effects", preview.effects())
+        .with("appliedBy", last.map(LastApply::by).orElse(null))
+        .with("appliedAt", last.map(known -> Timestamps.iso(known.at())).orElse(null))
+        .toString();
+  }
+
+  private static NewMonitors newMonitors(ClusterClient cluster, ClusterSpec spec) {
+    try {
+      return NewMonitors.between(cluster.record().spec(), spec);
+    } catch (ClusterClientException _) {
+      return NewMonitors.between(null, spec); // The first apply, or a store that cannot be read.
+    }
+  }
+
+  private int await(ClusterClient cluster, ClusterSpec spec, NewMonitors monitors)
+      throws ClusterClientException {
+    List<String> open =
+        new Rollout(cluster, new SystemTime(), err())
+            .await(spec, monitors, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
+    if (json) {
+      out().println(line("waited", spec).with("inEffect", open.isEmpty()).with("open", open));
+    } else if (open.isEmpty()) {
+      out().println("the spec is in effect");
+    } else {
+      err().println("the spec is stored, but not in effect:\n  " + String.join("\n  ", open));
+    }
+    return open.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+  }
+
+  private static JsonBuilder line(String event, ClusterSpec spec) {
+    return JsonLine.now(event).with("cluster", spec.cluster());
+  }
+}

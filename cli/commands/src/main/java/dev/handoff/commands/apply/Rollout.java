@@ -1,0 +1,166 @@
+package dev.handoff.commands.apply;
+
+import dev.handoff.ui.ProgressReporter;
+import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.ServiceView;
+import dev.handoff.ui.status.GroupState;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Follows a spec that the controller has stored, until it is in effect: every reachable node has
+ * confirmed it, and every managed group is served, or stopped because the spec says so, and its new
+ * monitors pass. A node that has shut down or is unreachable is not waited for. It gets the spec
+ * when it returns.
+ */
+final class Rollout {
+
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  private final ClusterClient cluster;
+  private final Time time;
+  private final PrintWriter progress;
+
+  /**
+   * Prepares to follow a cluster.
+   *
+   * @param progress takes a line every few seconds that says what is still open
+   */
+  Rollout(ClusterClient cluster, Time time, PrintWriter progress) {
+    this.cluster = cluster;
+    this.time = time;
+    this.progress = progress;
+  }
+
+  /**
+   * Waits until the spec is in effect, the time is over, or waiting cannot help.
+   *
+   * @return what is still open, one line each; empty: the spec is in effect
+   * @throws ClusterClientException if the cluster is gone, or cannot be read when the time is over
+   */
+  List<String> await(ClusterSpec applied, NewMonitors monitors, Duration timeout)
+      throws ClusterClientException {
+    long start = time.nanos();
+    Long confirmed = null;
+    ProgressReporter reporter = new ProgressReporter(progress, time::nanos);
+    while (true) {
+      boolean late = time.nanos() - start >= timeout.toNanos();
+      try {
+        ClusterRecord record = cluster.record();
+        Optional<String> obstacle = obstacle(record, applied);
+        if (obstacle.isPresent()) {
+          return List.of(obstacle.get());
+        }
+        ClusterView view = cluster.status();
+        List<String> open = unconfirmed(record);
+        if (confirmed == null && open.isEmpty()) {
+          confirmed = time.nanos();
+        }
+        open.addAll(open(record, view));
+        open.addAll(failing(monitors, record, view));
+        // A mistyped port must not give a green pipeline only because its check has not run yet.
+        if (confirmed != null
+            && open.isEmpty()
+            && time.nanos() - confirmed < monitors.reportedWithin().toNanos()) {
+          open.add("the new monitors are being tried");
+        }
+        if (open.isEmpty() || late) {
+          return open;
+        }
+        reporter.report(() -> String.join("; ", open));
+      } catch (ClusterClientException e) {
+        // One throttled read must not fail a pipeline whose change is going well.
+        if (e.isRefused() || late) {
+          throw e;
+        }
+        reporter.report(() -> String.valueOf(e.getMessage()));
+      }
+      time.pause(POLL);
+    }
+  }
+
+  /** Returns why the spec will not take effect without a person. */
+  private static Optional<String> obstacle(ClusterRecord record, ClusterSpec applied) {
+    // The client adds the installation's topic to a spec that names none.
+    if (!record.spec().declared().alerting(null).equals(applied.declared().alerting(null))) {
+      return Optional.of("another spec was applied in the meantime; 'handoff spec' shows it");
+    }
+    return record.maintenance()
+        ? Optional.of("maintenance is on, so nothing changes until 'handoff maintenance off'")
+        : Optional.empty();
+  }
+
+  private static List<String> unconfirmed(ClusterRecord record) {
+    List<String> open = new ArrayList<>();
+    for (NodeSpec node : record.spec().nodes()) {
+      NodeRecord known = record.node(node.name());
+      if (known.presence() == NodeRecord.Presence.UNSEEN) {
+        open.add(node.name() + " has never sent a beat");
+      } else if (known.formerPlans() != null && !known.isKnownToBeGone()) {
+        open.add(node.name() + " has not confirmed the spec");
+      }
+    }
+    return open;
+  }
+
+  private static List<String> failing(
+      NewMonitors monitors, ClusterRecord record, ClusterView view) {
+    return view.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .filter(each -> monitors.services().contains(each.name()))
+        .filter(each -> each.state() == ResourceReport.State.UNKNOWN && each.detail() != null)
+        .filter(each -> !record.node(each.node()).isKnownToBeGone())
+        .map(each -> "%s on %s: %s".formatted(each.name(), each.node(), each.detail()))
+        .toList();
+  }
+
+  private static List<String> open(ClusterRecord record, ClusterView view) {
+    List<String> open = new ArrayList<>();
+    if (view.hold() != null) {
+      open.add("the cluster is on hold: " + view.hold());
+    }
+    for (GroupView group : view.groups()) {
+      if (group.managed()) {
+        open(record, group).ifPresent(open::add);
+      }
+    }
+    return open;
+  }
+
+  private static Optional<String> open(ClusterRecord record, GroupView group) {
+    ServiceStatus service = group.service();
+    if (!service.isServed() && service.outage() != ServiceStatus.Outage.INTENDED) {
+      return Optional.of(service.sentence(group.name()));
+    }
+    if (group.state() == GroupState.MOVING || group.state() == GroupState.HELD) {
+      return Optional.of("%s is %s: %s".formatted(group.name(), group.state(), group.detail()));
+    }
+    List<String> notStarted = record.group(group.name()).awaitingProbes();
+    if (!notStarted.isEmpty() && group.state() != GroupState.STOPPED) {
+      return Optional.of(String.join(", ", notStarted) + " has not been started yet");
+    }
+    return group.services().stream()
+        .filter(Rollout::isChanging)
+        .findFirst()
+        .map(each -> "%s is %s on %s".formatted(each.name(), Kebab.of(each.state()), each.node()));
+  }
+
+  private static boolean isChanging(ServiceView service) {
+    return service.state() == ResourceReport.State.STARTING
+        || service.state() == ResourceReport.State.STOPPING;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.handoff.commands.completion;
+
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Completes names of groups, resources and nodes from the cluster that a command line selects. */
+final class NameCompletion {
+  private static final Set<String> LABELS = Set.of("GROUP", "GROUP|RESOURCE", "NODE");
+
+  private NameCompletion() {}
+
+  /** Returns shell code that asks for names, and falls back to picocli's completion. */
+  static String script(CommandSpec root) {
+    String commands =
+        root.subcommands().values().stream()
+            .map(CommandLine::getCommandSpec)
+            .filter(spec -> spec.args().stream().anyMatch(arg -> LABELS.contains(arg.paramLabel())))
+            .map(CommandSpec::name)
+            .collect(Collectors.joining("|"));
+    return """
+
+    # Names of groups and nodes come from the cluster.
+    function _handoff_with_names() {
+      local word="${COMP_WORDS[COMP_CWORD]}" name
+      COMPREPLY=()
+      case "${COMP_WORDS[1]}" in %s)
+        if [[ $COMP_CWORD -gt 1 && "$word" != -* ]]; then
+          while IFS= read -r name; do
+            if [[ "$name" == "$word"* ]]; then COMPREPLY+=("$name"); fi
+          done < <("${COMP_WORDS[0]}" completion --names -- "${COMP_WORDS[@]:1:$((COMP_CWORD-1))}" 2>/dev/null)
+        fi
+      esac
+      if [[ ${#COMPREPLY[@]} -eq 0 ]]; then _complete_handoff; fi
+    }
+    complete -F _handoff_with_names -o default handoff
+    """
+        .formatted(commands);
+  }
+
+  /** Returns the names that may follow the words; none if the cluster cannot be reached. */
+  static List<String> after(List<String> typed, CommandSpec root, Map<String, String> environment) {
+    // Bash splits --cluster=x and http://host:1 into several words.
+    List<String> words =
+        List.of(String.join("\n", typed).replace("\n:\n", ":").split("\n?=\n?|\n", -1));
+    CommandLine subcommand = root.subcommands().get(words.getFirst());
+    String label = subcommand == null ? "" : nextLabel(subcommand.getCommandSpec(), words);
+    if (!LABELS.contains(label)) {
+      return List.of();
+    }
+    TargetOptions connection = new TargetOptions(environment);
+    new CommandLine(connection)
+        .setUnmatchedArgumentsAllowed(true)
+        .parseArgs(words.toArray(String[]::new));
+    try (ClusterClient client = connection.open()) {
+      ClusterSpec spec = client.record().spec();
+      return label.equals("NODE")
+          ? spec.nodes().stream().map(NodeSpec::name).toList()
+          : spec.groups().stream()
+              .flatMap(group ->
+                  Stream.concat(
+                      Stream.of(group.name()),
+                      group.resources().stream().map(resource -> resource.name())))
+              .distinct()
+              .toList();
+    } catch (TargetOptions.NoControllerException
+        | InvalidInputException
+        | ClusterClientException _) {
+      return List.of();
+    }
+  }
+
+  private static String nextLabel(CommandSpec command, List<String> words) {
+    int position = 0;
+    OptionSpec open = null;
+    for (String word : words.subList(1, words.size())) {
+      OptionSpec option = command.optionsMap().get(word);
+      if (option == null && open == null) {
+        position++;
+      }
+      open = option != null && option.arity().min() > 0 ? option : null;
+    }
+    return open != null
+        ? open.paramLabel()
+        : command.positionalParameters().stream()
+            .skip(position)
+            .map(ArgSpec::paramLabel)
+            .findFirst()
+            .orElse("");
+  }
+}

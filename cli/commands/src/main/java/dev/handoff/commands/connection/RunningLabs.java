@@ -1,0 +1,56 @@
+package dev.handoff.commands.connection;
+
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.lab.client.LabFile;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses among the labs that this user runs on this machine. */
+public final class RunningLabs {
+  private RunningLabs() {}
+
+  /** Returns the running labs, newest first. */
+  static List<LabFile.Endpoint> all() throws NoControllerException {
+    try {
+      return LabFile.running(LabFile.directory());
+    } catch (IOException e) {
+      throw new NoControllerException(
+          "cannot list the running labs in " + LabFile.directory() + ": " + e);
+    }
+  }
+
+  /**
+   * Returns the newest lab of a cluster.
+   *
+   * @param cluster null: of any cluster
+   * @param changes whether the command changes something
+   * @throws InvalidInputException if no lab matches, or if several do and the command changes
+   *     something
+   */
+  public static LabFile.Endpoint choose(
+      List<LabFile.Endpoint> running, @Nullable String cluster, boolean changes)
+      throws InvalidInputException {
+    List<LabFile.Endpoint> matching =
+        running.stream().filter(lab -> cluster == null || lab.cluster().equals(cluster)).toList();
+    if (matching.isEmpty()) {
+      throw new InvalidInputException(
+          "no lab of cluster '%s' is running; running labs: %s"
+              .formatted(cluster, running.stream().map(LabFile.Endpoint::cluster).toList()));
+    }
+    if (changes && matching.size() > 1) {
+      throw new InvalidInputException(
+          "nothing was changed: %d labs are running. Choose one with --cluster NAME, or with:%s"
+              .formatted(
+                  matching.size(),
+                  matching.stream()
+                      .map(lab ->
+                          "\n  --endpoint %s  (cluster %s, process %d)"
+                              .formatted(lab.url(), lab.cluster(), lab.pid()))
+                      .collect(Collectors.joining())));
+    }
+    return matching.getFirst();
+  }
+}

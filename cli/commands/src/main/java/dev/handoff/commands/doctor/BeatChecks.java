@@ -1,0 +1,241 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.text.TimeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks beats, clocks and plans. Pure. A node is alive if its sequence number changed between two
+ * readings. Its clock does not affect that.
+ */
+final class BeatChecks {
+
+  private static final String BEATS = "beats";
+  private static final String CLOCKS = "clocks";
+  private static final String PLANS = "plans";
+  private static final String SERVICES = "services";
+  private static final String VERSIONS = "versions";
+
+  /** Allows for the server date's one-second resolution and a beat's latency. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(3);
+
+  /** The schedule fires every minute, with one-minute precision. */
+  private static final Duration MAX_RECORD_AGE = Duration.ofSeconds(150);
+
+  private final ClusterSpec spec;
+  private final @Nullable String version;
+  private final List<Check> checks = new ArrayList<>();
+
+  private BeatChecks(ClusterSpec spec, @Nullable String version) {
+    this.spec = spec;
+    this.version = version;
+  }
+
+  /**
+   * Two readings of a cluster.
+   *
+   * @param server the server's time at the second reading, or null if unknown
+   * @param committed when the function last wrote the cluster's record
+   */
+  record Readings(
+      Map<String, NodeReading> first,
+      Map<String, NodeReading> second,
+      @Nullable Instant server,
+      Instant committed) {}
+
+  /**
+   * Checks the readings.
+   *
+   * @param version of this command line; null if it was not packaged
+   */
+  static List<Check> of(ClusterSpec spec, @Nullable String version, Readings readings) {
+    BeatChecks checker = new BeatChecks(spec, version);
+    List<Beat> live = new ArrayList<>();
+    for (var node : spec.nodes()) {
+      NodeReading before = readings.first.getOrDefault(node.name(), new NodeReading.NotHeard(null));
+      NodeReading after = readings.second.getOrDefault(node.name(), new NodeReading.NotHeard(null));
+      if (checker.node(node.name(), before, after, readings)
+          && after instanceof NodeReading.Heard heard) {
+        live.add(heard.beat());
+      }
+    }
+    checker.checks.addAll(LinkChecks.of(spec, live));
+    checker.checkSchedule(readings, !live.isEmpty());
+    return List.copyOf(checker.checks);
+  }
+
+  /** Checks one node. Returns true if it sends beats. */
+  private boolean node(String node, NodeReading before, NodeReading after, Readings readings) {
+    String label = spec.cluster() + ": " + node;
+    switch (after) {
+      case NodeReading.NotHeard _ ->
+          checks.add(
+              Check.fail(
+                  BEATS,
+                  label + " has never sent a beat",
+                  "install the beacon there; then run 'handoff-beacon check' and 'journalctl -u"
+                      + " handoff-beacon' on that machine"));
+      case NodeReading.Malformed malformed ->
+          checks.add(
+              Check.fail(
+                  BEATS,
+                  label + " wrote a malformed beat: " + malformed.detail(),
+                  "check the cluster and node names in its beacon.yaml"));
+      case NodeReading.Unreadable unreadable ->
+          checks.add(
+              Check.fail(
+                  BEATS,
+                  label + " could not be read: " + unreadable.detail(),
+                  "read access needs the viewer policy"));
+      case NodeReading.Heard heard -> {
+        return heard(label, before, heard, readings);
+      }
+    }
+    return false;
+  }
+
+  private boolean heard(
+      String label, NodeReading before, NodeReading.Heard after, Readings readings) {
+    Beat beat = after.beat();
+    if (beat.leaving()) {
+      checks.add(
+          Check.warn(
+              BEATS, label + " has shut down", "start its beacon to put the node back in service"));
+      return false;
+    }
+    if (!hasMoved(before, beat)) {
+      checks.add(
+          Check.fail(
+              BEATS,
+              label + " sends no beats; its last heartbeat was " + ago(beat, readings),
+              "check that the machine is up, then run 'journalctl -u handoff-beacon' there"));
+      return false;
+    }
+    checks.add(Check.ok(BEATS, label + ": last heartbeat " + ago(beat, readings)));
+    clock(label, beat, readings.server);
+    plan(label, beat, after.orders());
+    version(label, beat.attributes().get(Beat.VERSION));
+    beat.resources().forEach(report -> service(label, report));
+    return true;
+  }
+
+  /** Passes on what a node says about a service that works, or rests as a standby. */
+  private void service(String label, ResourceReport report) {
+    boolean steady = List.of(State.RUNNING, State.STOPPED).contains(report.state());
+    if (steady && report.detail() != null) {
+      checks.add(
+          Check.warn(
+              SERVICES,
+              "%s: %s: %s".formatted(label, report.resource(), report.detail()),
+              "see 'handoff status', and run 'handoff-beacon check' on that machine"));
+    }
+  }
+
+  /** Goes by the node's clock. The check of the clocks reports one that is wrong. */
+  private static String ago(Beat beat, Readings readings) {
+    Instant now = Objects.requireNonNullElseGet(readings.server, Instant::now);
+    return TimeText.age(Duration.between(beat.sent(), now)) + " ago";
+  }
+
+  private static boolean hasMoved(NodeReading before, Beat beat) {
+    return !(before instanceof NodeReading.Heard heard)
+        || !heard.beat().boot().equals(beat.boot())
+        || heard.beat().sequence() != beat.sequence();
+  }
+
+  private void clock(String label, Beat beat, @Nullable Instant server) {
+    if (server == null) {
+      return;
+    }
+    Duration age = Duration.between(beat.sent(), server);
+    Duration oldest =
+        spec.beat().interval().plus(beat.quietDelay(spec.beat())).plus(CLOCK_TOLERANCE);
+    if (age.compareTo(CLOCK_TOLERANCE.negated()) < 0 || age.compareTo(oldest) > 0) {
+      checks.add(
+          Check.warn(
+              CLOCKS,
+              "%s: its clock is about %s %s"
+                  .formatted(
+                      label, TimeText.span(age.abs()), age.isNegative() ? "ahead" : "behind"),
+              "decisions do not depend on it, but AWS rejects calls at five minutes of "
+                  + "skew: run chrony with 169.254.169.123"));
+    }
+  }
+
+  /** Compares versions. An unpackaged beacon reports none. */
+  private void version(String label, @Nullable String beacon) {
+    if (version != null && beacon != null && !version.equals(beacon)) {
+      checks.add(
+          Check.warn(
+              VERSIONS,
+              "%s: its beacon is version %s, and this command line %s"
+                  .formatted(label, beacon, version),
+              "bring both to the same version; this causes no failover, because services "
+                  + "keep running during a beacon upgrade"));
+    }
+  }
+
+  private void plan(String label, Beat beat, @Nullable Orders orders) {
+    String refused = beat.attributes().get(Beat.REFUSED_PLAN);
+    if (orders == null) {
+      checks.add(
+          Check.warn(
+              PLANS,
+              label + " has no orders yet",
+              "the function sends them at its next evaluation, within a minute"));
+    } else if (refused != null) {
+      checks.add(
+          Check.fail(
+              PLANS,
+              "%s rejects the current plan and keeps '%s': %s"
+                  .formatted(label, beat.planVersion(), refused),
+              "is its beacon as new as the function? Otherwise another program wrote that plan"));
+    } else if (!orders.planVersion().equals(beat.planVersion())) {
+      checks.add(
+          Check.warn(
+              PLANS,
+              "%s holds the plan '%s', and should hold '%s'"
+                  .formatted(label, beat.planVersion(), orders.planVersion()),
+              "it fetches the plan at its next beat; if this persists, its role lacks "
+                  + "dynamodb:GetItem on its own key"));
+    } else {
+      checks.add(Check.ok(PLANS, label + " has the current plan"));
+    }
+  }
+
+  /** Checks the schedule. It records incoming beats, so a stale record means it has stopped. */
+  private void checkSchedule(Readings readings, boolean anyMoved) {
+    Instant now = Objects.requireNonNullElseGet(readings.server, Instant::now);
+    Duration ago = Duration.between(readings.committed, now);
+    String last =
+        "%s: the function last wrote the record at %s"
+            .formatted(spec.cluster(), readings.committed.truncatedTo(ChronoUnit.SECONDS));
+    if (ago.compareTo(MAX_RECORD_AGE) <= 0) {
+      checks.add(Check.ok("schedule", last));
+    } else if (anyMoved) {
+      checks.add(
+          Check.fail(
+              "schedule",
+              last + ", although beats arrive: its schedule does not reach it",
+              "check that the schedule exists and is enabled, and read the function's log"));
+    } else {
+      checks.add(
+          Check.warn(
+              "schedule",
+              last + "; no beats arrive, so it may have had nothing to write",
+              "fix the beats first"));
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.commands.installation.Installation;
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.CloudUnavailableException;
+import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.ClusterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads every cluster, and its beats twice. */
+final class ClusterChecks {
+
+  /** Caps the wait between the two readings when the beat interval is long. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(15);
+
+  /** The allowed latency of a beat. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private final Installation installation;
+  private final @Nullable String version;
+  private final Consumer<Check> results;
+  private final Map<String, ClusterReading> readings = new LinkedHashMap<>();
+  private long readAt;
+
+  /**
+   * Creates the checks.
+   *
+   * @param version of this command line; null if it was not packaged
+   */
+  ClusterChecks(Installation installation, @Nullable String version, Consumer<Check> results) {
+    this.installation = installation;
+    this.version = version;
+    this.results = results;
+  }
+
+  /** A record as it was read. */
+  private record ClusterReading(
+      ClusterRecord record, long version, Map<String, NodeReading> nodes) {
+
+    ClusterSpec spec() {
+      return record.spec();
+    }
+
+    /** Returns when the record was written. Its version is the time in microseconds. */
+    Instant committed() {
+      return Instant.EPOCH.plus(version, ChronoUnit.MICROS);
+    }
+  }
+
+  /**
+   * Takes the first reading.
+   *
+   * @param cluster the cluster to check, or null for all
+   * @param viewer the policy that grants read access
+   */
+  List<ClusterSpec> read(@Nullable String cluster, String viewer) {
+    for (String name : names(cluster, viewer)) {
+      switch (installation.store().read(name)) {
+        case Reading.Found found -> {
+          var nodes = installation.channel().read(found.record().spec());
+          readings.put(name, new ClusterReading(found.record(), found.version(), nodes));
+        }
+        case Reading.Absent _ ->
+            results.accept(
+                Check.fail("clusters", "there is no cluster " + name, "handoff apply FILE"));
+        case Reading.Unreadable(String detail) ->
+            results.accept(
+                Check.fail(
+                    "clusters",
+                    detail,
+                    "if its record is damaged, delete it and apply your spec, which adopts what runs"));
+      }
+    }
+    readAt = installation.time().nanos();
+    return readings.values().stream().map(ClusterReading::spec).toList();
+  }
+
+  private List<String> names(@Nullable String cluster, String viewer) {
+    List<String> names;
+    try {
+      names =
+          cluster == null
+              ? installation.store().clusters().stream().sorted().toList()
+              : List.of(cluster);
+    } catch (CloudUnavailableException e) {
+      results.accept(
+          Check.fail(
+              "clusters",
+              String.valueOf(e.getMessage()),
+              "read access needs the policy " + viewer));
+      return List.of();
+    }
+    if (names.isEmpty()) {
+      results.accept(Check.warn("clusters", "there is no cluster yet", "handoff apply FILE"));
+    }
+    return names;
+  }
+
+  /**
+   * Waits until each node should have sent a beat, then rereads and checks the beats.
+   *
+   * @param clock supplies the server's time, or null if unknown
+   */
+  void beats(Supplier<@Nullable Instant> clock) {
+    readings.values().forEach(reading -> beats(reading, clock));
+  }
+
+  private void beats(ClusterReading reading, Supplier<@Nullable Instant> clock) {
+    BeatSpec beat = reading.spec().beat();
+    Duration enough = beat.interval().plus(beat.quietDelay()).plus(GRACE);
+    Duration wait = enough.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : enough;
+    Duration left = wait.minusNanos(installation.time().nanos() - readAt);
+    if (left.isPositive()) {
+      installation.time().pause(left);
+    }
+    Map<String, NodeReading> again = installation.channel().read(reading.spec());
+
+    BeatChecks.of(
+            reading.spec(),
+            version,
+            new BeatChecks.Readings(reading.nodes(), again, clock.get(), reading.committed()))
+        .forEach(results);
+    verdict(reading, clock);
+  }
+
+  /** Reads the cluster once more, because the other checks have taken seconds. */
+  private void verdict(ClusterReading reading, Supplier<@Nullable Instant> clock) {
+    ClusterRecord record =
+        installation.store().read(reading.spec().cluster()) instanceof Reading.Found found
+            ? found.record()
+            : reading.record();
+    ClusterSpec spec = record.spec();
+    // What the caller may not read is no fault of the cluster.
+    List<Located> located =
+        installation.addresses().locate(spec, spec.addresses().toList()).stream()
+            .filter(each -> !(each.place() instanceof Place.Unreadable))
+            .toList();
+    Map<String, NodeReading> nodes = installation.channel().read(spec);
+    Instant now = Objects.requireNonNullElseGet(clock.get(), installation.time()::now);
+    VerdictChecks.of(spec, new Serving(record, nodes, Serving.places(located), now))
+        .forEach(results);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.commands.installation.AwsAccess;
+import dev.handoff.commands.installation.AwsInstallation;
+import dev.handoff.commands.installation.Deployment;
+import dev.handoff.commands.installation.NoCredentialsException;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.PoolSpec;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.sns.SnsClient;
+
+/** Checks an installation, from the caller's credentials to every node's beats. */
+public final class Doctor {
+
+  private final AwsInstallation installation;
+  private final @Nullable String cluster;
+  private final @Nullable String version;
+  private final Consumer<Check> results;
+
+  /**
+   * Creates a doctor.
+   *
+   * @param cluster the cluster to check, or null for all
+   * @param version the CLI version, or null if unpackaged
+   * @param results receives each result immediately
+   */
+  public Doctor(
+      AwsInstallation installation,
+      @Nullable String cluster,
+      @Nullable String version,
+      Consumer<Check> results) {
+    this.installation = installation;
+    this.cluster = cluster;
+    this.version = version;
+    this.results = results;
+  }
+
+  /** Runs all checks. */
+  public void run() {
+    if (!identity()) {
+      return;
+    }
+    Deployment deployment = installation.deployment();
+    ClockSkew clock = ClockSkew.measure(installation.dynamoDb(), installation.tables());
+    results.accept(clock.check());
+    new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(results);
+    ClusterChecks clusters = new ClusterChecks(installation, version, results);
+    List<ClusterSpec> specs = clusters.read(cluster, deployment.tables() + "-viewer");
+    try (LambdaClient lambda = installation.lambda()) {
+      new FunctionChecks(deployment, lambda, version)
+          .run(installation.invoke(SelfTestChecks.EVENT))
+          .forEach(results);
+    }
+    for (ClusterSpec spec : specs) {
+      NetworkChecks.of(spec, Network.read(installation.ec2(), spec), deployment.tables())
+          .forEach(results);
+      FallbackChecks.of(spec, installation.ec2()).forEach(results);
+      StorePathChecks.of(spec, installation.ec2(), deployment.region()).forEach(results);
+      for (PoolSpec pool : spec.pools()) {
+        try (AutoScalingClient scaling = installation.autoScaling()) {
+          new PoolChecks(spec, pool, deployment.tables()).run(scaling).forEach(results);
+        }
+      }
+    }
+    try (SnsClient sns = installation.sns()) {
+      new TopicChecks(sns, deployment.topic()).run(specs).forEach(results);
+    }
+    clusters.beats(clock::now);
+  }
+
+  /** Checks the caller's identity. Returns false if there are no credentials. */
+  private boolean identity() {
+    AwsAccess access = installation.access();
+    try {
+      access.check();
+    } catch (NoCredentialsException e) {
+      results.accept(
+          Check.fail("credentials", String.valueOf(e.getMessage()), NoCredentialsException.FIX));
+      return false;
+    }
+    try {
+      String caller = access.caller(installation.region());
+      String account = installation.deployment().account();
+      results.accept(
+          caller.contains(":" + account + ":")
+              ? Check.ok("credentials", "you are " + caller)
+              : Check.warn(
+                  "credentials",
+                  "you are %s, and the installation is in account %s".formatted(caller, account),
+                  "unless you mean to cross accounts, choose another profile (AWS_PROFILE)"));
+    } catch (SdkException e) {
+      results.accept(
+          Check.fail(
+              "credentials",
+              "cannot get your AWS identity: " + e.getMessage(),
+              NoCredentialsException.FIX));
+    }
+    return true;
+  }
+}

@@ -1,0 +1,87 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.text.JsonLine;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.commands.installation.AwsInstallation;
+import dev.handoff.commands.installation.Installation;
+import dev.handoff.commands.installation.OciInstallation;
+import dev.handoff.events.text.Kebab;
+import java.util.EnumMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Checks an installation. */
+@Command(
+    name = "doctor",
+    description = {
+      "Find problems that would prevent a failover.",
+      "The command checks an installation and suggests a fix for each problem. It"
+          + " changes nothing. If you lack the permission for a check, it says so and does not"
+          + " count a failure.",
+      "The exit code is 1 if a check fails."
+    },
+    footer = "handoff doctor")
+public final class DoctorCommand extends BaseCommand {
+
+  @Mixin private final TargetOptions connection;
+
+  @Option(names = "--json", description = "Print one JSON object per line.")
+  private boolean json;
+
+  private final Map<Check.Outcome, Integer> counts = new EnumMap<>(Check.Outcome.class);
+
+  public DoctorCommand(TargetOptions connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public Integer call() throws NoControllerException, InvalidInputException {
+    try (Installation installation = connection.installation()) {
+      String version = DoctorCommand.class.getPackage().getImplementationVersion();
+      switch (installation) {
+        case AwsInstallation aws ->
+            new Doctor(aws, connection.cluster(), version, this::print).run();
+        case OciInstallation oci ->
+            new OciDoctor(oci, connection.cluster(), version, this::print).run();
+      }
+    }
+    boolean ok = !counts.containsKey(Check.Outcome.FAIL);
+    if (json) {
+      out().println(JsonLine.now("result").with("ok", ok));
+    } else {
+      out()
+          .printf(
+              "%n%d ok, %d to look at, %d failed%n",
+              counts.getOrDefault(Check.Outcome.OK, 0),
+              counts.getOrDefault(Check.Outcome.WARN, 0),
+              counts.getOrDefault(Check.Outcome.FAIL, 0));
+    }
+    return ok ? ExitCode.DONE : ExitCode.FAILED;
+  }
+
+  private void print(Check check) {
+    counts.merge(check.outcome(), 1, Integer::sum);
+    String outcome = Kebab.of(check.outcome());
+    if (json) {
+      out()
+          .println(
+              JsonLine.now("check")
+                  .with("area", check.area())
+                  .with("outcome", outcome)
+                  .with("found", check.found())
+                  .withOptional("fix", check.fix()));
+    } else {
+      out().printf("%-4s  %-11s  %s%n", outcome, check.area(), check.found());
+      if (check.fix() != null) {
+        out().printf("                   fix: %s%n", check.fix());
+      }
+    }
+    out().flush();
+  }
+}

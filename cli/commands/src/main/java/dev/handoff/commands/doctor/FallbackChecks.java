@@ -1,0 +1,118 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.aws.ec2.Listing;
+import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.model.NatGateway;
+import software.amazon.awssdk.services.ec2.model.NatGatewayState;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
+
+/** Checks that the NAT gateway of each route with {@code otherwise} could carry its traffic. */
+final class FallbackChecks {
+  private static final String AREA = "network";
+
+  private FallbackChecks() {}
+
+  static List<Check> of(ClusterSpec spec, Ec2Calls ec2) {
+    return spec.groups().stream()
+        .flatMap(group -> group.fallbackRoutes().stream())
+        .map(route -> check(spec, route, ec2))
+        .toList();
+  }
+
+  private static Check check(ClusterSpec spec, Address.Route route, Ec2Calls ec2) {
+    String id = Objects.requireNonNull(route.otherwise());
+    Listing<NatGateway> gateways = ec2.natGateways(List.of(id), Attempts.ONE);
+    NatGateway gateway = gateways.get(id);
+    Listing<RouteTable> tables =
+        ec2.routeTablesOf(gateway == null ? List.of() : List.of(gateway.vpcId()), Attempts.ONE);
+    if (gateways instanceof Listing.Unreadable
+        || !(tables instanceof Listing.Complete<RouteTable>(var ofVpc))) {
+      return Check.warn(
+          AREA,
+          about(spec, route, "cannot be read from EC2"),
+          "to have it checked, ask for ec2:DescribeNatGateways and ec2:DescribeRouteTables");
+    }
+    List<String> interfaces =
+        spec.nodes().stream().flatMap(node -> Stream.ofNullable(node.networkInterface())).toList();
+    Listing<NetworkInterface> shown = ec2.interfaces(interfaces, Attempts.ONE);
+    return judge(
+        spec,
+        route,
+        gateway,
+        ofVpc.values(),
+        interfaces.stream()
+            .flatMap(eni -> Stream.ofNullable(shown.get(eni)))
+            .map(NetworkInterface::subnetId)
+            .toList());
+  }
+
+  /**
+   * Returns the first fault, or that there is none.
+   *
+   * @param gateway null: EC2 does not show it
+   * @param tables all route tables of the gateway's VPC
+   * @param subnetsOfNodes their ids
+   */
+  static Check judge(
+      ClusterSpec spec,
+      Address.Route route,
+      @Nullable NatGateway gateway,
+      Collection<RouteTable> tables,
+      List<String> subnetsOfNodes) {
+    if (gateway == null || gateway.state() != NatGatewayState.AVAILABLE) {
+      return Check.fail(
+          AREA,
+          about(spec, route, gateway == null ? "does not exist" : "is " + gateway.stateAsString()),
+          "check the account, the region and 'otherwise' in the spec");
+    }
+    if (!tables.stream().map(RouteTable::routeTableId).toList().containsAll(route.tables())) {
+      return Check.fail(
+          AREA,
+          about(spec, route, "is in " + gateway.vpcId() + ", and not all tables of the route are"),
+          "use a NAT gateway in the VPC of the route tables");
+    }
+    // A regional gateway has no subnet.
+    for (String subnet :
+        Stream.concat(Stream.ofNullable(gateway.subnetId()), subnetsOfNodes.stream()).toList()) {
+      Optional<String> moved =
+          tableOf(subnet, tables).map(RouteTable::routeTableId).filter(route.tables()::contains);
+      if (moved.isPresent()) {
+        return Check.fail(
+            AREA,
+            about(
+                spec,
+                route,
+                "would get its own traffic back, or that of a node: %s uses %s"
+                    .formatted(subnet, moved.get())),
+            "give the subnets of the gateway and of the nodes a route table that does not move");
+      }
+    }
+    return Check.ok(AREA, about(spec, route, "is available"));
+  }
+
+  /** A subnet without a table of its own uses the main one. */
+  static Optional<RouteTable> tableOf(String subnet, Collection<RouteTable> tables) {
+    return Stream.<Predicate<RouteTableAssociation>>of(
+            a -> subnet.equals(a.subnetId()), a -> Boolean.TRUE.equals(a.main()))
+        .flatMap(
+            test -> tables.stream().filter(table -> table.associations().stream().anyMatch(test)))
+        .findFirst();
+  }
+
+  private static String about(ClusterSpec spec, Address.Route route, String finding) {
+    return "%s: %s, the fallback of %s, %s"
+        .formatted(spec.cluster(), route.otherwise(), route.name(), finding);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.events.Beat;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Checks the peer link by what the nodes report. Pure. */
+final class LinkChecks {
+
+  private static final String LINK = "link";
+
+  private LinkChecks() {}
+
+  /** Checks a cluster, given the newest beats of the nodes that are known to be alive. */
+  static List<Check> of(ClusterSpec spec, List<Beat> live) {
+    LinkSpec link = spec.beat().link();
+    if (spec.nodes().size() < 2 || spec.nodes().size() > LinkSpec.MAX_NODES) {
+      return List.of();
+    }
+    if (link == null) {
+      return List.of(off(spec));
+    }
+    List<Check> checks = new ArrayList<>();
+    List<Beat> listening = new ArrayList<>();
+    for (Beat beat : live) {
+      if (beat.link() == null || beat.link().endpoint() == null) {
+        checks.add(
+            Check.warn(
+                LINK,
+                "%s: %s does not listen on UDP port %d"
+                    .formatted(spec.cluster(), beat.node(), link.port()),
+                "run 'journalctl -u handoff-beacon' there; the port may be in use, or the beacon too old"));
+      } else {
+        listening.forEach(other -> checks.add(pair(spec, link, other, beat)));
+        listening.add(beat);
+      }
+    }
+    for (NodeSpec node : spec.nodes()) {
+      if (live.stream().anyMatch(peer -> state(peer, node.name()) == LinkReport.State.FAILSAFE)) {
+        checks.add(
+            Check.fail(
+                LINK,
+                "%s: %s is alive, but cannot reach the store"
+                    .formatted(spec.cluster(), node.name()),
+                "check its route to the store and its permissions with 'handoff-beacon check'"));
+      }
+    }
+    return checks;
+  }
+
+  private static Check off(ClusterSpec spec) {
+    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    return Check.ok(
+        LINK,
+        spec.cluster()
+            + ": the peer link is off. 'link' in the spec detects a lost node sooner and writes fewer beats"
+            + (isolates ? ". Without it, an outage of the store stops your services" : ""));
+  }
+
+  private static Check pair(ClusterSpec spec, LinkSpec link, Beat one, Beat other) {
+    String label =
+        "%s: the link between %s and %s".formatted(spec.cluster(), one.node(), other.node());
+    return state(one, other.node()).isUp() && state(other, one.node()).isUp()
+        ? Check.ok(LINK, label + " is up")
+        : Check.warn(
+            LINK,
+            label + " is down, although both send beats",
+            "allow UDP port "
+                + link.port()
+                + " and ICMP port unreachable between them, in security groups and host firewalls");
+  }
+
+  private static LinkReport.State state(Beat beat, String peer) {
+    return beat.link() == null ? LinkReport.State.DOWN : beat.link().state(peer);
+  }
+}

@@ -1,0 +1,164 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.commands.installation.InvocationResult;
+import dev.handoff.controller.evaluation.Operator.Reply;
+import dev.handoff.dispatch.DoctorReport;
+import dev.handoff.dispatch.Permission;
+import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the function's report on itself and its permissions.
+ *
+ * @param cloud the cloud's name
+ * @param version the CLI version, or null if unpackaged
+ * @param log the location of the function's log
+ * @param remedy the fix for a denied call
+ */
+record SelfTestChecks(String cloud, @Nullable String version, String log, String remedy) {
+
+  /** The self-test request. */
+  static final String EVENT = "{\"doctor\": {}}";
+
+  private static final String AREA = "function";
+  private static final String PERMISSIONS = "permissions";
+
+  /** Checks the response to {@link #EVENT}. */
+  List<Check> of(InvocationResult invocation) {
+    return switch (invocation) {
+      case InvocationResult.NotInvoked(String why, boolean forbidden) when forbidden ->
+          List.of(
+              Check.warn(
+                  PERMISSIONS,
+                  "the function's permissions were not checked: " + why,
+                  "only the function can check them; run this with operator permissions"));
+      case InvocationResult.NotInvoked not ->
+          List.of(Check.fail(PERMISSIONS, not.why(), "no command would reach it either"));
+      case InvocationResult.Indeterminate indeterminate ->
+          List.of(Check.fail(PERMISSIONS, indeterminate.why(), "read its log " + log));
+      case InvocationResult.Answered(String payload) -> answered(payload);
+    };
+  }
+
+  private List<Check> answered(String payload) {
+    try {
+      return checkReport(Json.read(payload, DoctorReport.class));
+    } catch (MalformedMessageException e) {
+      return List.of(
+          refusal(payload)
+              .map(why -> Check.fail(PERMISSIONS, why, "regenerate the deployment file"))
+              .orElseGet(() ->
+                  Check.fail(
+                      PERMISSIONS,
+                      "this version cannot parse its response: " + e.getMessage(),
+                      "bring the function and this command line to the same version")));
+    }
+  }
+
+  /** Returns the refusal of a function that accepts no checks. Oracle Cloud has two functions. */
+  private static Optional<String> refusal(String payload) {
+    try {
+      return Json.read(payload, Reply.class) instanceof Reply.Refused(String why)
+          ? Optional.of(why)
+          : Optional.empty();
+    } catch (MalformedMessageException _) {
+      return Optional.empty();
+    }
+  }
+
+  private List<Check> checkReport(DoctorReport report) {
+    List<Check> checks = new ArrayList<>();
+    if (version != null && !report.version().isEmpty() && !version.equals(report.version())) {
+      checks.add(
+          Check.warn(
+              AREA,
+              "it is version " + report.version() + ", and this command line " + version,
+              "bring both to the same version"));
+    }
+    report
+        .unreadable()
+        .forEach((cluster, why) ->
+            checks.add(
+                Check.fail(
+                    PERMISSIONS,
+                    cluster + ": the function cannot read its record: " + why,
+                    "check that it may read the table, or delete a damaged record and apply your spec")));
+    report
+        .permissions()
+        .forEach((cluster, permissions) -> checks.addAll(permissions(cluster, permissions)));
+    return checks;
+  }
+
+  private List<Check> permissions(String cluster, List<Permission> permissions) {
+    List<Check> checks = new ArrayList<>();
+    for (Permission permission : permissions) {
+      String what = "%s: %s on %s".formatted(cluster, permission.call(), permission.on());
+      switch (permission.decision()) {
+        case REFUSED ->
+            checks.add(
+                Check.fail(
+                    PERMISSIONS,
+                    what + " is refused to the function",
+                    remedy + ": " + permission.detail()));
+        case RELEASE_REFUSED ->
+            checks.add(
+                Check.warn(
+                    PERMISSIONS,
+                    what + " is refused to the function; failovers do not need it",
+                    "'handoff destroy --addresses release' does: install the policy 'release', see"
+                        + " docs/reference/permissions.md: "
+                        + permission.detail()));
+        case UNCLEAR ->
+            checks.add(
+                Check.warn(
+                    PERMISSIONS,
+                    what + " could not be tried: " + permission.detail(),
+                    "check that it exists and matches the spec"));
+        case PERMITTED, NOT_TRIED -> {
+          // Summarized below.
+        }
+      }
+    }
+    if (checks.isEmpty()) {
+      checks.add(
+          Check.ok(
+              PERMISSIONS,
+              "%s: %s permits the function all %d calls that could be tried"
+                  .formatted(cluster, cloud, with(Decision.PERMITTED, permissions).size())));
+    }
+    List<Permission> notTried = with(Decision.NOT_TRIED, permissions);
+    if (!notTried.isEmpty()) {
+      checks.add(notTried(cluster, notTried));
+    }
+    return checks;
+  }
+
+  private static List<Permission> with(Decision result, List<Permission> permissions) {
+    return permissions.stream().filter(permission -> permission.decision() == result).toList();
+  }
+
+  /** Returns one line for all calls that only a real move can test. */
+  private Check notTried(String cluster, List<Permission> permissions) {
+    return Check.warn(
+        PERMISSIONS,
+        "%s: not known whether %s permits %s on %s: %s"
+            .formatted(
+                cluster,
+                cloud,
+                joined(permissions.stream().map(Permission::call)),
+                joined(permissions.stream().map(Permission::on)),
+                joined(permissions.stream().map(Permission::detail))),
+        "move the group once while you watch: 'handoff standby NODE', then 'handoff online NODE'");
+  }
+
+  private static String joined(Stream<String> values) {
+    return values.distinct().collect(Collectors.joining(", "));
+  }
+}

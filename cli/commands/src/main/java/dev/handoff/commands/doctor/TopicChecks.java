@@ -1,0 +1,101 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.services.sns.model.AuthorizationErrorException;
+import software.amazon.awssdk.services.sns.model.InvalidParameterException;
+import software.amazon.awssdk.services.sns.model.NotFoundException;
+
+/** Checks that alerts reach a subscriber. */
+final class TopicChecks {
+
+  private static final String AREA = "topic";
+
+  private final SnsClient client;
+  private final String installationTopic;
+
+  /**
+   * Creates the checks.
+   *
+   * @param installationTopic the only topic the function may publish to; empty if unknown
+   */
+  TopicChecks(SnsClient client, String installationTopic) {
+    this.client = client;
+    this.installationTopic = installationTopic;
+  }
+
+  List<Check> run(List<ClusterSpec> specs) {
+    List<Check> checks = new ArrayList<>();
+    TreeSet<String> topics = new TreeSet<>();
+    for (ClusterSpec spec : specs) {
+      String topic = spec.topic();
+      if (topic == null) {
+        checks.add(
+            Check.warn(
+                AREA,
+                spec.cluster() + " has no topic: failovers send no alerts",
+                "alerts: {topic: "
+                    + (installationTopic.isEmpty() ? "arn:aws:sns:…" : installationTopic)
+                    + "} in its spec"));
+        continue;
+      }
+      topics.add(topic);
+      if (!installationTopic.isEmpty() && !topic.equals(installationTopic)) {
+        checks.add(
+            Check.warn(
+                AREA,
+                "%s sends alerts to %s, but the function was installed to publish to %s"
+                    .formatted(spec.cluster(), topic, installationTopic),
+                "name that topic in the spec, or permit sns:Publish on the other"));
+      }
+    }
+    if (!installationTopic.isEmpty()) {
+      topics.add(installationTopic);
+    }
+    topics.forEach(topic -> checks.add(topic(topic)));
+    return checks;
+  }
+
+  private Check topic(String topic) {
+    try {
+      return subscriptions(
+          topic, client.getTopicAttributes(get -> get.topicArn(topic)).attributes());
+    } catch (NotFoundException | InvalidParameterException e) {
+      return Check.fail(
+          AREA,
+          "there is no topic " + topic + ": " + e.getMessage(),
+          "create it, or name another in the spec");
+    } catch (AuthorizationErrorException e) {
+      return Check.warn(
+          AREA,
+          "you are not allowed to read " + topic,
+          "to have it checked, ask for sns:GetTopicAttributes");
+    } catch (SdkException e) {
+      return Check.fail(AREA, topic + ": " + e.getMessage(), "check your network connection");
+    }
+  }
+
+  static Check subscriptions(String topic, Map<String, String> attributes) {
+    String confirmed = attributes.getOrDefault("SubscriptionsConfirmed", "0");
+    String pending = attributes.getOrDefault("SubscriptionsPending", "0");
+    if (!confirmed.equals("0")) {
+      return Check.ok(AREA, topic + " has " + confirmed + " confirmed subscription(s)");
+    }
+    return pending.equals("0")
+        ? Check.fail(
+            AREA,
+            topic + " has no subscription: alerts are not delivered",
+            "aws sns subscribe --protocol email --notification-endpoint YOU@EXAMPLE.ORG"
+                + " --topic-arn "
+                + topic)
+        : Check.fail(
+            AREA,
+            "nobody has confirmed the subscription to " + topic + " yet",
+            "follow the link in the mail from SNS; also check the spam folder");
+  }
+}

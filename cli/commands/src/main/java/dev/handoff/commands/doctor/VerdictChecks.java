@@ -1,0 +1,79 @@
+package dev.handoff.commands.doctor;
+
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.controller.serving.Takeover;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports for each group what {@code handoff status} says: is it served, and can it fail over? */
+final class VerdictChecks {
+
+  private static final String AREA = "failover";
+
+  private VerdictChecks() {}
+
+  static List<Check> of(ClusterSpec spec, Serving serving) {
+    return spec.groups().stream()
+        .flatMap(group ->
+            Stream.concat(
+                Stream.of(of(spec.cluster(), group, serving)),
+                neverReached(spec.cluster(), group, serving).stream()))
+        .toList();
+  }
+
+  private static Optional<Check> neverReached(String cluster, GroupSpec group, Serving serving) {
+    ServiceStatus service = serving.of(group);
+    return group.outside() == null || !service.isServed() || serving.wasReached(group)
+        ? Optional.empty()
+        : Optional.of(
+            Check.warn(
+                AREA,
+                "%s: the outside-check of %s has never passed on %s"
+                    .formatted(cluster, group.name(), service.node()),
+                "allow its port between the nodes, in security groups and host firewalls; until then it protects nothing there"));
+  }
+
+  private static Check of(String cluster, GroupSpec group, Serving serving) {
+    ServiceStatus service = serving.of(group);
+    Takeover takeover = serving.takeover(group);
+    String state = cluster + ": " + service.sentence(group.name());
+    String status = "handoff status --cluster " + cluster;
+    if (service.outage() == ServiceStatus.Outage.TRANSIENT) {
+      return Check.warn(AREA, state, "a start or a handover is under way: " + status);
+    }
+    if (takeover.obstacle() != null) {
+      String why =
+          takeover.obstacle().equals(Takeover.NO_CANDIDATE)
+              ? takeover.barred().stream()
+                  .map(bar -> bar.node() + ": " + bar.why())
+                  .collect(Collectors.joining("; "))
+              : takeover.obstacle();
+      return Check.fail(
+          AREA, state + ", and cannot fail over (" + why + ")", fix(takeover, status));
+    }
+    if (service.outage() == ServiceStatus.Outage.LASTING) {
+      return Check.fail(AREA, state, status);
+    }
+    return Check.ok(
+        AREA,
+        service.isServed() && group.managed() && !takeover.candidates().isEmpty()
+            ? state + ", and can fail over to " + String.join(" or ", takeover.candidates())
+            : state);
+  }
+
+  private static String fix(Takeover takeover, String otherwise) {
+    return takeover.barred().stream()
+        .flatMap(bar -> bar.remedies().stream())
+        .map(remedy ->
+            remedy.equals("handoff doctor")
+                ? "see the lines on permissions and the network; the schedule notices a repair"
+                : remedy)
+        .findFirst()
+        .orElse(otherwise);
+  }
+}

@@ -1,0 +1,273 @@
+package dev.handoff.commands.drill;
+
+import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.ClusterView.AddressView;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.IneligibleNode;
+import dev.handoff.ui.status.ClusterView.NodeView;
+import dev.handoff.ui.status.GroupState;
+import dev.handoff.ui.status.NodeState;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a failover drill: checks preconditions, moves the group, and waits until it is served. It
+ * works like {@code handoff move} and injects no fault.
+ */
+public final class Drill {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** The drill's manual move expires after this time, in case it is never cleared. */
+  public static final Duration MOVE_DURATION = Duration.ofMinutes(10);
+
+  private static final Lifetime MOVE_LIFETIME = Lifetime.of(MOVE_DURATION);
+
+  /** An upper bound on the journal entries of a handover and its follow-up. */
+  private static final int ENTRIES = 50;
+
+  private final ClusterClient client;
+  private final Time time;
+
+  /**
+   * @param time used to pause between polls
+   */
+  public Drill(ClusterClient client, Time time) {
+    this.client = client;
+    this.time = time;
+  }
+
+  /**
+   * A planned drill.
+   *
+   * @param epoch the epoch that the move must exceed
+   * @param nodes the number of online nodes
+   * @param url the lab's URL for an address of the group; null outside a lab
+   * @param kept a manual move to the current owner, to restore afterwards; null if none
+   */
+  public record Exercise(
+      String group,
+      String from,
+      String to,
+      long epoch,
+      int nodes,
+      @Nullable URI url,
+      @Nullable OperatorConstraint kept) {}
+
+  /**
+   * Checks the preconditions. Changes nothing.
+   *
+   * @param named a group or one of its resources
+   * @param node the target node, or null for any eligible node
+   * @throws ClusterClientException if the drill should not start; the message lists all reasons
+   */
+  public Exercise check(String named, @Nullable String node) throws ClusterClientException {
+    ClusterView view = client.status();
+    ClusterRecord record = client.record();
+    GroupView group = group(view, record.spec(), named);
+    List<OperatorConstraint> manualMoves = manualMoves(record, group.name());
+    List<String> reasons = new ArrayList<>(problems(view, group));
+    manualMoves.stream()
+        .filter(manualMove -> !manualMove.isOn(String.valueOf(group.owner())))
+        .forEach(manualMove ->
+            reasons.add(
+                "it was manually moved to %s ('%s' undoes that)"
+                    .formatted(manualMove.node(), manualMove.lift())));
+    String to =
+        node == null && !group.standbyCandidates().isEmpty()
+            ? group.standbyCandidates().getFirst()
+            : node;
+    if (to == null) {
+      reasons.add("no other node could take " + group.name() + ineligibleReasons(group));
+    } else if (to.equals(group.owner())) {
+      reasons.add(group.name() + " is on " + to + " already");
+    } else if (!group.standbyCandidates().contains(to)) {
+      reasons.add(to + " could not take " + group.name() + ineligibleReasons(group, to));
+    }
+    if (!reasons.isEmpty()) {
+      throw new ClusterClientException(
+          "no drill, and nothing was changed: " + String.join("; ", reasons), true);
+    }
+    int online = (int) view.nodes().stream().filter(n -> n.presence() == NodeState.PRESENT).count();
+    return new Exercise(
+        group.name(),
+        Objects.requireNonNull(group.owner()),
+        Objects.requireNonNull(to),
+        group.epoch(),
+        online,
+        url(view, group),
+        manualMoves.isEmpty() ? null : manualMoves.getFirst());
+  }
+
+  /** Returns the active manual moves that the drill would replace. */
+  private List<OperatorConstraint> manualMoves(ClusterRecord record, String group) {
+    return record.constraints().stream()
+        .filter(constraint -> constraint.group().equals(group) && !constraint.isOver(time.now()))
+        .filter(constraint ->
+            constraint.kind() == OperatorConstraint.Kind.PREFER
+                || constraint.kind() == OperatorConstraint.Kind.MOVE)
+        .toList();
+  }
+
+  private static GroupView group(ClusterView view, ClusterSpec spec, String named)
+      throws ClusterClientException {
+    String name =
+        spec.groupOf(named)
+            .orElseThrow(() ->
+                new ClusterClientException("there is no group or resource '" + named + "'", true))
+            .name();
+    return view.groups().stream()
+        .filter(group -> group.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new ClusterClientException("there is no group '" + name + "'", true));
+  }
+
+  /** Returns existing problems that a drill could make worse. */
+  private static List<String> problems(ClusterView view, GroupView group) {
+    List<String> problems = new ArrayList<>();
+    if (view.maintenance()) {
+      problems.add("maintenance is on ('handoff maintenance off' ends it)");
+    }
+    if (view.hold() != null) {
+      problems.add("the cluster is on hold: " + view.hold());
+    }
+    if (group.state() != GroupState.ACTIVE || group.owner() == null) {
+      problems.add(group.name() + " is " + group.state() + ", not active");
+    } else if (!group.service().isServed()) {
+      problems.add(group.service().sentence(group.name()));
+    }
+    view.nodes().stream()
+        .filter(node -> node.presence() == NodeState.SILENT)
+        .map(NodeView::name)
+        .forEach(node -> problems.add(node + " is unreachable"));
+    return problems;
+  }
+
+  private static String ineligibleReasons(GroupView group) {
+    List<String> why =
+        group.ineligible().stream().map(bar -> bar.node() + ": " + bar.why()).toList();
+    return why.isEmpty() ? "" : " (" + String.join("; ", why) + ")";
+  }
+
+  private static String ineligibleReasons(GroupView group, String node) {
+    return group.ineligible().stream()
+        .filter(bar -> bar.node().equals(node))
+        .map(IneligibleNode::why)
+        .findFirst()
+        .map(why -> ": " + why)
+        .orElse(": there is no such node");
+  }
+
+  private static @Nullable URI url(ClusterView view, GroupView group) {
+    return view.addresses().stream()
+        .filter(address -> group.members().contains(address.name()))
+        .map(AddressView::url)
+        .filter(Objects::nonNull)
+        .map(URI::create)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Moves the group and waits until it is served.
+   *
+   * @param timeout the timeout
+   * @return the journal event
+   * @throws ClusterClientException if the move fails or times out
+   */
+  public ClusterEvent.OwnerChanged move(Exercise exercise, Duration timeout)
+      throws ClusterClientException {
+    return move(exercise.group(), exercise.to(), MOVE_LIFETIME, exercise.epoch(), timeout);
+  }
+
+  /**
+   * Moves the group back, waits until it is served, and leaves no extra manual move.
+   *
+   * @param firstMove the event of the first move
+   * @param timeout the timeout
+   * @return the journal event
+   * @throws ClusterClientException if the move fails or times out
+   */
+  public ClusterEvent.OwnerChanged moveBack(
+      Exercise exercise, ClusterEvent.OwnerChanged firstMove, Duration timeout)
+      throws ClusterClientException {
+    OperatorConstraint kept = exercise.kept();
+    Instant now = time.now();
+    if (kept != null && !kept.isOver(now)) {
+      return move(
+          exercise.group(), exercise.from(), remaining(kept, now), firstMove.epoch(), timeout);
+    }
+    ClusterEvent.OwnerChanged back =
+        move(exercise.group(), exercise.from(), MOVE_LIFETIME, firstMove.epoch(), timeout);
+    // Clear only this node. Bans on other nodes do not belong to the drill.
+    client.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
+    return back;
+  }
+
+  private static Lifetime remaining(OperatorConstraint manualMove, Instant now) {
+    return manualMove.until() == null
+        ? Lifetime.FOREVER
+        : Lifetime.of(Duration.between(now, manualMove.until()));
+  }
+
+  private ClusterEvent.OwnerChanged move(
+      String group, String to, Lifetime manualMove, long previousEpoch, Duration timeout)
+      throws ClusterClientException {
+    client.operate(new OperatorCommand.Move(group, to, manualMove, true));
+    long end = time.nanos() + timeout.toNanos();
+    while (true) {
+      Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, previousEpoch);
+      if (arrived.isPresent()) {
+        return arrived.get();
+      }
+      if (time.nanos() >= end) {
+        throw new ClusterClientException(
+            ("%s did not arrive at %s within %s s; 'handoff status' shows the current "
+                    + "state, 'handoff clear %s' cancels the move")
+                .formatted(group, to, timeout.toSeconds(), group),
+            true);
+      }
+      time.pause(POLL_INTERVAL);
+    }
+  }
+
+  /** Returns the completed move, if any. Throws after a failed start, which is never retried. */
+  private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long previousEpoch)
+      throws ClusterClientException {
+    for (JournalEntry entry : client.history(ENTRIES).reversed()) {
+      if (entry.details() instanceof ClusterEvent.OwnerChanged changed
+          && changed.group().equals(group)
+          && to.equals(changed.to())
+          && changed.epoch() > previousEpoch) {
+        return Optional.of(changed);
+      }
+      if (entry.details() instanceof ClusterEvent.StartFailed failed
+          && failed.group().equals(group)
+          && to.equals(failed.node())
+          && failed.epoch() > previousEpoch) {
+        throw new ClusterClientException(
+            ("%s did not start on %s: %s; 'handoff status' shows where it is, 'handoff "
+                    + "clear %s' cancels the move, 'handoff cleanup %s %s' lets it try again")
+                .formatted(group, to, failed.detail(), group, group, to),
+            true);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,212 @@
+package dev.handoff.commands.drill;
+
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.OperatorVerbs;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.commands.drill.Drill.Exercise;
+import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.text.TimeText;
+import dev.handoff.lab.net.OutageLog;
+import dev.handoff.lab.net.ProbeClient;
+import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.report.HandoverReport;
+import dev.handoff.ui.report.ReportPage;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a failover drill and reports the downtime. */
+@Command(
+    name = "drill",
+    description = {
+      "Move a group as a test, and measure the outage.",
+      "The drill does not start if a node is silent or if no other node can run the"
+          + " group. It moves the group like 'handoff move', but the move expires after 10"
+          + " minutes.",
+      "The exit code is 1 if the drill does not start, a move does not finish, or the"
+          + " URL does not answer at the end."
+    },
+    footer = "handoff drill web --url http://203.0.113.10/ --back")
+public final class DrillCommand extends BaseCommand {
+
+  private static final Duration STEADY = Duration.ofSeconds(1);
+
+  /** The maximum wait for steady responses after the move. */
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  @Parameters(index = "0", paramLabel = "GROUP", description = "A group, or one of its resources.")
+  private String group = "";
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NODE",
+      description = "The target node. Default: the best other node.")
+  private @Nullable String node;
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description =
+          "Request this URL throughout the drill, with a new connection each time. Default"
+              + " in a lab: the address of the group.")
+  private @Nullable URI url;
+
+  @Option(
+      names = "--back",
+      description = "Move the group back afterwards, and restore earlier moves and bans.")
+  private boolean back;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      converter = OperatorVerbs.DurationWithUnit.class,
+      description = "The time limit for each move, at most 10m. Default: 2m.")
+  private Duration timeout = Duration.ofMinutes(2);
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "Write an HTML report to this file.")
+  private @Nullable Path output;
+
+  @Mixin private final TargetOptions connection;
+
+  private final Time time = new SystemTime();
+
+  public DrillCommand(TargetOptions connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public Integer call()
+      throws NoControllerException, InvalidInputException, ClusterClientException {
+    if (url != null && !String.valueOf(url.getScheme()).matches("https?")) {
+      throw new InvalidInputException("--url " + url + ": it must begin with http:// or https://");
+    }
+    if (timeout.compareTo(Drill.MOVE_DURATION) > 0) {
+      throw new InvalidInputException(
+          "--timeout: at most 10m, because the drill's move expires then");
+    }
+    if (output != null && !isWritable(output.toAbsolutePath())) {
+      throw new InvalidInputException(
+          output + ": it cannot be written; no drill, and nothing was changed");
+    }
+    try (ClusterClient client = connection.openToChange()) {
+      Drill drill = new Drill(client, time);
+      Exercise exercise = drill.check(group, node);
+      print(
+          "checked  %s is served by %s; %s can take over; %d nodes are online"
+              .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.nodes()));
+      URI probeUrl = url == null ? exercise.url() : url;
+      if (probeUrl == null) {
+        print("client   none; use --url URL to measure the downtime");
+        runDrill(client, drill, exercise, null);
+      } else {
+        try (ProbeClient probe = ProbeClient.start(new UrlProbe(probeUrl))) {
+          runDrill(client, drill, exercise, ready(probe.gaps(), probeUrl));
+        }
+      }
+    }
+    return ExitCode.DONE;
+  }
+
+  /** Checks the report file. Called before the group moves. */
+  private static boolean isWritable(Path file) {
+    return Files.exists(file)
+        ? Files.isWritable(file) && !Files.isDirectory(file)
+        : Files.isWritable(file.getParent());
+  }
+
+  /** Requires steady responses before the move. Otherwise there is nothing to measure. */
+  private OutageLog ready(OutageLog client, URI probeUrl) throws ClusterClientException {
+    if (!isSteady(client, STEADY.multipliedBy(5))) {
+      throw new ClusterClientException(
+          "no drill, and nothing was changed: " + probeUrl + " does not answer steadily", true);
+    }
+    return client;
+  }
+
+  private boolean isSteady(OutageLog client, Duration timeout) {
+    long end = time.nanos() + timeout.toNanos();
+    while (client.steadyFor(time.nanos()).compareTo(STEADY) < 0) {
+      if (time.nanos() > end) {
+        return false;
+      }
+      time.pause(POLL_INTERVAL);
+    }
+    return true;
+  }
+
+  private void runDrill(
+      ClusterClient client, Drill drill, Exercise exercise, @Nullable OutageLog outages)
+      throws ClusterClientException, InvalidInputException {
+    OutageLog seen = outages == null ? new OutageLog(time.nanos()) : outages;
+    seen.mark(time.nanos());
+    ClusterEvent.OwnerChanged firstMove = drill.move(exercise, timeout);
+    boolean served = reportMove(firstMove, outages);
+    if (back) {
+      seen.mark(time.nanos());
+      served &= reportMove(drill.moveBack(exercise, firstMove, timeout), outages);
+    }
+    if (output != null) {
+      write(HandoverReport.of(client, exercise.group(), firstMove.epoch()), output);
+    }
+    if (!served) {
+      throw new ClusterClientException(
+          "a client of " + exercise.group() + " was not served steadily again", true);
+    }
+    print(
+        back
+            ? "done     %s is on %s again".formatted(exercise.group(), exercise.from())
+            : "done     %s stays on %s for 10 minutes; then, or after 'handoff clear %s %s', the spec alone decides"
+                .formatted(exercise.group(), exercise.to(), exercise.group(), exercise.to()));
+  }
+
+  /** Prints a move and waits for the client. Returns whether it is served again. */
+  private boolean reportMove(ClusterEvent.OwnerChanged changed, @Nullable OutageLog client) {
+    print(
+        "moved    %s -> %s; its addresses arrived after %s, it served after %s"
+            .formatted(
+                changed.from(),
+                changed.to(),
+                TimeText.span(changed.move()),
+                TimeText.span(changed.serve())));
+    if (client == null) {
+      return true;
+    }
+    boolean served = isSteady(client, RECOVERY_TIMEOUT);
+    print("client   waited %s at most".formatted(TimeText.span(client.largest(time.nanos()))));
+    return served;
+  }
+
+  private void write(HandoverReport report, Path file) throws InvalidInputException {
+    try {
+      Files.writeString(file, ReportPage.html(report));
+      print("report   %s".formatted(file));
+    } catch (IOException e) {
+      throw new InvalidInputException(file + ": it cannot be written: " + e);
+    }
+  }
+
+  private void print(String line) {
+    out().println(line);
+    out().flush();
+  }
+}

@@ -1,0 +1,5 @@
+/** Failover drills. */
+@NullMarked
+package dev.handoff.commands.drill;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,82 @@
+package dev.handoff.commands.enroll;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.commands.pool.MemberNeeds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the Terraform of {@code handoff init} writes into deployment.json for the nodes.
+ *
+ * @param version of the function and the modules
+ * @param attachment what each node needs from the cloud, or null; see {@code CloudAccount.attach}
+ * @param beacons the content of beacon.yaml, by node name
+ * @param launch what the members of a pool need; null: there is no pool
+ */
+record DeploymentFile(
+    CloudName cloud,
+    String region,
+    String version,
+    @Nullable String attachment,
+    Map<String, String> beacons,
+    @Nullable MemberNeeds launch) {
+
+  private record Members(
+      @Nullable String cloud,
+      @Nullable String region,
+      @Nullable String enrolls,
+      @Nullable String version,
+      @Nullable String attachment,
+      @Nullable Map<String, String> beacons,
+      @Nullable MemberNeeds launch) {}
+
+  /** Reads the file, and refuses one that would make the nodes join another cluster. */
+  static DeploymentFile read(Path file, String cluster) throws InvalidInputException, IOException {
+    String remedy =
+        "Run 'terraform apply' first. If it ran on another machine, save the output of this as that"
+            + " file: terraform output -json deployments | jq '.[\"%s\"]'".formatted(cluster);
+    Members found;
+    try {
+      found = new Gson().fromJson(Files.readString(file), Members.class);
+    } catch (NoSuchFileException _) {
+      throw new InvalidInputException(file.toAbsolutePath() + " is missing. " + remedy);
+    } catch (JsonParseException _) {
+      found = null;
+    }
+    if (found == null || found.region == null || found.version == null || found.beacons == null) {
+      throw new InvalidInputException(
+          file + " is not the output 'deployment' of the Terraform that 'handoff init' writes");
+    }
+    if (found.enrolls != null && !found.enrolls.equals(cluster)) {
+      throw new InvalidInputException(
+          "%s is for the cluster %s, but cluster.yaml describes %s. %s"
+              .formatted(file.toAbsolutePath(), found.enrolls, cluster, remedy));
+    }
+    CloudName cloud = "oci".equals(found.cloud) ? CloudName.oci : CloudName.aws;
+    return new DeploymentFile(
+        cloud, found.region, found.version, found.attachment, found.beacons, found.launch);
+  }
+
+  MemberNeeds needs() throws IOException {
+    if (launch == null) {
+      throw new IOException("Terraform does not know the pool yet. Run 'terraform apply' first.");
+    }
+    return launch;
+  }
+
+  String beacon(NodeSpec node) throws IOException {
+    String text = beacons.get(node.isMember() ? "auto" : node.name());
+    if (text == null) {
+      throw new IOException("Terraform does not know this node yet. Run 'terraform apply' first.");
+    }
+    return text;
+  }
+}

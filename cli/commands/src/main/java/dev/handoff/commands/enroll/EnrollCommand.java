@@ -1,0 +1,193 @@
+package dev.handoff.commands.enroll;
+
+import dev.handoff.ui.Artifacts;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.text.PlainText;
+import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.commands.pool.PoolSetup.Member;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Installs the beacon on the nodes of a directory that {@code handoff init} wrote. */
+@Command(
+    name = "enroll",
+    description = {
+      "Install, upgrade or remove the beacon on the nodes.",
+      "Run it in the directory of 'handoff init', after 'terraform apply'. For each node it"
+          + " installs the matching package, writes beacon.yaml, and waits for the first beat. It"
+          + " stops no service, and you can repeat it.",
+      "It begins with the standbys, and stops at the first failure. If a beacon that worked"
+          + " refuses the new configuration or stores no beat, its package and configuration are"
+          + " restored.",
+      "It logs in with 'ssh NODE', as root or as a user whose sudo needs no password. The exit"
+          + " code is 1 if a node failed."
+    },
+    footer = {
+      "handoff enroll",
+      "handoff enroll lb1=admin@10.0.1.11 lb2=admin@10.0.2.11",
+      "handoff enroll --ssm my-bucket"
+    })
+public final class EnrollCommand extends BaseCommand {
+
+  @Parameters(
+      paramLabel = "NODE[=HOST]",
+      description =
+          "A node, and its destination for ssh if that is not its name, or the private IP of a"
+              + " pool's member. Default: all.")
+  private List<String> nodes = new ArrayList<>();
+
+  @Option(
+      names = "--ssh",
+      paramLabel = "COMMAND",
+      description = "The ssh program with its options, such as 'ssh -i key.pem -l admin'.")
+  private String ssh = "ssh";
+
+  @Option(
+      names = "--ssm",
+      paramLabel = "BUCKET",
+      description =
+          "Use AWS Systems Manager instead of ssh. It needs the AWS CLI, and copies the package"
+              + " through this S3 bucket in the nodes' region.")
+  private @Nullable String bucket;
+
+  @Option(
+      names = "--packages",
+      paramLabel = "DIR",
+      description = "The folder with the beacon's packages. Default: those of this command.")
+  private @Nullable Path packages;
+
+  @Option(
+      names = "--remove",
+      description =
+          "Remove the beacon. A node that still serves a group is refused. If no node is named, this"
+              + " also undoes --launch-template.")
+  private boolean remove;
+
+  @Option(
+      names = "--launch-template",
+      description =
+          "Prepare the later members of each pool instead: add the beacon to a new version of the"
+              + " launch template, and add the lifecycle hooks. No instance is replaced.")
+  private boolean launchTemplate;
+
+  @Option(
+      names = {"-C", "--directory"},
+      paramLabel = "DIR",
+      description = "The directory that 'handoff init' wrote. Default: the current directory.")
+  private Path directory = Path.of("");
+
+  private final CloudAccount.Opener accounts;
+  private final Map<String, String> environment;
+
+  /** Creates the command. The environment's variables are passed to ssh and the AWS CLI. */
+  public EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment) {
+    this.accounts = accounts;
+    this.environment = Map.copyOf(environment);
+  }
+
+  @Override
+  public Integer call() throws InvalidInputException, IOException {
+    if (launchTemplate && (remove || !nodes.isEmpty())) {
+      throw new InvalidInputException(
+          "--launch-template takes no nodes. To undo it, run 'handoff enroll --remove' without it.");
+    }
+    ClusterSpec declared = spec();
+    DeploymentFile deployment =
+        DeploymentFile.read(directory.resolve("deployment.json"), declared.cluster());
+    try (CloudAccount account = accounts.open(deployment.cloud(), deployment.region(), "")) {
+      PoolEnrollment pools =
+          new PoolEnrollment(
+              declared, deployment, account, (name, line) -> print(out(), name, line));
+      if (launchTemplate) {
+        pools.prepareLaunches();
+        return ExitCode.DONE;
+      }
+      if (remove && nodes.isEmpty()) {
+        pools.restoreLaunches();
+      }
+      List<Member> members = pools.members();
+      ClusterSpec spec =
+          declared.with(
+              Stream.concat(declared.nodes().stream(), members.stream().map(Member::node)).toList(),
+              declared.groups());
+      Map<String, String> hosts = hosts(spec);
+      // ssh does not know a member by its name, which is its instance ID.
+      members.forEach(m -> hosts.replace(m.node().name(), m.node().name(), m.address()));
+      NodeShell shell = shell(deployment, hosts);
+      List<Enrollment> chosen = new ArrayList<>();
+      for (String name : hosts.keySet()) {
+        NodeSpec node = spec.node(name).orElseThrow();
+        chosen.add(
+            new Enrollment(node, deployment, shell, account, line -> print(out(), name, line)));
+      }
+      Rollout rollout = new Rollout(chosen, (name, problem) -> print(err(), name, problem));
+      boolean done = remove ? rollout.remove() : rollout.install(packages(deployment));
+      return done ? ExitCode.DONE : ExitCode.FAILED;
+    }
+  }
+
+  private ClusterSpec spec() throws InvalidInputException {
+    return switch (SpecReader.read(directory.resolve("cluster.yaml"))) {
+      case SpecResult.Valid valid -> valid.spec();
+      case SpecResult.Invalid invalid -> throw new InvalidInputException(invalid.toString());
+    };
+  }
+
+  /** Returns the destination of each chosen node, in order. */
+  private Map<String, String> hosts(ClusterSpec spec) throws InvalidInputException {
+    List<String> all = spec.nodes().stream().map(NodeSpec::name).toList();
+    Map<String, String> hosts = new LinkedHashMap<>();
+    for (String argument : nodes.isEmpty() ? all : nodes) {
+      String[] parts = argument.split("=", 2);
+      if (!all.contains(parts[0])) {
+        throw new InvalidInputException(
+            "'%s' is not a node in cluster.yaml; it has %s"
+                .formatted(parts[0], String.join(", ", all)));
+      }
+      hosts.put(parts[0], parts[parts.length - 1]);
+    }
+    return hosts;
+  }
+
+  private NodeShell shell(DeploymentFile deployment, Map<String, String> hosts)
+      throws InvalidInputException {
+    if (bucket == null) {
+      return new SshShell(ssh, hosts, environment);
+    }
+    if (deployment.cloud() != CloudName.aws) {
+      throw new InvalidInputException("--ssm applies only to AWS");
+    }
+    return new SsmShell(bucket, deployment.region(), environment);
+  }
+
+  /** The installation decides the version, so a colleague's older command downgrades nothing. */
+  private BeaconPackages packages(DeploymentFile deployment) {
+    Path home = Path.of(System.getProperty("handoff.home", ""));
+    return new BeaconPackages(
+        packages == null ? Artifacts.folder(home, "infra/release") : packages,
+        deployment.version());
+  }
+
+  /** A node's output may have control characters, which must not reach the terminal. */
+  private static void print(PrintWriter writer, String node, String text) {
+    text.lines().forEach(line -> writer.println(node + ": " + PlainText.line(line, 1_000)));
+    writer.flush();
+  }
+}

@@ -1,0 +1,27 @@
+package dev.handoff.commands.enroll;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The shell script with the steps on a node. {@code handoff enroll} and Ansible both run it. */
+public final class NodeScript {
+
+  private NodeScript() {}
+
+  /** Returns the script, which takes the name of a step and that step's arguments. */
+  public static String text() throws IOException {
+    try (InputStream in = Objects.requireNonNull(NodeScript.class.getResourceAsStream("node.sh"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** The step gets no input, because the shell may be reading this script from there. */
+  static String calling(String... words) throws IOException {
+    String call = Stream.of(words).map(NodeShell::quote).collect(Collectors.joining(" "));
+    return text() + call + " </dev/null\n";
+  }
+}

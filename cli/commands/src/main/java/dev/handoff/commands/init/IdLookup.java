@@ -1,0 +1,78 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.PoolSpec;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Turns the names that the user knows into the IDs that a spec needs. */
+interface IdLookup {
+
+  /** Marks an unknown ID. {@code handoff validate} and {@code handoff apply} look for it. */
+  String PLACEHOLDER = "FILL-IN";
+
+  /** Returns the instances to choose from, as lines to append to a question. */
+  String instanceChoices();
+
+  /** Returns the names of the Auto Scaling groups that have instances. */
+  default Set<String> poolChoices() {
+    return Set.of();
+  }
+
+  /**
+   * Takes the current instances of one of {@link #poolChoices} as the nodes, for the other lookups.
+   */
+  default void pool(String group) throws IOException {}
+
+  /** Returns the architectures of a pool's current instances, as {@code uname -m} prints them. */
+  default Set<String> machines(PoolSpec pool) throws IOException {
+    return Set.of();
+  }
+
+  /**
+   * Finds a node. Call this for all nodes before the other lookups.
+   *
+   * @param instance the name or ID of its instance; empty if it has the name of the node
+   */
+  NodeSpec node(String name, String instance) throws InvalidInputException, IOException;
+
+  /** Returns the primary private IP of a node that was found. */
+  String primaryIp(String node);
+
+  /** Returns the ID of an Elastic IP or reserved public IP. */
+  String publicIp(String resource, String given) throws InvalidInputException, IOException;
+
+  /**
+   * Proposes the secondary private IP on which a reserved public IP moves.
+   *
+   * @return empty if the nodes share no subnet
+   */
+  Optional<String> carrier(String publicIp) throws InvalidInputException, IOException;
+
+  /** Returns the IDs of the tables for a route, at least one. */
+  List<String> routeTables(String resource, List<String> given)
+      throws InvalidInputException, IOException;
+
+  /** Returns the prefix length for a private IP. */
+  int prefix(String ip) throws InvalidInputException;
+
+  /**
+   * Compares the finished spec with the account.
+   *
+   * @return what the user should change or know before the first failover
+   * @throws InvalidInputException if an address can never move between the nodes, or if a resource
+   *     belongs to another installation
+   */
+  List<String> check(ClusterSpec spec) throws InvalidInputException, IOException;
+
+  /** Returns the route tables that need an endpoint, so that all nodes reach the store. */
+  List<String> tablesWithoutStore(ClusterSpec spec) throws IOException;
+
+  /** Returns the values of Terraform variables that were found. Commas separate a list. */
+  Map<String, String> variables(ClusterSpec spec) throws IOException;
+}

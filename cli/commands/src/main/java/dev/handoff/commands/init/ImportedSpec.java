@@ -1,0 +1,174 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Service;
+import dev.handoff.importer.Importer;
+import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.TargetCloud;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Imports a configuration and fills in its placeholders. Comments and line numbers are kept. */
+final class ImportedSpec {
+
+  private static final String HINT = "fill in:";
+  private static final Pattern IPV4 = Pattern.compile("\\d+(\\.\\d+){3}");
+
+  private final InitOptions options;
+  private final IdLookup lookup;
+  private final List<String> lines = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+
+  ImportedSpec(InitOptions options, IdLookup lookup) {
+    this.options = options;
+    this.lookup = lookup;
+  }
+
+  Draft draft(CloudName cloud, Path file) throws InvalidInputException, IOException {
+    TargetCloud target = cloud == CloudName.aws ? TargetCloud.AWS : TargetCloud.OCI;
+    ImportResult.Imported imported =
+        switch (new Importer(file.toString(), ProjectFiles.SPEC, target).read(file)) {
+          case ImportResult.Imported result -> result;
+          case ImportResult.Refused refused -> throw new InvalidInputException(refused.why());
+        };
+    if (!imported.problems().isEmpty()) {
+      throw new InvalidInputException(
+          "%s does not convert to a valid spec; run 'handoff import' and edit its output\n%s"
+              .formatted(file, String.join("\n", imported.problems())));
+    }
+    lines.addAll(imported.spec().lines().toList());
+    notes.addAll(imported.remarks());
+    ClusterSpec spec = Draft.of(imported.spec(), List.of(), true).spec();
+    nodes(spec);
+    publicIps(spec);
+    routes(spec);
+    if (!options.cluster.isEmpty()) {
+      lines.replaceAll(
+          line -> line.startsWith("cluster:") ? "cluster: " + Draft.scalar(options.cluster) : line);
+    }
+    if (spec.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .anyMatch(ImportedSpec::runsAProgram)) {
+      notes.add(
+          "The spec runs agents or commands. Allow them with 'beacon_settings' (see main.tf).");
+    }
+    notes.add(
+        "Stop the old cluster manager before 'handoff apply', or both will move the address.");
+    return Draft.of(String.join("\n", lines) + "\n", notes, imported.complete());
+  }
+
+  private static boolean runsAProgram(Service service) {
+    return service.kind() instanceof Kind.Ocf
+        || service.kind() instanceof Kind.Command
+        || service.kind() instanceof Kind.Supervised
+        || service.monitors().stream()
+            .anyMatch(monitor -> monitor.check() instanceof Monitor.Check.Command);
+  }
+
+  private void nodes(ClusterSpec spec) throws InvalidInputException, IOException {
+    Map<String, String> given = NodeArguments.parse(options.nodes);
+    List<String> names = spec.nodes().stream().map(NodeSpec::name).toList();
+    for (String name : given.keySet()) {
+      Prompter.require(
+          name, names.contains(name), "an imported --node: " + String.join(", ", names));
+    }
+    for (NodeSpec node : spec.nodes()) {
+      String instance = node.instance();
+      if (instance == null) {
+        throw new InvalidInputException(
+            "the configuration has no address to move; use 'handoff import'");
+      }
+      NodeSpec found =
+          lookup.node(
+              node.name(),
+              given.getOrDefault(node.name(), isPlaceholder(instance) ? "" : instance));
+      replace(instance, found.instance());
+      if (isPlaceholder(node.networkInterface()) || !instance.equals(found.instance())) {
+        replace(node.networkInterface(), found.networkInterface());
+      }
+    }
+  }
+
+  private void publicIps(ClusterSpec spec) throws InvalidInputException, IOException {
+    List<Address> unknown =
+        spec.addresses()
+            .filter(address ->
+                address instanceof Address.ElasticIp || address instanceof Address.PublicIp)
+            .filter(address -> isPlaceholder(address.displayName()))
+            .toList();
+    if (!options.ip.isEmpty() && unknown.size() != 1) {
+      throw new InvalidInputException(
+          "--ip needs an import with one unknown public IP, but this has " + unknown.size());
+    }
+    for (Address address : unknown) {
+      String id = address.displayName();
+      String given = options.ip.isEmpty() && !options.offline ? ipNextTo(id) : options.ip;
+      replace(id, lookup.publicIp(address.name(), given));
+    }
+  }
+
+  /** If the configuration has the IP but not its ID, the import notes the IP on the same line. */
+  private String ipNextTo(String placeholder) {
+    return lines.stream()
+        .filter(word(placeholder).asPredicate())
+        .flatMap(line -> IPV4.matcher(line).results())
+        .map(match -> match.group())
+        .findFirst()
+        .orElse("");
+  }
+
+  private void routes(ClusterSpec spec) throws InvalidInputException, IOException {
+    boolean asked = false;
+    for (Address address : spec.addresses().toList()) {
+      if (address instanceof Address.Route route && isPlaceholder(route.tables().getFirst())) {
+        replace(
+            route.tables().getFirst(),
+            String.join(", ", lookup.routeTables(route.name(), options.routeTables)));
+        asked = true;
+      }
+    }
+    if (!asked && !options.routeTables.isEmpty()) {
+      throw new InvalidInputException(
+          "the import has no route with unknown tables; remove --route-table");
+    }
+  }
+
+  private void replace(@Nullable String old, @Nullable String id) {
+    if (old == null || id == null || isPlaceholder(id)) {
+      return;
+    }
+    Pattern pattern = word(old);
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher match = pattern.matcher(lines.get(i));
+      if (match.find()) {
+        lines.set(
+            i,
+            match
+                .replaceFirst(Matcher.quoteReplacement(id))
+                .replaceFirst(" +# " + HINT + ".*", ""));
+        String remark = ProjectFiles.SPEC + ":" + (i + 1) + ": " + HINT;
+        notes.removeIf(note -> note.startsWith(remark));
+      }
+    }
+  }
+
+  private static Pattern word(String id) {
+    return Pattern.compile("(?<![\\w.-])" + Pattern.quote(id) + "(?![\\w.:-])");
+  }
+
+  private static boolean isPlaceholder(@Nullable String id) {
+    return id != null && id.contains(IdLookup.PLACEHOLDER);
+  }
+}

@@ -1,0 +1,290 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.config.Formats;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.text.PlainText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Builds a spec with one group from options and answers. */
+record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup lookup) {
+
+  static final String ADDRESS = "address";
+  private static final String LINK =
+      """
+
+      # The beacons also hear each other. They detect a lost node sooner and write fewer beats.
+      link: {}
+      """;
+  private static final String OUTSIDE =
+"""
+# The other nodes connect to this port as a client would. It counts once it has passed.
+outside-check: {tcp: PORT}
+""";
+  private static final String FIREWALL =
+      "If the nodes run a host firewall, allow UDP port "
+          + LinkSpec.DEFAULT.port()
+          + " between them.";
+
+  /** Services that keep no state of their own, and so can run on all nodes at once. */
+  private static final Set<String> PROXIES =
+      Set.of("haproxy", "nginx", "envoy", "traefik", "caddy", "varnish", "squid", "pgbouncer");
+
+  Draft draft() throws InvalidInputException, IOException {
+    String preset = nameOfDirectory();
+    String cluster =
+        prompter.get(
+            "--cluster",
+            options.cluster,
+            "What is the name of the cluster? [" + preset + "]",
+            text -> text.isEmpty() ? preset : Prompter.require(text, Formats.CLUSTER_NAME));
+    String nodes = nodes();
+    long count = nodes.lines().skip(1).filter(line -> !line.startsWith("   ")).count();
+    boolean linked = count <= LinkSpec.MAX_NODES;
+    String kind = kind();
+    boolean nat = kind.equals(NatGateway.KIND);
+    if (nat && (count != 2 || !options.services.isEmpty() || !options.port.isEmpty())) {
+      throw new InvalidInputException("a nat-gateway has two nodes, and no --service or --port");
+    }
+    String address = address(nat ? publicKind() : kind);
+    // A proxy that binds a private IP cannot start on a node that does not have it.
+    Services services =
+        nat
+            ? new Services(
+                NatGateway.resources(lookup.routeTables("default", options.routeTables)), "")
+            : services(!kind.equals("private-ip"));
+    // Without a private IP, only the link shows the nodes each other's address.
+    boolean checked = !services.port().isEmpty() && (linked || kind.equals("private-ip"));
+    String text =
+        """
+        # Check changes with 'handoff validate cluster.yaml'. Terraform reads this file, too.
+        cluster: %1$s
+        %5$s
+        %2$s
+        groups:
+          # The resources of a group run on one node and start in this order.
+          %1$s:
+            resources:
+              address:
+        %3$s%4$s\
+        """
+            .formatted(
+                Draft.scalar(cluster),
+                nodes,
+                address.indent(8),
+                services.yaml().indent(6)
+                    + (checked ? OUTSIDE.replace("PORT", services.port()).indent(4) : ""),
+                linked ? LINK : "");
+    return Draft.of(text, linked ? List.of(FIREWALL) : List.of(), true);
+  }
+
+  private String nameOfDirectory() {
+    Path directory = options.output.toAbsolutePath().normalize().getFileName();
+    String name = directory == null ? "" : directory.toString();
+    boolean taken =
+        name.equals(ADDRESS) || PROXIES.contains(name) || options.services.contains(name);
+    return Formats.CLUSTER_NAME.matches(name) && !taken ? name : "web";
+  }
+
+  private String nodes() throws InvalidInputException, IOException {
+    String request = "Which instances are the nodes? Separate their names with commas.";
+    String pools = PlainText.line(String.join(", ", lookup.poolChoices()), 500);
+    String offer =
+        pools.isEmpty()
+            ? ""
+            : "\nOr name an Auto Scaling group, whose instances then become nodes by themselves: "
+                + pools;
+    String or = pools.isEmpty() ? "" : ", or one of these Auto Scaling groups: " + pools;
+    Map<String, String> wanted =
+        prompter.get(
+            "--node",
+            String.join(",", options.nodes),
+            request + lookup.instanceChoices() + offer,
+            text -> {
+              if (lookup.poolChoices().contains(text)) {
+                return Map.of(text, "");
+              }
+              Prompter.require(
+                  text, text.contains(","), "at least two nodes, such as lb1,lb2" + or);
+              return NodeArguments.parse(List.of(text.split(",", -1)));
+            });
+    if (wanted.size() == 1) {
+      String group = wanted.keySet().iterator().next();
+      lookup.pool(group);
+      return "pools:\n  main:\n    auto-scaling-group: " + Draft.scalar(group) + "\n";
+    }
+    StringBuilder yaml = new StringBuilder();
+    for (var entry : wanted.entrySet()) {
+      NodeSpec node = lookup.node(entry.getKey(), entry.getValue());
+      yaml.append(
+          "%s:\n  instance: %s\n  interface: %s\n"
+              .formatted(Draft.scalar(node.name()), node.instance(), node.networkInterface()));
+    }
+    return "nodes:\n" + yaml.toString().indent(2);
+  }
+
+  private String publicKind() {
+    return cloud == CloudName.aws ? "elastic-ip" : "public-ip";
+  }
+
+  private String kind() throws InvalidInputException, IOException {
+    List<String> kinds = List.of(publicKind(), "private-ip", "route", NatGateway.KIND);
+    String request =
+        """
+        Which kind of address should move?
+          %-11s  for clients on the internet
+          private-ip   for internal clients, if all nodes are in one subnet
+          route        for internal clients across subnets, and for VPN gateways
+          nat-gateway  a public address and the default route; connections survive a failover (AWS)\
+        """
+            .formatted(kinds.getFirst());
+    String kind =
+        prompter.get(
+            "--address",
+            options.address,
+            request,
+            text ->
+                Prompter.require(
+                    text,
+                    kinds.contains(text),
+                    String.join(", ", kinds) + " on " + cloud.describe()));
+    if (cloud == CloudName.oci && kind.equals(NatGateway.KIND)) {
+      throw new InvalidInputException(
+          "a nat-gateway is available only on AWS; nothing was written\n"
+              + "On Oracle Cloud, use Oracle's NAT gateway, or move the route to your own gateways"
+              + " with --address route.");
+    }
+    if (!List.of("route", NatGateway.KIND).contains(kind) && !options.routeTables.isEmpty()) {
+      throw new InvalidInputException(
+          "--route-table applies only to --address route or nat-gateway");
+    }
+    return kind;
+  }
+
+  private String address(String kind) throws InvalidInputException, IOException {
+    String fields =
+        switch (kind) {
+          case "elastic-ip" -> "allocation: " + lookup.publicIp(ADDRESS, options.ip);
+          case "public-ip" -> reservedIp();
+          case "private-ip" ->
+              prompter.get(
+                  "--ip",
+                  options.ip,
+                  "Which private IP should move?",
+                  text -> privateIp("address", text));
+          default -> route();
+        };
+    return "type: " + kind + "\n" + fields;
+  }
+
+  /** On a private IP of its own, the address leaves each node the public IP that its beats use. */
+  private String reservedIp() throws InvalidInputException, IOException {
+    String id = lookup.publicIp(ADDRESS, options.ip);
+    String carrier =
+        options.privateIp.isEmpty() ? lookup.carrier(id).orElse("") : options.privateIp;
+    return carrier.isEmpty()
+        ? "id: " + id
+        : "id: %s\n# Its traffic arrives for this secondary IP, which moves with it.\n%s"
+            .formatted(id, privateIp("private-ip", carrier));
+  }
+
+  private String privateIp(String key, String text) throws InvalidInputException {
+    Prompter.require(
+        text,
+        text.matches("\\d+(\\.\\d+){3}(/\\d\\d?)?"),
+        "an IP such as 10.0.0.50 or 10.0.0.50/24");
+    String[] parts = text.split("/", -1);
+    int prefix = parts.length == 2 ? Integer.parseInt(parts[1]) : lookup.prefix(parts[0]);
+    return key + ": " + parts[0] + "\nprefix: " + prefix;
+  }
+
+  private String route() throws InvalidInputException, IOException {
+    String given =
+        prompter.get(
+            "--ip",
+            options.ip,
+            "What is the destination of the route? Give an IP outside your network, or a block.",
+            text ->
+                Prompter.require(
+                    text,
+                    text.matches("pl-\\w+|[\\p{XDigit}.:]+(/\\d+)?"),
+                    "192.168.100.1, 0.0.0.0/0 or similar"));
+    String single = given.contains(":") ? "/128" : "/32";
+    String destination = given.contains("/") || given.startsWith("pl-") ? given : given + single;
+    return "destination: %s\ntables: [%s]\n%s"
+        .formatted(
+            Draft.scalar(destination),
+            String.join(", ", lookup.routeTables(ADDRESS, options.routeTables)),
+            destination.endsWith(single)
+                ? "loopback: true  # The nodes serve this IP themselves."
+                : "");
+  }
+
+  /** The services as YAML, and the port on which clients reach them; empty: not known. */
+  private record Services(String yaml, String port) {}
+
+  private Services services(boolean mayRunEverywhere) throws InvalidInputException, IOException {
+    List<String> units =
+        prompter.get(
+            "--service",
+            String.join(",", options.services),
+            "Which systemd units serve the address? For example haproxy, or none.",
+            NewSpec::units);
+    if (units.isEmpty() && !options.port.isEmpty()) {
+      throw new InvalidInputException("--port needs a --service");
+    }
+    StringBuilder yaml = new StringBuilder();
+    String port = "";
+    for (String unit : units) {
+      String name = unit.replaceFirst("\\.service$", "").replaceAll("[^\\w-]", "-");
+      port = unit.equals(units.getLast()) ? port(unit) : "";
+      yaml.append(
+          """
+          %s:
+            type: systemd
+            unit: %s
+            # Check the service itself. A check that passes through to its backends fails on all nodes at once.
+            %s
+            # With this line it runs on all nodes. Without it, it is stopped on the standby.
+            %sruns: everywhere
+          """
+              .formatted(
+                  Draft.scalar(name),
+                  Draft.scalar(unit),
+                  port.isEmpty() ? "# monitor: {tcp: 80}" : "monitor: {tcp: " + port + "}",
+                  mayRunEverywhere && PROXIES.contains(name) ? "" : "# "));
+    }
+    return new Services(yaml.toString(), port);
+  }
+
+  /** There is no default: a check of the wrong port would restart a healthy service. */
+  private String port(String unit) throws InvalidInputException, IOException {
+    return prompter.get(
+        "--port",
+        options.port,
+        "On which TCP port of 127.0.0.1 does %s listen? Without one, Handoff checks only that the unit is active. [none]"
+            .formatted(unit),
+        text ->
+            text.isEmpty() || text.equals("none")
+                ? ""
+                : Prompter.require(
+                    text,
+                    text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= 65_535,
+                    "a port from 1 to 65535, or none"));
+  }
+
+  private static List<String> units(String text) throws InvalidInputException {
+    List<String> units =
+        Prompter.require(text, Formats.ANY).equals("none") ? List.of() : Prompter.words(text);
+    for (String unit : units) {
+      Prompter.require(unit, Formats.UNIT);
+    }
+    return units;
+  }
+}

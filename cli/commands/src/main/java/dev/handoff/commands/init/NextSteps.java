@@ -1,0 +1,89 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.CloudName;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The final message: what was written, what to check, and the commands to run. */
+final class NextSteps {
+
+  private NextSteps() {}
+
+  private static final String ENROLL =
+      "handoff enroll                # installs the beacon on each node, by 'ssh NODE'";
+  private static final String MEMBERS =
+      "handoff enroll                # installs the beacon on today's members, by 'ssh PRIVATE-IP'";
+  private static final String LATER_MEMBERS =
+      "  handoff enroll --launch-template   # later members install it when they boot; replaces no instance\n";
+
+  private static final String TERRAFORM =
+      """
+      terraform init
+        terraform apply               # creates the controller; then confirm the subscription e-mail\
+      """;
+
+  /** Returns the message for a new installation. */
+  static String of(Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
+    String backend = Files.exists(directory.resolve(ProjectFiles.BACKEND)) ? " backend.tf," : "";
+    String files = "cluster.yaml, main.tf," + backend + " terraform.tfvars and vendor/";
+    return text(files, TERRAFORM, directory, cloud, spec, notes);
+  }
+
+  /** Returns the message for a further cluster of an installation. */
+  static String ofAdded(Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
+    String folder = "clusters/" + spec.cluster();
+    String terraform =
+        "terraform apply               # adds this cluster; the others go on serving\n  cd "
+            + folder;
+    String files = folder + "/cluster.yaml" + (spec.pools().isEmpty() ? "" : " and vendor/beacon/");
+    return text(files, terraform, directory, cloud, spec, notes);
+  }
+
+  private static String text(
+      String files,
+      String terraform,
+      Path directory,
+      CloudName cloud,
+      ClusterSpec spec,
+      List<String> notes) {
+    String nodes =
+        Stream.concat(
+                spec.nodes().stream().map(NodeSpec::name),
+                spec.pools().stream().map(pool -> "the instances of " + pool.autoScalingGroup()))
+            .collect(Collectors.joining(", "));
+    String addresses = spec.addresses().map(Address::displayName).collect(Collectors.joining(", "));
+    return """
+    Wrote %s in %s. Commit all changes there.
+    Cluster %s moves %s between these nodes: %s
+    %s
+    If your own Terraform manages the nodes or the address, add these lines to it first.
+    Otherwise its next apply can undo a failover, or replace the node that serves.
+
+    %s
+    Run these commands in that directory:
+
+      %s
+      %s
+      handoff apply cluster.yaml    # starts the cluster, and adopts the node that serves
+    """
+            .formatted(
+                files,
+                directory.toAbsolutePath().normalize(),
+                spec.cluster(),
+                addresses,
+                nodes,
+                notes.isEmpty()
+                    ? ""
+                    : "\nBefore you continue:\n- " + String.join("\n- ", notes) + "\n",
+                OwnTerraform.additions(cloud, spec).indent(2),
+                terraform,
+                spec.pools().isEmpty() ? ENROLL : MEMBERS)
+        + (spec.pools().isEmpty() ? "" : LATER_MEMBERS);
+  }
+}

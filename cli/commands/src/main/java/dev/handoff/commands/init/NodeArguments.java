@@ -1,0 +1,26 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.config.Formats;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Parses values of the form {@code NAME[=INSTANCE]}. */
+final class NodeArguments {
+
+  private NodeArguments() {}
+
+  /** Returns the instance for each node name, in order. It is empty where none was given. */
+  static Map<String, String> parse(List<String> values) throws InvalidInputException {
+    Map<String, String> nodes = new LinkedHashMap<>();
+    for (String value : values) {
+      String[] parts = value.strip().split("=", 2);
+      String name = Prompter.require(parts[0], Formats.NODE_NAME);
+      if (nodes.put(name, parts.length == 2 ? parts[1] : "") != null) {
+        throw new InvalidInputException("node " + name + " is given twice");
+      }
+    }
+    return nodes;
+  }
+}

@@ -1,0 +1,89 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Accepts IDs as they are given, and returns placeholders for the others. */
+record OfflineLookup(CloudName cloud) implements IdLookup {
+
+  @Override
+  public String instanceChoices() {
+    return "";
+  }
+
+  @Override
+  public NodeSpec node(String name, String instance) throws InvalidInputException {
+    return new NodeSpec(
+        name, id("i", "instance", name, instance), id("eni", "vnic", name, ""), Map.of());
+  }
+
+  @Override
+  public String primaryIp(String node) {
+    return "PRIVATE-IP-OF-" + node;
+  }
+
+  @Override
+  public String publicIp(String resource, String given) throws InvalidInputException {
+    return id("eipalloc", "publicip", resource, given);
+  }
+
+  @Override
+  public Optional<String> carrier(String publicIp) throws InvalidInputException {
+    throw new InvalidInputException(
+        "with --offline, name the private IP on which the public IP moves, as in --private-ip 10.0.0.50/24");
+  }
+
+  @Override
+  public List<String> routeTables(String resource, List<String> given)
+      throws InvalidInputException {
+    List<String> ids = new ArrayList<>();
+    for (String table : given.isEmpty() ? List.of("") : given) {
+      ids.add(id("rtb", "routetable", resource, table));
+    }
+    return ids;
+  }
+
+  @Override
+  public int prefix(String ip) throws InvalidInputException {
+    throw new InvalidInputException(
+        "with --offline, add the prefix length of the subnet: " + ip + "/24");
+  }
+
+  @Override
+  public List<String> check(ClusterSpec spec) {
+    return cloud == CloudName.aws
+        ? List.of(
+            "If a node reaches DynamoDB only by a public IP, add the route table of its subnet to"
+                + " 'dynamodb_route_tables' in terraform.tfvars.")
+        : List.of(
+            "The nodes and the function must reach Oracle's services, whichever node has the address."
+                + " In a public subnet, each node needs a public IP of its own for that.");
+  }
+
+  @Override
+  public List<String> tablesWithoutStore(ClusterSpec spec) {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, String> variables(ClusterSpec spec) {
+    return Map.of();
+  }
+
+  private String id(String awsType, String ociType, String name, String given)
+      throws InvalidInputException {
+    String prefix = cloud == CloudName.aws ? awsType + "-" : "ocid1." + ociType + ".";
+    return given.isEmpty()
+        ? prefix + PLACEHOLDER + "-" + name
+        : Prompter.require(
+            given,
+            given.startsWith(prefix) && given.matches("[\\w.-]+"),
+            "an ID that starts with '" + prefix + "', because --offline cannot look up names");
+  }
+}

@@ -1,0 +1,170 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.CloudName;
+import dev.handoff.events.spec.ClusterSpec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Renders the Terraform files. main.tf reads nodes and addresses from cluster.yaml, so it is the
+ * same for all clusters on a cloud.
+ */
+record TerraformFiles(CloudName cloud) {
+
+  /** The limit of the modules' variable {@code name}, less the suffix. */
+  private static final int MAX_STEM = 25;
+
+  String configuration() throws IOException {
+    return template("common.tf") + "\n" + template(cloud + ".tf");
+  }
+
+  /**
+   * Renders terraform.tfvars. An unknown value becomes a comment, so Terraform asks for it.
+   *
+   * @param endpointTables the route tables that get an endpoint for DynamoDB
+   */
+  String variables(
+      ClusterSpec spec,
+      List<String> emails,
+      Map<String, String> known,
+      List<String> endpointTables) {
+    List<String> entries = new ArrayList<>();
+    entries.add("name = " + quote(freeName(spec.cluster())));
+    entries.add("emails = " + list(emails));
+    for (String variable : required()) {
+      String value = known.getOrDefault(variable, "");
+      entries.add((value.isEmpty() ? "# " : "") + variable + " = " + quote(value));
+    }
+    if (cloud == CloudName.aws) {
+      entries.add("dynamodb_route_tables = " + list(endpointTables));
+    } else {
+      entries.add(
+          "network_compartment_ids = "
+              + list(Prompter.words(known.getOrDefault("network_compartment_ids", ""))));
+      for (String variable : List.of("config_file_profile", "auth")) {
+        if (known.containsKey(variable)) {
+          entries.add(variable + " = " + quote(known.get(variable)));
+        }
+      }
+    }
+    if (NatGateway.isIn(spec)) {
+      entries.add(
+          "beacon_settings = { allow = { commands = %s } }"
+              .formatted(list(List.of(NatGateway.HOOK))));
+    }
+    return "# main.tf describes these variables.\n\n" + String.join("\n\n", entries) + "\n";
+  }
+
+  /** Returns the value of a string in the text of terraform.tfvars; empty if it is not set. */
+  static String valueIn(String variables, String name) {
+    Matcher value = Pattern.compile("(?m)^" + name + "\\s*=\\s*\"([^\"]*)\"").matcher(variables);
+    return value.find() ? value.group(1) : "";
+  }
+
+  /**
+   * Renders backend.tf. A backend cannot use variables, so it repeats two of them.
+   *
+   * @param variables the text of terraform.tfvars
+   */
+  static String backend(String bucket, String variables) {
+    String region = valueIn(variables, "region");
+    return """
+    # Keeps Terraform's state where colleagues and pipelines find it, and lets only one of them apply at a time.
+    terraform {
+      required_version = ">= 1.10"
+
+      backend "s3" {
+        bucket       = %s
+        key          = %s
+        region       = %s
+        encrypt      = true
+        use_lockfile = true
+      }
+    }
+    """
+        .formatted(
+            quote(bucket),
+            quote(valueIn(variables, "name") + "/terraform.tfstate"),
+            region.isEmpty() ? "null" : quote(region));
+  }
+
+  /**
+   * No lookup could show that a name is free: IAM shares names among regions, and a colleague's
+   * files may not be applied yet. So the name ends in one of a million suffixes.
+   */
+  private static String freeName(String cluster) {
+    String stem = "handoff-" + cluster.toLowerCase(Locale.ROOT);
+    int first = 36 * 36 * 36;
+    String suffix = Integer.toString(new SecureRandom().nextInt(first, 36 * first), 36);
+    return stem.substring(0, Math.min(stem.length(), MAX_STEM)) + "-" + suffix;
+  }
+
+  /** Returns what Terraform still lacks, and what it will do to the user's own resources. */
+  List<String> notes(Map<String, String> known, List<String> endpointTables) {
+    List<String> notes = new ArrayList<>();
+    List<String> missing =
+        required().stream().filter(name -> known.getOrDefault(name, "").isEmpty()).toList();
+    if (!missing.isEmpty()) {
+      notes.add("Set in terraform.tfvars: " + String.join(", ", missing) + ".");
+    }
+    if (!endpointTables.isEmpty()) {
+      notes.add(
+          "A node without a public IP cannot reach DynamoDB, so Terraform adds a free gateway endpoint to %s. That resets open connections to DynamoDB from its subnets."
+              .formatted(String.join(", ", endpointTables)));
+    }
+    if (cloud == CloudName.aws) {
+      notes.add(
+          "Terraform adds a policy to the nodes' IAM roles. Every instance with such a role can then read all heartbeats and write to their table, so give the nodes a role of their own.");
+    }
+    if (known.getOrDefault("network_compartment_ids", "").contains("ocid1.tenancy.")) {
+      notes.add(
+          "The network is in the root compartment, so the controller may move addresses in the whole tenancy. A compartment for the network limits that.");
+    }
+    if (known.containsKey("profile_fault")) {
+      notes.add(known.get("profile_fault"));
+    }
+    if (known.containsKey("config_file")) {
+      notes.add(
+          "Terraform ignores OCI_CLI_CONFIG_FILE. Make sure that ~/.oci/config has the same profile as %s."
+              .formatted(known.get("config_file")));
+    }
+    return notes;
+  }
+
+  private List<String> required() {
+    return cloud == CloudName.aws
+        ? List.of("region")
+        : List.of("region", "tenancy_id", "compartment_id", "subnet_id", "image");
+  }
+
+  static String list(List<String> texts) {
+    return texts.stream().map(TerraformFiles::quote).toList().toString();
+  }
+
+  private static String quote(String text) {
+    return '"' + escape(text) + '"';
+  }
+
+  private static String escape(String text) {
+    return text.replace("\\", "\\\\")
+        .replace("\"", "\\\"")
+        .replace("\n", "\\n")
+        .replace("${", "$${")
+        .replace("%{", "%%{");
+  }
+
+  private static String template(String name) throws IOException {
+    try (InputStream in = TerraformFiles.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

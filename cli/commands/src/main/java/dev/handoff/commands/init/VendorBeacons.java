@@ -1,0 +1,78 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.Artifacts;
+import dev.handoff.commands.enroll.BeaconPackages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The beacon's packages in a project with pools, which Terraform puts into a bucket for new
+ * members. Each has about 40 MB, so a project has only the kinds that its members may need.
+ *
+ * @param home the clone or the installed package
+ * @param folder where the project keeps them
+ */
+record VendorBeacons(Path home, Path folder) {
+
+  /**
+   * Which package a machine needs.
+   *
+   * @param machine as {@code uname -m} prints it
+   */
+  record Kind(String format, String machine) {}
+
+  /**
+   * Returns both formats for these architectures, or for all, because EC2 does not know the
+   * distribution.
+   */
+  static List<Kind> kindsFor(Set<String> machines) {
+    return (machines.isEmpty() ? Stream.of("x86_64", "aarch64") : machines.stream())
+        .flatMap(machine -> Stream.of(new Kind("deb", machine), new Kind("rpm", machine)))
+        .toList();
+  }
+
+  /**
+   * Returns the kinds that the project has, so that an upgrade brings back none that was deleted.
+   */
+  List<Kind> present() throws IOException {
+    List<Kind> kinds = new ArrayList<>();
+    if (Files.isDirectory(folder)) {
+      try (var files = Files.newDirectoryStream(folder, "*.{deb,rpm}")) {
+        for (Path file : files) {
+          String name = file.toString();
+          String machine =
+              name.matches(".*(amd64|x86_64)\\.\\w+")
+                  ? "x86_64"
+                  : name.matches(".*(arm64|aarch64)\\.\\w+") ? "aarch64" : "any";
+          kinds.add(new Kind(name.substring(name.length() - 3), machine));
+        }
+      }
+    }
+    return kinds;
+  }
+
+  /** Copies the packages, and returns what is still missing. */
+  List<String> write(List<Kind> kinds) throws IOException {
+    var built = new BeaconPackages(Artifacts.folder(home, "infra/release"), Artifacts.version());
+    for (Kind kind : kinds) {
+      Path file;
+      try {
+        file = built.select(kind.format(), kind.machine());
+      } catch (IOException _) {
+        return List.of(
+            "This clone has no package of the beacon for new members. Build it with './mvnw package -DskipTests -Prelease', and then run 'handoff init --upgrade'.");
+      }
+      Files.copy(
+          file,
+          Files.createDirectories(folder).resolve(file.getFileName()),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+    return List.of();
+  }
+}

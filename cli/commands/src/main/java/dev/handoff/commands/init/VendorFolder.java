@@ -1,0 +1,111 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.ui.Artifacts;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.commands.enroll.NodeScript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The copy of the Terraform modules, the function and the script for the nodes in a project. With
+ * it, the project decides which version runs, not the locally installed command.
+ *
+ * @param home the clone or the installed package
+ */
+record VendorFolder(Path home, Path project) {
+
+  static final String NAME = "vendor";
+
+  private static final String VERSION = "VERSION";
+  private static final String ZIP = "handoff-aws-lambda.zip";
+
+  /** Fails before any question is asked if this command has no modules to copy. */
+  void checkSources(CloudName cloud) throws InvalidInputException {
+    Path module = home.resolve("infra/terraform/" + cloud);
+    if (!Files.isDirectory(module)) {
+      throw new InvalidInputException(module + " is missing; check HANDOFF_HOME");
+    }
+  }
+
+  /** Replaces the copy with this command's files, and returns what is still missing. */
+  List<String> upgrade() throws InvalidInputException, IOException {
+    if (!Files.exists(folder().resolve(VERSION))) {
+      throw new InvalidInputException(
+          "%s has no vendor/ from 'handoff init'; run this in the directory that has main.tf, or name it with --output"
+              .formatted(project.toAbsolutePath()));
+    }
+    CloudName cloud =
+        Files.isDirectory(folder().resolve("terraform/oci")) ? CloudName.oci : CloudName.aws;
+    checkSources(cloud);
+    List<VendorBeacons.Kind> kinds = beacons().present();
+    if (kinds.isEmpty()
+        && SpecReader.read(project.resolve(ProjectFiles.SPEC)) instanceof SpecResult.Valid valid
+        && !valid.spec().pools().isEmpty()) {
+      kinds = VendorBeacons.kindsFor(Set.of());
+    }
+    try (Stream<Path> old = Files.walk(folder())) {
+      for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
+    return Stream.concat(write(cloud).stream(), beacons().write(kinds).stream()).toList();
+  }
+
+  /**
+   * Copies the packages that new members of a pool install, and returns what the user should know.
+   *
+   * @param machines the members' architectures; empty: any
+   */
+  List<String> addBeacons(Set<String> machines) throws IOException {
+    List<String> missing = beacons().write(VendorBeacons.kindsFor(machines));
+    return missing.isEmpty()
+        ? List.of(
+            "New members download the beacon from S3 when they boot, so they need a route to it. vendor/beacon has the .deb and the .rpm; you can delete the one that your image does not use.")
+        : missing;
+  }
+
+  private VendorBeacons beacons() {
+    return new VendorBeacons(home, folder().resolve("beacon"));
+  }
+
+  /** Copies the files, and returns what is still missing. */
+  List<String> write(CloudName cloud) throws IOException {
+    Files.writeString(
+        Files.createDirectories(folder()).resolve(VERSION), Artifacts.version() + "\n");
+    Files.writeString(folder().resolve("enroll.sh"), NodeScript.text());
+    String policies = cloud == CloudName.aws ? "policies" : "policies/oci";
+    for (String part : List.of("terraform/" + cloud, "terraform/" + cloud + "-node", policies)) {
+      Path target = Files.createDirectories(folder().resolve(part));
+      try (var files =
+          Files.newDirectoryStream(home.resolve("infra/" + part), "*.{tf,tftpl,sh,json,txt}")) {
+        for (Path file : files) {
+          Files.copy(file, target.resolve(file.getFileName()));
+        }
+      }
+    }
+    if (cloud == CloudName.aws) {
+      if (!Files.exists(zip())) {
+        return List.of(
+            "This clone has no Lambda zip. Build it with './mvnw package -DskipTests', and then run 'handoff init --upgrade'.");
+      }
+      Files.copy(zip(), folder().resolve(ZIP));
+    }
+    return List.of();
+  }
+
+  private Path folder() {
+    return project.resolve(NAME);
+  }
+
+  private Path zip() {
+    return Artifacts.folder(home, "functions/aws").resolve(ZIP);
+  }
+}

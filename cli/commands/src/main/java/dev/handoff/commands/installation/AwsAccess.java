@@ -1,0 +1,161 @@
+package dev.handoff.commands.installation;
+
+import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.CallLimits;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
+import software.amazon.awssdk.services.sts.StsClient;
+
+/**
+ * The settings for calling AWS.
+ *
+ * @param environment environment variables; the SDK's {@code AWS_ENDPOINT_URL}, {@code
+ *     AWS_ENDPOINT_URL_LAMBDA} and so on override endpoints
+ * @param credentials the caller's credentials
+ */
+public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider credentials) {
+
+  /** The timeout is short, because commands work without the caller's identity. */
+  private static final CallLimits STS_LIMITS =
+      CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
+
+  private static final CallLimits STACK_LIMITS =
+      CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
+
+  public AwsAccess {
+    environment = Map.copyOf(environment);
+  }
+
+  /** Uses the default chain: environment, profile, single sign-on. */
+  public static AwsAccess of(Map<String, String> environment) {
+    return new AwsAccess(environment, DefaultCredentialsProvider.builder().build());
+  }
+
+  /** Returns the region from the environment or the profile. */
+  public Optional<Region> region() {
+    for (String name : new String[] {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
+      String region = environment.getOrDefault(name, "");
+      if (!region.isBlank()) {
+        return Optional.of(Region.of(region));
+      }
+    }
+    try {
+      return Optional.ofNullable(new AwsProfileRegionProvider().getRegion());
+    } catch (SdkException e) {
+      // There is no profile, or it names no region.
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Checks early that credentials exist.
+   *
+   * @throws NoCredentialsException if there are none
+   */
+  public void check() throws NoCredentialsException {
+    try {
+      credentials.resolveCredentials();
+    } catch (SdkException e) {
+      throw new NoCredentialsException(
+          "there are no AWS credentials: neither in the environment, nor by a profile (%s)"
+              .formatted(profileError()));
+    }
+  }
+
+  /** Returns the profile's error. It is usually the relevant part of the chain's long message. */
+  private static String profileError() {
+    try (ProfileCredentialsProvider profile = ProfileCredentialsProvider.create()) {
+      profile.resolveCredentials();
+      return "the profile has credentials now";
+    } catch (SdkException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /** Returns the function's settings for use in this process. */
+  public AwsSettings settings(Deployment deployment) {
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.put("AWS_REGION", deployment.region());
+    variables.put("HANDOFF_ACCOUNT", deployment.account());
+    variables.put("HANDOFF_TABLES", deployment.tables());
+    return AwsSettings.of(variables);
+  }
+
+  /**
+   * Returns the endpoint that the environment sets for a service; null if it sets none.
+   *
+   * @param service as the SDK's variables name it, such as {@code LAMBDA}
+   */
+  public @Nullable URI endpoint(String service) {
+    String url =
+        environment.getOrDefault(
+            "AWS_ENDPOINT_URL_" + service, environment.getOrDefault("AWS_ENDPOINT_URL", ""));
+    return url.isEmpty() ? null : URI.create(url);
+  }
+
+  /**
+   * Asks AWS for the caller's identity.
+   *
+   * @return the caller's ARN
+   * @throws SdkException if the call fails
+   */
+  public String caller(Region region) {
+    try (StsClient sts = configure(StsClient.builder(), "STS", region, STS_LIMITS).build()) {
+      return sts.getCallerIdentity().arn();
+    }
+  }
+
+  /**
+   * Finds the deployment of a CloudFormation stack.
+   *
+   * @throws NoDeploymentException if there is none, or the call fails
+   */
+  public Deployment deployment(String stack, Region region) throws NoDeploymentException {
+    Map<String, String> outputs = new TreeMap<>();
+    try (CloudFormationClient client =
+        configure(CloudFormationClient.builder(), "CLOUDFORMATION", region, STACK_LIMITS).build()) {
+      client.describeStacks(request -> request.stackName(stack)).stacks().stream()
+          .flatMap(found -> found.outputs().stream())
+          .forEach(output -> outputs.put(output.outputKey(), output.outputValue()));
+      String json = outputs.get("Deployment");
+      if (json == null) {
+        throw new NoDeploymentException(
+            ("the stack '%s' has no output Deployment, so it is not an installation of this "
+                    + "version; it has %s")
+                .formatted(stack, outputs.isEmpty() ? "none" : outputs.keySet()));
+      }
+      return Deployment.parse(json);
+    } catch (SdkException e) {
+      throw new NoDeploymentException(
+          "asking CloudFormation in %s for the stack '%s': %s"
+              .formatted(region, stack, e.getMessage()));
+    } catch (Deployment.MalformedDeploymentException e) {
+      throw new NoDeploymentException(
+          "the output Deployment of the stack '" + stack + "': " + e.getMessage());
+    }
+  }
+
+  /**
+   * Sets the region, credentials, endpoint, timeouts and retries of an SDK client.
+   *
+   * @param service see {@link #endpoint}
+   */
+  public <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
+      B builder, String service, Region region, CallLimits limits) {
+    return limits.configure(builder, region, endpoint(service), credentials);
+  }
+}

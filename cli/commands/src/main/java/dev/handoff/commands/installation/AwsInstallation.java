@@ -1,0 +1,150 @@
+package dev.handoff.commands.installation;
+
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
+import dev.handoff.aws.dynamodb.DynamoDbJournal;
+import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
+import dev.handoff.aws.dynamodb.Tables;
+import dev.handoff.aws.ec2.Ec2Addresses;
+import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.aws.ec2.Ec2Timeouts;
+import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.NodeChannel;
+import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.SystemTime;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.sns.SnsClient;
+
+/** An installation on AWS. */
+public final class AwsInstallation implements Installation {
+
+  private final Deployment deployment;
+  private final AwsAccess access;
+  private final Time time = new SystemTime();
+  private final DynamoDbClient dynamoDb;
+  private final AwsClients clients;
+
+  /** Built at its first use: that takes most of a second, and few commands need it. */
+  private @Nullable Ec2Client ec2;
+
+  public AwsInstallation(Deployment deployment, AwsAccess access) {
+    this.deployment = deployment;
+    this.access = access;
+    clients = new AwsClients(access.settings(deployment), access.credentials());
+    dynamoDb = clients.dynamoDb();
+  }
+
+  public Deployment deployment() {
+    return deployment;
+  }
+
+  public Region region() {
+    return Region.of(deployment.region());
+  }
+
+  @Override
+  public Time time() {
+    return time;
+  }
+
+  @Override
+  public ClusterStore store() {
+    return new DynamoDbClusterStore(dynamoDb, tables());
+  }
+
+  public Tables tables() {
+    return new Tables(deployment.tables());
+  }
+
+  @Override
+  public NodeChannel channel() {
+    return new DynamoDbNodeChannel(dynamoDb, access.settings(deployment), time);
+  }
+
+  @Override
+  public Journal journal() {
+    return new DynamoDbJournal(dynamoDb, tables());
+  }
+
+  @Override
+  public Addresses addresses() {
+    return Ec2Addresses.of(ec2(), deployment.tables());
+  }
+
+  @Override
+  public InvocationResult invoke(String event) {
+    try (LambdaClient lambda = lambda()) {
+      return new ControllerFunctionClient(deployment, lambda).invoke(event);
+    }
+  }
+
+  @Override
+  public String caller() {
+    try {
+      return access.caller(region());
+    } catch (SdkException e) {
+      // An unknown identity must not block a command. Lambda does the authorization.
+      return System.getProperty("user.name");
+    }
+  }
+
+  @Override
+  public String topic() {
+    return deployment.topic();
+  }
+
+  @Override
+  public String where() {
+    return "installation %s in %s, account %s"
+        .formatted(deployment.tables(), deployment.region(), deployment.account());
+  }
+
+  /** Creates a Lambda client that retries only throttled calls. The caller must close it. */
+  public LambdaClient lambda() {
+    return access
+        .configure(LambdaClient.builder(), "LAMBDA", region(), ControllerFunctionClient.LIMITS)
+        .build();
+  }
+
+  /** Returns the raw client, for data that no port exposes. */
+  public DynamoDbClient dynamoDb() {
+    return dynamoDb;
+  }
+
+  public synchronized Ec2Calls ec2() {
+    if (ec2 == null) {
+      ec2 = clients.ec2(Ec2Timeouts.DEFAULT.attempt());
+    }
+    return new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time);
+  }
+
+  /** Creates an Auto Scaling client. The caller must close it. */
+  public AutoScalingClient autoScaling() {
+    return clients.autoScaling();
+  }
+
+  /** Creates an SNS client. The caller must close it. */
+  public SnsClient sns() {
+    return clients.sns();
+  }
+
+  public AwsAccess access() {
+    return access;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (ec2 != null) {
+      ec2.close();
+    }
+    dynamoDb.close();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.handoff.commands.installation;
+
+import dev.handoff.aws.client.CallLimits;
+import dev.handoff.dispatch.EventJson;
+import dev.handoff.events.json.MalformedMessageException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.InvokeResponse;
+
+/** Sends operator commands to the function with a synchronous Lambda Invoke. */
+record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
+
+  /**
+   * Retries only throttled calls, which never ran. Any other call may have taken effect. An attempt
+   * must outlast the function's timeout of 150 s.
+   */
+  static final CallLimits LIMITS =
+      CallLimits.retryingThrottled(
+          4,
+          BackoffStrategy.exponentialDelay(Duration.ofMillis(200), Duration.ofSeconds(2)),
+          Duration.ofSeconds(170),
+          Duration.ofSeconds(180));
+
+  /** Errors that occur before a request is sent. */
+  private static final List<Class<?>> UNSENT =
+      List.of(
+          ConnectException.class,
+          UnknownHostException.class,
+          NoRouteToHostException.class,
+          SSLHandshakeException.class);
+
+  InvocationResult invoke(String event) {
+    try {
+      SdkBytes payload = SdkBytes.fromUtf8String(event);
+      InvokeResponse response =
+          lambda.invoke(request -> request.functionName(deployment.function()).payload(payload));
+      String body = response.payload().asUtf8String();
+      return response.functionError() == null
+          ? new InvocationResult.Answered(body)
+          : new InvocationResult.Indeterminate(
+              "the function ended with an error: %s; its log group is /aws/lambda/%s"
+                  .formatted(message(body), deployment.functionName()));
+    } catch (AwsServiceException e) {
+      return refused(e);
+    } catch (SdkException e) {
+      String why = "Lambda did not answer: " + e.getMessage();
+      boolean unsent =
+          Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+              .anyMatch(cause -> UNSENT.contains(cause.getClass()));
+      return unsent
+          ? new InvocationResult.NotInvoked(why, false)
+          : new InvocationResult.Indeterminate(why);
+    }
+  }
+
+  private InvocationResult refused(AwsServiceException e) {
+    String detail = "%s [status %d]".formatted(e.awsErrorDetails().errorMessage(), e.statusCode());
+    if (e.statusCode() >= 500) {
+      return new InvocationResult.Indeterminate("Lambda failed: " + detail);
+    }
+    String function = deployment.function();
+    String type = String.valueOf(e.awsErrorDetails().errorCode());
+    return new InvocationResult.NotInvoked(
+        switch (type) {
+          case "ResourceNotFoundException" ->
+              "there is no function " + function + "; was it removed or renamed? " + detail;
+          case "AccessDeniedException" ->
+              "you may not invoke "
+                  + function
+                  + ": commands need the policy "
+                  + deployment.tables()
+                  + "-operator; "
+                  + detail;
+          case "TooManyRequestsException" ->
+              "Lambda throttles " + function + ", try again in a moment: " + detail;
+          default -> "Lambda refuses to invoke " + function + ": " + detail;
+        },
+        type.equals("AccessDeniedException"));
+  }
+
+  /** Returns the function's error message, or else the whole body. */
+  private static String message(String body) {
+    try {
+      String message = EventJson.text(EventJson.parse(body), "errorMessage");
+      return message.isEmpty() ? body.strip() : message;
+    } catch (MalformedMessageException e) {
+      return body.strip();
+    }
+  }
+}

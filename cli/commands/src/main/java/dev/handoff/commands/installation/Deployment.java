@@ -1,0 +1,140 @@
+package dev.handoff.commands.installation;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The location of an installation, from its output {@code Deployment} (SAM) or {@code deployment}
+ * (Terraform).
+ *
+ * @param account the twelve digits of the account that owns the nodes
+ * @param tables prefix of the two tables' names
+ * @param function ARN of the function's alias
+ * @param topic ARN of the alerts' topic; empty if there is none
+ */
+public record Deployment(
+    String region, String account, String tables, String function, String topic) {
+
+  private static final Pattern FUNCTION =
+      Pattern.compile("arn:[a-z-]+:lambda:([a-z0-9-]+):([0-9]{12}):function:([\\w-]+)(:[\\w$-]+)?");
+
+  private static final String EXPECTED_FORMAT =
+      "a deployment is a JSON object with region, account, tables, function and topic, as the"
+          + " installation's output has it; or what 'terraform output -json' prints";
+
+  /** The deployment is invalid. The message gives the reason. */
+  public static final class MalformedDeploymentException extends Exception {
+    MalformedDeploymentException(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * Parses a deployment object or the output of {@code terraform output -json}.
+   *
+   * @throws MalformedDeploymentException if it is neither, or a member is missing or invalid
+   */
+  public static Deployment parse(String json) throws MalformedDeploymentException {
+    return of(outputOf(json));
+  }
+
+  /**
+   * Returns the object, given directly or in {@code terraform output -json}.
+   *
+   * @throws MalformedDeploymentException if it is neither
+   */
+  static JsonObject outputOf(String json) throws MalformedDeploymentException {
+    JsonObject object = object(json);
+    if (object.get("deployment") instanceof JsonObject output && output.has("value")) {
+      JsonElement value = output.get("value");
+      return object(value.isJsonPrimitive() ? value.getAsString() : value.toString());
+    }
+    return object;
+  }
+
+  static Deployment of(JsonObject object) throws MalformedDeploymentException {
+    Deployment deployment =
+        new Deployment(
+            text(object, "region", EXPECTED_FORMAT),
+            text(object, "account", EXPECTED_FORMAT),
+            text(object, "tables", EXPECTED_FORMAT),
+            text(object, "function", EXPECTED_FORMAT),
+            object.has("topic") ? text(object, "topic", EXPECTED_FORMAT) : "");
+    deployment.check();
+    return deployment;
+  }
+
+  private static JsonObject object(String json) throws MalformedDeploymentException {
+    try {
+      if (JsonParser.parseString(json) instanceof JsonObject object) {
+        return object;
+      }
+    } catch (JsonParseException e) {
+      throw new MalformedDeploymentException(
+          "not JSON: " + e.getMessage() + "; " + EXPECTED_FORMAT);
+    }
+    throw new MalformedDeploymentException("not a JSON object; " + EXPECTED_FORMAT);
+  }
+
+  /**
+   * Returns a required member.
+   *
+   * @param expectedFormat the expected format, for the message
+   * @throws MalformedDeploymentException if it is missing or not a string
+   */
+  static String text(JsonObject object, String name, String expectedFormat)
+      throws MalformedDeploymentException {
+    JsonElement value = object.get(name);
+    if (value == null || !value.isJsonPrimitive() || value.getAsString().isBlank()) {
+      throw new MalformedDeploymentException(
+          "'" + name + "' is missing or not a string; " + expectedFormat);
+    }
+    return value.getAsString();
+  }
+
+  private void check() throws MalformedDeploymentException {
+    if (!account.matches("[0-9]{12}")) {
+      throw new MalformedDeploymentException(
+          "'account' is '" + account + "'; it must be the account's 12 digits");
+    }
+    if (!region.matches("[a-z0-9-]+")) {
+      throw new MalformedDeploymentException(
+          "'region' is '" + region + "'; it must be a region such as eu-central-1");
+    }
+    if (!tables.matches("[A-Za-z0-9_.-]+")) {
+      throw new MalformedDeploymentException(
+          "'tables' is '" + tables + "'; it must be the prefix of two tables");
+    }
+    Matcher arn = FUNCTION.matcher(function);
+    if (!arn.matches()) {
+      throw new MalformedDeploymentException(
+          "'function' is '" + function + "'; it must be the ARN of the function's alias");
+    }
+    if (!arn.group(1).equals(region) || !arn.group(2).equals(account)) {
+      throw new MalformedDeploymentException(
+          "'function' is in %s of account %s, and the deployment in %s of account %s"
+              .formatted(arn.group(1), arn.group(2), region, account));
+    }
+  }
+
+  /** Returns the function name without the alias. */
+  public String functionName() {
+    return part(3);
+  }
+
+  /** Returns the ARN's alias or version, or an empty string. */
+  public String qualifier() {
+    String qualifier = part(4);
+    return qualifier.isEmpty() ? "" : qualifier.substring(1);
+  }
+
+  private String part(int group) {
+    Matcher arn = FUNCTION.matcher(function);
+    String part = arn.matches() ? arn.group(group) : "";
+    return part == null ? "" : part;
+  }
+}

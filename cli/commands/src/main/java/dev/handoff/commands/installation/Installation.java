@@ -1,0 +1,37 @@
+package dev.handoff.commands.installation;
+
+import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.NodeChannel;
+import dev.handoff.controller.port.Time;
+
+/** Reads a deployment through the function's adapters, and invokes the function. */
+public sealed interface Installation extends AutoCloseable
+    permits AwsInstallation, OciInstallation {
+
+  ClusterStore store();
+
+  NodeChannel channel();
+
+  Journal journal();
+
+  Addresses addresses();
+
+  Time time();
+
+  /** Calls the function with an event, and waits for its answer. */
+  InvocationResult invoke(String event);
+
+  /** Returns the caller's identity for the log and journal. Informational only. */
+  String caller();
+
+  /** Returns the installation's topic for alerts, or an empty string if it is unknown. */
+  String topic();
+
+  /** Describes the installation. */
+  String where();
+
+  @Override
+  void close();
+}

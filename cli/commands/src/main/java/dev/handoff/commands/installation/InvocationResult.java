@@ -1,0 +1,18 @@
+package dev.handoff.commands.installation;
+
+/** The result of an invocation. */
+public sealed interface InvocationResult {
+
+  /** The function responded with JSON. */
+  record Answered(String payload) implements InvocationResult {}
+
+  /**
+   * The function was not invoked, so nothing changed.
+   *
+   * @param forbidden whether access was denied
+   */
+  record NotInvoked(String why, boolean forbidden) implements InvocationResult {}
+
+  /** The function may have run, and may have done some or all of the work. */
+  record Indeterminate(String why) implements InvocationResult {}
+}

@@ -1,0 +1,87 @@
+package dev.handoff.commands.installation;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import dev.handoff.commands.installation.Deployment.MalformedDeploymentException;
+import dev.handoff.oci.client.OciSettings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The location of an installation on Oracle Cloud, from Terraform's output {@code deployment}.
+ *
+ * @param name the name of the installation and its bucket
+ * @param compartment OCID of its compartment
+ * @param namespace the tenancy's name in Object Storage
+ * @param function OCID of the function that accepts commands; beacons invoke another one
+ * @param functionEndpoint the invoke endpoint
+ * @param topic OCID of the alert topic; empty if there is none
+ * @param subnets OCIDs of the functions' subnets; empty if unknown
+ */
+public record OciDeployment(
+    String region,
+    String compartment,
+    String namespace,
+    String name,
+    String function,
+    String functionEndpoint,
+    String topic,
+    List<String> subnets) {
+
+  private static final String EXPECTED_FORMAT =
+      "a deployment on Oracle Cloud is a JSON object with cloud, region, compartment, namespace,"
+          + " bucket, function, functionEndpoint and topic, as the output 'deployment' has it; or"
+          + " what 'terraform output -json' prints";
+
+  static OciDeployment of(JsonObject object) throws MalformedDeploymentException {
+    OciDeployment deployment =
+        new OciDeployment(
+            Deployment.text(object, "region", EXPECTED_FORMAT),
+            Deployment.text(object, "compartment", EXPECTED_FORMAT),
+            Deployment.text(object, "namespace", EXPECTED_FORMAT),
+            Deployment.text(object, "bucket", EXPECTED_FORMAT),
+            Deployment.text(object, "function", EXPECTED_FORMAT),
+            Deployment.text(object, "functionEndpoint", EXPECTED_FORMAT),
+            object.has("topic") ? Deployment.text(object, "topic", EXPECTED_FORMAT) : "",
+            object.get("subnets") instanceof JsonArray subnets
+                ? subnets.asList().stream()
+                    .filter(JsonElement::isJsonPrimitive)
+                    .map(JsonElement::getAsString)
+                    .toList()
+                : List.of());
+    if (!deployment.function.startsWith("ocid1.fnfunc.")) {
+      throw new MalformedDeploymentException(
+          "'function' is '" + deployment.function + "'; it must be the function's OCID");
+    }
+    if (!isUrl(deployment.functionEndpoint)) {
+      throw new MalformedDeploymentException(
+          "'functionEndpoint' is '%s'; it must be an https:// URL"
+              .formatted(deployment.functionEndpoint));
+    }
+    return deployment;
+  }
+
+  /** Also accepts plain HTTP, for local servers. */
+  private static boolean isUrl(String text) {
+    try {
+      URI url = new URI(text);
+      return url.getHost() != null && String.valueOf(url.getScheme()).matches("https?");
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the settings for the function's adapters.
+   *
+   * @param environment environment variables; {@code HANDOFF_OCI_ENDPOINT} overrides the endpoint
+   */
+  OciSettings settings(Map<String, String> environment) {
+    String endpoint = environment.getOrDefault("HANDOFF_OCI_ENDPOINT", "");
+    URI url = endpoint.isEmpty() ? null : URI.create(endpoint);
+    return new OciSettings(name, compartment, region, namespace, url, url);
+  }
+}

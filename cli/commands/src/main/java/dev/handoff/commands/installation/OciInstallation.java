@@ -1,0 +1,221 @@
+package dev.handoff.commands.installation;
+
+import com.oracle.bmc.auth.AuthenticationDetailsProvider;
+import com.oracle.bmc.core.Compute;
+import com.oracle.bmc.functions.requests.InvokeFunctionRequest;
+import com.oracle.bmc.functions.responses.InvokeFunctionResponse;
+import com.oracle.bmc.model.BmcException;
+import com.oracle.bmc.objectstorage.requests.ListObjectsRequest;
+import com.oracle.bmc.ons.model.NotificationTopic;
+import com.oracle.bmc.ons.model.SubscriptionSummary;
+import com.oracle.bmc.ons.requests.GetTopicRequest;
+import com.oracle.bmc.ons.requests.ListSubscriptionsRequest;
+import com.oracle.bmc.util.StreamUtils;
+import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.NodeChannel;
+import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryingCaller;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.network.Inspection;
+import dev.handoff.oci.network.OciAddresses;
+import dev.handoff.oci.network.ServiceRoutes;
+import dev.handoff.oci.objectstorage.Bucket;
+import dev.handoff.oci.objectstorage.NodeObjects;
+import dev.handoff.oci.objectstorage.ObjectStorageClusterStore;
+import dev.handoff.oci.objectstorage.ObjectStorageJournal;
+import dev.handoff.oci.streaming.StreamingNodeChannel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** An installation on Oracle Cloud. */
+public final class OciInstallation implements Installation {
+
+  private final OciDeployment deployment;
+  private final AuthenticationDetailsProvider credentials;
+  private final OciClients clients;
+  private final Time time = new SystemTime();
+  private final RetryingCaller calls = RetryingCaller.forOperators(time);
+
+  /**
+   * @param environment may override the endpoint, see {@link OciDeployment#settings}
+   */
+  public OciInstallation(
+      OciDeployment deployment,
+      AuthenticationDetailsProvider credentials,
+      Map<String, String> environment) {
+    this.deployment = deployment;
+    this.credentials = credentials;
+    this.clients = new OciClients(deployment.settings(environment), credentials);
+  }
+
+  public OciDeployment deployment() {
+    return deployment;
+  }
+
+  @Override
+  public ClusterStore store() {
+    return new ObjectStorageClusterStore(bucket(), time);
+  }
+
+  @Override
+  public NodeChannel channel() {
+    return new StreamingNodeChannel(clients, calls, new NodeObjects(bucket()), time);
+  }
+
+  @Override
+  public Journal journal() {
+    return new ObjectStorageJournal(bucket());
+  }
+
+  @Override
+  public Addresses addresses() {
+    return OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
+  }
+
+  /** Returns the read-only network checks. */
+  public Inspection inspection() {
+    return new Inspection(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
+  }
+
+  /** Returns the checks of the ways to Oracle's services. */
+  public ServiceRoutes serviceRoutes() {
+    return new ServiceRoutes(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
+  }
+
+  /**
+   * Returns the subscriptions of a topic.
+   *
+   * @throws BmcException if the topic does not exist or may not be read
+   */
+  public List<SubscriptionSummary> subscriptions(String topic) {
+    NotificationTopic found =
+        clients
+            .topics()
+            .getTopic(GetTopicRequest.builder().topicId(topic).build())
+            .getNotificationTopic();
+    var request =
+        ListSubscriptionsRequest.builder()
+            .compartmentId(found.getCompartmentId())
+            .topicId(topic)
+            .build();
+    List<SubscriptionSummary> all = new ArrayList<>();
+    clients
+        .notifications(found.getApiEndpoint())
+        .getPaginators()
+        .listSubscriptionsRecordIterator(request)
+        .forEach(all::add);
+    return all;
+  }
+
+  /** Returns the header {@code Date} of an answer of Object Storage; empty if there is none. */
+  public Optional<String> serverDate() {
+    var request =
+        ListObjectsRequest.builder()
+            .namespaceName(deployment.namespace())
+            .bucketName(deployment.name())
+            .limit(1)
+            .build();
+    try {
+      return clients.objectStorage().listObjects(request).getHeaders().entrySet().stream()
+          .filter(header -> header.getKey().equalsIgnoreCase("date"))
+          .flatMap(header -> header.getValue().stream())
+          .findFirst();
+    } catch (BmcException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Powers instances on and off. */
+  public Compute compute() {
+    return clients.compute();
+  }
+
+  private Bucket bucket() {
+    return new Bucket(clients, calls);
+  }
+
+  @Override
+  public Time time() {
+    return time;
+  }
+
+  @Override
+  public InvocationResult invoke(String event) {
+    InvokeFunctionRequest request =
+        InvokeFunctionRequest.builder()
+            .functionId(deployment.function())
+            .invokeFunctionBody(
+                StreamUtils.createByteArrayInputStream(event.getBytes(StandardCharsets.UTF_8)))
+            .build();
+    InvokeFunctionResponse response;
+    try {
+      response = clients.functions(deployment.functionEndpoint()).invokeFunction(request);
+    } catch (BmcException e) {
+      return refused(e);
+    }
+    try (InputStream body = response.getInputStream()) {
+      return new InvocationResult.Answered(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      return new InvocationResult.Indeterminate("the function's response was cut off: " + e);
+    }
+  }
+
+  /**
+   * Classifies a failed call.
+   *
+   * @see <a
+   *     href="https://docs.oracle.com/en-us/iaas/Content/Functions/Tasks/functionstroubleshooting.htm">what
+   *     the statuses mean</a>
+   */
+  private InvocationResult refused(BmcException e) {
+    String detail =
+        "%s [%s, status %d]".formatted(e.getMessage(), e.getServiceCode(), e.getStatusCode());
+    return switch (e.getStatusCode()) {
+      case 401 ->
+          new InvocationResult.NotInvoked(
+              "Oracle Cloud rejected your credentials: " + detail, true);
+      case 404 ->
+          new InvocationResult.NotInvoked(
+              "there is no function %s, or you may not invoke it; %s"
+                  .formatted(deployment.function(), detail),
+              true);
+      case 400, 413, 429 -> new InvocationResult.NotInvoked(detail, false);
+      default ->
+          new InvocationResult.Indeterminate(
+              e.isClientSide() || e.isTimeout()
+                  ? "the function at %s did not answer: %s"
+                      .formatted(deployment.functionEndpoint(), e.getMessage())
+                  : "the function failed: " + detail);
+    };
+  }
+
+  @Override
+  public String caller() {
+    return credentials.getUserId();
+  }
+
+  @Override
+  public String topic() {
+    return deployment.topic();
+  }
+
+  @Override
+  public String where() {
+    return "installation %s in %s, compartment %s"
+        .formatted(deployment.name(), deployment.region(), deployment.compartment());
+  }
+
+  @Override
+  public void close() {
+    clients.close();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.handoff.commands.pool;
+
+import static java.util.Objects.requireNonNullElse;
+
+import java.util.List;
+import java.util.Optional;
+import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
+import software.amazon.awssdk.services.autoscaling.model.AutoScalingGroup;
+import software.amazon.awssdk.services.autoscaling.model.LaunchTemplateSpecification;
+import software.amazon.awssdk.services.autoscaling.model.MixedInstancesPolicy;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.LaunchTemplateVersion;
+
+/**
+ * The version of a launch template that an Auto Scaling group launches. A change makes a new
+ * version and replaces no instance. The SDK's exceptions are passed on.
+ *
+ * @param reference how the group names the version: by number, as {@code $Latest} or {@code
+ *     $Default}
+ */
+record LaunchTemplate(
+    Ec2Client ec2,
+    AutoScalingClient scaling,
+    AutoScalingGroup group,
+    String reference,
+    LaunchTemplateVersion current) {
+
+  private static final String DEFAULT = "$Default";
+  private static final String LATEST = "$Latest";
+
+  /** Reads the group's version; empty if the group has a launch configuration instead. */
+  static Optional<LaunchTemplate> of(
+      Ec2Client ec2, AutoScalingClient scaling, AutoScalingGroup group) {
+    return specification(group)
+        .map(named ->
+            new LaunchTemplate(
+                ec2,
+                scaling,
+                group,
+                reference(named),
+                ec2.describeLaunchTemplateVersions(r ->
+                        r.launchTemplateId(named.launchTemplateId()).versions(reference(named)))
+                    .launchTemplateVersions()
+                    .getFirst()));
+  }
+
+  private static Optional<LaunchTemplateSpecification> specification(AutoScalingGroup group) {
+    return Optional.ofNullable(group.mixedInstancesPolicy())
+        .map(policy -> policy.launchTemplate().launchTemplateSpecification())
+        .or(() -> Optional.ofNullable(group.launchTemplate()));
+  }
+
+  private static String reference(LaunchTemplateSpecification named) {
+    return requireNonNullElse(named.version(), DEFAULT);
+  }
+
+  String name() {
+    return current.launchTemplateName();
+  }
+
+  TemplateData content() {
+    return TemplateData.of(current.launchTemplateData());
+  }
+
+  /** Says if a new version would reach another group's instances, or not all of this one's. */
+  Optional<String> objection() {
+    MixedInstancesPolicy mixed = group.mixedInstancesPolicy();
+    if (mixed != null
+        && mixed.launchTemplate().overrides().stream()
+            .anyMatch(type -> type.launchTemplateSpecification() != null)) {
+      return Optional.of(
+          "the group has other launch templates for some instance types. Add the values of 'terraform output -json launch_template' to all of them yourself, and run this again.");
+    }
+    List<String> followers = reference.equals(DEFAULT) ? List.of(LATEST, DEFAULT) : List.of(LATEST);
+    for (AutoScalingGroup other :
+        scaling.describeAutoScalingGroupsPaginator().autoScalingGroups()) {
+      if (!other.autoScalingGroupName().equals(group.autoScalingGroupName())
+          && specification(other)
+              .filter(named -> current.launchTemplateId().equals(named.launchTemplateId()))
+              .filter(named -> followers.contains(reference(named)))
+              .isPresent()) {
+        return Optional.of(
+            "the Auto Scaling group %s would launch a new version too. Let that group name a version by its number first."
+                .formatted(other.autoScalingGroupName()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Stores a new version, and lets the group launch that. Returns its number.
+   *
+   * @param onlyAdds whether the content takes nothing away. It then inherits from the current
+   *     version, which keeps settings that are newer than this SDK
+   */
+  long publish(TemplateData content, String description, boolean onlyAdds) {
+    String id = current.launchTemplateId();
+    long number =
+        ec2.createLaunchTemplateVersion(r ->
+                r.launchTemplateId(id)
+                    .sourceVersion(onlyAdds ? String.valueOf(current.versionNumber()) : null)
+                    .versionDescription(description)
+                    .launchTemplateData(content.data()))
+            .launchTemplateVersion()
+            .versionNumber();
+    switch (reference) {
+      case LATEST -> {}
+      case DEFAULT ->
+          ec2.modifyLaunchTemplate(
+              r -> r.launchTemplateId(id).defaultVersion(String.valueOf(number)));
+      default ->
+          launch(
+              LaunchTemplateSpecification.builder()
+                  .launchTemplateId(id)
+                  .version(String.valueOf(number))
+                  .build());
+    }
+    return number;
+  }
+
+  private void launch(LaunchTemplateSpecification version) {
+    MixedInstancesPolicy mixed = group.mixedInstancesPolicy();
+    scaling.updateAutoScalingGroup(r -> {
+      r.autoScalingGroupName(group.autoScalingGroupName());
+      if (mixed == null) {
+        r.launchTemplate(version);
+      } else {
+        r.mixedInstancesPolicy(
+            mixed.toBuilder()
+                .launchTemplate(
+                    mixed.launchTemplate().toBuilder().launchTemplateSpecification(version).build())
+                .build());
+      }
+    });
+  }
+}

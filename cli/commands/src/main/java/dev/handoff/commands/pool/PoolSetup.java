@@ -1,0 +1,253 @@
+package dev.handoff.commands.pool;
+
+import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
+import dev.handoff.aws.dynamodb.Tables;
+import dev.handoff.aws.ec2.Ec2Pools;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.Pools.Hook;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.PoolSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
+import software.amazon.awssdk.services.autoscaling.model.AutoScalingGroup;
+import software.amazon.awssdk.services.autoscaling.model.LifecycleHook;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.ArchitectureValues;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.Tag;
+
+/**
+ * Changes what Terraform cannot, because it does not manage the Auto Scaling group: the members,
+ * the launch template and the hooks. Every change can be repeated, and none replaces or restarts an
+ * instance. An {@link IOException} has a message for the user.
+ *
+ * @param scaling makes a client, which is closed after use; so does {@code store}
+ */
+public record PoolSetup(
+    Ec2Client ec2, Supplier<AutoScalingClient> scaling, Supplier<DynamoDbClient> store) {
+
+  /**
+   * A running instance of a pool.
+   *
+   * @param address its primary private IP
+   * @param machine its architecture, as {@code uname -m} prints it
+   */
+  public record Member(NodeSpec node, String address, String machine) {}
+
+  private interface Calls<T> {
+    T run() throws IOException;
+  }
+
+  /** Returns today's members, the oldest first. */
+  public List<Member> members(PoolSpec pool) throws IOException {
+    List<Filter> running =
+        List.of(
+            filter("tag:" + Ec2Pools.GROUP_TAG, pool.autoScalingGroup()),
+            filter("instance-state-name", "running"));
+    return calling(() ->
+        ec2.describeInstancesPaginator(r -> r.filters(running)).reservations().stream()
+            .flatMap(reservation -> reservation.instances().stream())
+            .sorted(Comparator.comparing(Instance::launchTime))
+            .flatMap(instance -> member(pool, instance).stream())
+            .toList());
+  }
+
+  private static Optional<Member> member(PoolSpec pool, Instance instance) {
+    return instance.networkInterfaces().stream()
+        .filter(Ec2Pools::isPrimary)
+        .findFirst()
+        .map(eni ->
+            new Member(
+                pool.member(
+                    instance.instanceId(),
+                    eni.networkInterfaceId(),
+                    instance.placement().availabilityZone()),
+                instance.privateIpAddress(),
+                instance.architecture() == ArchitectureValues.ARM64 ? "aarch64" : "x86_64"));
+  }
+
+  /** Gives a running member the tags and the security group that later ones are launched with. */
+  public void join(NodeSpec member, MemberNeeds needs) throws IOException {
+    setLink(member, needs, true);
+    calling(() ->
+        ec2.createTags(
+            r -> r.resources(member.name(), member.networkInterface()).tags(tag(needs))));
+  }
+
+  /** Takes the tags and the security group off a member, however it got them. */
+  public void leave(NodeSpec member, MemberNeeds needs) throws IOException {
+    setLink(member, needs, false);
+    calling(() ->
+        ec2.deleteTags(
+            r -> r.resources(member.name(), member.networkInterface()).tags(tag(needs))));
+  }
+
+  private void setLink(NodeSpec member, MemberNeeds needs, boolean wanted) throws IOException {
+    String link = needs.securityGroup();
+    String eni = member.networkInterface();
+    List<String> groups =
+        new ArrayList<>(
+            calling(() ->
+                ec2
+                    .describeNetworkInterfaces(r -> r.networkInterfaceIds(eni))
+                    .networkInterfaces()
+                    .stream()
+                    .flatMap(found -> found.groups().stream())
+                    .map(GroupIdentifier::groupId)
+                    .toList()));
+    if (link != null
+        && (wanted ? !groups.contains(link) && groups.add(link) : groups.remove(link))) {
+      calling(
+          () -> ec2.modifyNetworkInterfaceAttribute(r -> r.networkInterfaceId(eni).groups(groups)));
+    }
+  }
+
+  /** Whether the controller follows this pool, and so completes its hooks. */
+  public boolean isFollowed(String cluster, PoolSpec pool, MemberNeeds needs) throws IOException {
+    try (DynamoDbClient client = store.get()) {
+      return switch (new DynamoDbClusterStore(client, new Tables(needs.installation()))
+          .read(cluster)) {
+        case Reading.Found found ->
+            found.record().deletion() == null && found.record().spec().pools().contains(pool);
+        case Reading.Absent _ -> false;
+        case Reading.Unreadable unreadable ->
+            throw new IOException("cannot read cluster " + cluster + ": " + unreadable.detail());
+      };
+    }
+  }
+
+  /**
+   * Lets the group launch instances that become nodes, and then adds the hooks.
+   *
+   * @param report gets a line about each part
+   * @throws InvalidInputException if the user has to change the launch template first
+   */
+  public void prepareLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
+      throws InvalidInputException, IOException {
+    try (AutoScalingClient client = scaling.get()) {
+      AutoScalingGroup group = group(client, pool);
+      LaunchTemplate template =
+          calling(() -> LaunchTemplate.of(ec2, client, group))
+              .orElseThrow(() ->
+                  new InvalidInputException(
+                      pool.autoScalingGroup()
+                          + " has a launch configuration. Give it a launch template first; EC2's console can copy one to the other."));
+      String defaultGroup = calling(() -> defaultGroup(group));
+      Calls<TemplateData> prepared = () -> template.content().with(needs, defaultGroup);
+      report.accept(change(template, prepared, true, "installs the beacon"));
+      if (template.content().userData().own().content().contains("associate-address")) {
+        report.accept(
+            "warning: your user data runs 'associate-address'. If that is for the shared address, remove it, or each new member takes the address before it can serve.");
+      }
+      for (Hook hook : Hook.values()) {
+        calling(() -> client.putLifecycleHook(Ec2Pools.definition(pool, hook)));
+      }
+      report.accept("the hooks handoff-launch and handoff-terminate are in place");
+    }
+  }
+
+  /** Undoes {@link #prepareLaunches}, so that the group needs nothing of the installation. */
+  public void restoreLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
+      throws InvalidInputException, IOException {
+    try (AutoScalingClient client = scaling.get()) {
+      String name = pool.autoScalingGroup();
+      AutoScalingGroup group = group(client, pool);
+      List<String> hooks =
+          calling(() -> client.describeLifecycleHooks(r -> r.autoScalingGroupName(name)))
+              .lifecycleHooks()
+              .stream()
+              .map(LifecycleHook::lifecycleHookName)
+              .toList();
+      for (Hook hook : Hook.values()) {
+        if (hooks.contains(Ec2Pools.nameOf(hook))) {
+          calling(() ->
+              client.deleteLifecycleHook(
+                  r -> r.autoScalingGroupName(name).lifecycleHookName(Ec2Pools.nameOf(hook))));
+        }
+      }
+      LaunchTemplate template = calling(() -> LaunchTemplate.of(ec2, client, group)).orElse(null);
+      if (template != null) {
+        Calls<TemplateData> restored = () -> template.content().without(needs);
+        report.accept(change(template, restored, false, "needs nothing of Handoff"));
+      }
+    }
+  }
+
+  private static String change(
+      LaunchTemplate template, Calls<TemplateData> edit, boolean onlyAdds, String effect)
+      throws InvalidInputException, IOException {
+    TemplateData next;
+    try {
+      next = edit.run();
+    } catch (IOException e) {
+      throw refusal(template, String.valueOf(e.getMessage()));
+    }
+    long version = template.current().versionNumber();
+    if (!next.equals(template.content())) {
+      Optional<String> objection = calling(template::objection);
+      if (objection.isPresent()) {
+        throw refusal(template, objection.get());
+      }
+      String description =
+          "Version %d, changed by 'handoff enroll': it %s.".formatted(version, effect);
+      version = calling(() -> template.publish(next, description, onlyAdds));
+    }
+    return "new members get version %d of the launch template %s, which %s"
+        .formatted(version, template.name(), effect);
+  }
+
+  private static InvalidInputException refusal(LaunchTemplate template, String why) {
+    return new InvalidInputException(
+        "cannot change the launch template %s: %s".formatted(template.name(), why));
+  }
+
+  private static AutoScalingGroup group(AutoScalingClient client, PoolSpec pool)
+      throws IOException {
+    String name = pool.autoScalingGroup();
+    return calling(() -> client.describeAutoScalingGroups(r -> r.autoScalingGroupNames(name)))
+        .autoScalingGroups()
+        .stream()
+        .findFirst()
+        .orElseThrow(() ->
+            new IOException(
+                "there is no such Auto Scaling group. Check the account, the region and cluster.yaml."));
+  }
+
+  private String defaultGroup(AutoScalingGroup group) {
+    String subnet = group.vpcZoneIdentifier().split(",", -1)[0];
+    String vpc = ec2.describeSubnets(r -> r.subnetIds(subnet)).subnets().getFirst().vpcId();
+    return ec2.describeSecurityGroups(
+            r -> r.filters(filter("vpc-id", vpc), filter("group-name", "default")))
+        .securityGroups()
+        .getFirst()
+        .groupId();
+  }
+
+  private static Tag tag(MemberNeeds needs) {
+    return Tag.builder().key("handoff").value(needs.installation()).build();
+  }
+
+  private static Filter filter(String name, String value) {
+    return Filter.builder().name(name).values(value).build();
+  }
+
+  private static <T> T calling(Calls<T> calls) throws IOException {
+    try {
+      return calls.run();
+    } catch (SdkException | UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}

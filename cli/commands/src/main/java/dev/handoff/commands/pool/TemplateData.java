@@ -1,0 +1,195 @@
+package dev.handoff.commands.pool;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.SdkField;
+import software.amazon.awssdk.core.SdkPojo;
+import software.amazon.awssdk.core.traits.ListTrait;
+import software.amazon.awssdk.core.util.SdkAutoConstructList;
+import software.amazon.awssdk.services.ec2.model.LaunchTemplateInstanceNetworkInterfaceSpecificationRequest;
+import software.amazon.awssdk.services.ec2.model.LaunchTemplateTagSpecificationRequest;
+import software.amazon.awssdk.services.ec2.model.RequestLaunchTemplateData;
+import software.amazon.awssdk.services.ec2.model.ResourceType;
+import software.amazon.awssdk.services.ec2.model.ResponseLaunchTemplateData;
+import software.amazon.awssdk.services.ec2.model.Tag;
+import software.amazon.awssdk.utils.builder.Buildable;
+
+/**
+ * The content of one version of a launch template, to which a member's needs are added, or from
+ * which they are removed. An {@link IOException} says what the user has to change first.
+ */
+record TemplateData(RequestLaunchTemplateData data) {
+
+  /** EC2 describes a version with other types than it takes, but with the same member names. */
+  static TemplateData of(ResponseLaunchTemplateData described) {
+    return new TemplateData(
+        (RequestLaunchTemplateData) copy(described, RequestLaunchTemplateData.builder()));
+  }
+
+  private static Object copy(SdkPojo from, SdkPojo builder) {
+    for (SdkField<?> target : builder.sdkFields()) {
+      for (SdkField<?> source : from.sdkFields()) {
+        Object value = source.getValueOrDefault(from);
+        if (source.memberName().equals(target.memberName())
+            && value != null
+            && !(value instanceof SdkAutoConstructList)) {
+          target.set(builder, convert(value, target));
+        }
+      }
+    }
+    return ((Buildable) builder).build();
+  }
+
+  private static Object convert(Object value, SdkField<?> target) {
+    return switch (value) {
+      case SdkPojo nested -> copy(nested, target.constructor().get());
+      case List<?> list ->
+          list.stream()
+              .map(item -> convert(item, target.getTrait(ListTrait.class).memberFieldInfo()))
+              .toList();
+      default -> value;
+    };
+  }
+
+  UserData userData() throws IOException {
+    return UserData.decode(data.userData());
+  }
+
+  /**
+   * Returns the content with all that a member needs. What it has already stays as it is.
+   *
+   * @param defaultGroup the default security group of the VPC. EC2 gives it to an instance only as
+   *     long as the template names no other
+   */
+  TemplateData with(MemberNeeds needs, String defaultGroup) throws IOException {
+    var next = data.toBuilder();
+    UserData userData = userData().with(needs.userData());
+    if (!userData.equals(userData())) {
+      if (userData.own().setsUpANode()) {
+        throw new IOException(
+            "its user data has an older script for the beacon. Replace that with the 'user_data' of: terraform output -json launch_template");
+      }
+      next.userData(userData.encode());
+    }
+    String profile = profile();
+    if (profile == null) {
+      next.iamInstanceProfile(p -> p.name(needs.profiles().getFirst()));
+    } else if (!needs.profiles().contains(profile)) {
+      throw new IOException(
+          "its instance profile %s does not have a node's permissions yet. Run 'terraform apply' first."
+              .formatted(profile));
+    }
+    if (!interfaceTags().contains(tag(needs))) {
+      next.tagSpecifications(withInterfaceTag(tag(needs)));
+    }
+    String link = needs.securityGroup();
+    if (link != null) {
+      if (!data.securityGroups().isEmpty()) {
+        throw new IOException(
+            "it has its security groups by name. Give them by ID, so that the group of the peer link can be added.");
+      }
+      changeGroups(
+          next,
+          groups ->
+              Stream.concat(
+                      (groups.isEmpty() ? List.of(defaultGroup) : groups).stream(), Stream.of(link))
+                  .distinct()
+                  .toList());
+    }
+    return new TemplateData(next.build());
+  }
+
+  /** Returns the content without anything that belongs to the installation. */
+  TemplateData without(MemberNeeds needs) throws IOException {
+    var next = data.toBuilder();
+    UserData own = userData().own();
+    if (own.setsUpANode()) {
+      throw new IOException(
+          "its user data has the beacon's script, which this command did not add. Take out what you added for Handoff, and run this again.");
+    }
+    if (!own.equals(userData())) {
+      next.userData(own.encode());
+    }
+    if (needs.profiles().getFirst().equals(profile())) {
+      next.iamInstanceProfile(RequestLaunchTemplateData.builder().build().iamInstanceProfile());
+    }
+    if (interfaceTags().contains(tag(needs))) {
+      next.tagSpecifications(
+          tagSpecifications(interfaceTags().stream().filter(t -> !t.equals(tag(needs))).toList()));
+    }
+    changeGroups(
+        next, groups -> groups.stream().filter(id -> !id.equals(needs.securityGroup())).toList());
+    return new TemplateData(next.build());
+  }
+
+  private @Nullable String profile() {
+    var profile = data.iamInstanceProfile();
+    return profile == null
+        ? null
+        : Stream.of(profile.name(), profile.arn())
+            .filter(text -> text != null && !text.isEmpty())
+            .map(text -> text.substring(text.lastIndexOf('/') + 1))
+            .findFirst()
+            .orElse(null);
+  }
+
+  private static Tag tag(MemberNeeds needs) {
+    return Tag.builder().key("handoff").value(needs.installation()).build();
+  }
+
+  private List<Tag> interfaceTags() {
+    return data.tagSpecifications().stream()
+        .filter(tags -> tags.resourceType() == ResourceType.NETWORK_INTERFACE)
+        .flatMap(tags -> tags.tags().stream())
+        .toList();
+  }
+
+  private List<LaunchTemplateTagSpecificationRequest> withInterfaceTag(Tag tag) {
+    return tagSpecifications(
+        Stream.concat(
+                interfaceTags().stream().filter(other -> !other.key().equals(tag.key())),
+                Stream.of(tag))
+            .toList());
+  }
+
+  private List<LaunchTemplateTagSpecificationRequest> tagSpecifications(List<Tag> ofInterfaces) {
+    var all = new ArrayList<>(data.tagSpecifications());
+    all.removeIf(tags -> tags.resourceType() == ResourceType.NETWORK_INTERFACE);
+    if (!ofInterfaces.isEmpty()) {
+      all.add(
+          LaunchTemplateTagSpecificationRequest.builder()
+              .resourceType(ResourceType.NETWORK_INTERFACE)
+              .tags(ofInterfaces)
+              .build());
+    }
+    return all.isEmpty() ? RequestLaunchTemplateData.builder().build().tagSpecifications() : all;
+  }
+
+  /** EC2 refuses security groups for the instance if the template describes its interfaces. */
+  private void changeGroups(
+      RequestLaunchTemplateData.Builder next, UnaryOperator<List<String>> change) {
+    if (data.networkInterfaces().isEmpty()) {
+      List<String> groups = change.apply(data.securityGroupIds());
+      if (!groups.equals(data.securityGroupIds())) {
+        next.securityGroupIds(groups);
+      }
+      return;
+    }
+    next.networkInterfaces(
+        data.networkInterfaces().stream()
+            .map(eni ->
+                isPrimary(eni) && !change.apply(eni.groups()).equals(eni.groups())
+                    ? eni.toBuilder().groups(change.apply(eni.groups())).build()
+                    : eni)
+            .toList());
+  }
+
+  private static boolean isPrimary(LaunchTemplateInstanceNetworkInterfaceSpecificationRequest eni) {
+    return Objects.requireNonNullElse(eni.deviceIndex(), 0) == 0;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.handoff.commands.pool;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user data of a launch template. The beacon's script is added as a second part of a MIME
+ * archive, as cloud-init's page "User data formats" describes. So the user's own part may have any
+ * format, and can be taken out again byte for byte.
+ *
+ * @param content uncompressed, with one character for each byte
+ */
+record UserData(String content) {
+
+  /** EC2's limit, before the encoding. */
+  private static final int MAX_BYTES = 16 * 1024;
+
+  private static final String BOUNDARY = "handoff-user-data";
+  private static final String NEXT = "\n--" + BOUNDARY + "\n";
+  private static final String HEAD =
+      "Content-Type: multipart/mixed; boundary=\"" + BOUNDARY + "\"\nMIME-Version: 1.0\n";
+
+  /** cloud-init takes the format of a plain part from its first line. */
+  private static final String PLAIN = "Content-Type: text/plain\n\n";
+
+  private static final String ENCODED =
+      "Content-Type: text/plain\nContent-Transfer-Encoding: base64\n\n";
+
+  /** Scripts run in the order of their names. The services must be set up before the beacon. */
+  private static final String SCRIPT =
+      "Content-Type: text/x-shellscript\nContent-Disposition: attachment; filename=\"zz-handoff\"\n\n";
+
+  private static final Pattern ARCHIVE =
+      Pattern.compile(
+          "(?s)%s(?:%s(.*))?%s.*"
+              .formatted(Pattern.quote(HEAD), Pattern.quote(NEXT), Pattern.quote(NEXT + SCRIPT)));
+
+  /** Reads user data as EC2 returns it: in base64, and perhaps compressed. Null: there is none. */
+  static UserData decode(@Nullable String base64) throws IOException {
+    byte[] bytes = base64 == null ? new byte[0] : Base64.getMimeDecoder().decode(base64);
+    if (bytes.length > 1 && bytes[0] == 0x1f && bytes[1] == (byte) 0x8b) {
+      try (var in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+        bytes = in.readAllBytes();
+      }
+    }
+    return new UserData(new String(bytes, ISO_8859_1));
+  }
+
+  /**
+   * Returns it as EC2 takes it; null if it is empty. It is compressed only if it must be.
+   *
+   * @throws IOException if it is too long even then
+   */
+  @Nullable String encode() throws IOException {
+    byte[] bytes = content.getBytes(ISO_8859_1);
+    if (bytes.length > MAX_BYTES) {
+      var compressed = new ByteArrayOutputStream();
+      try (var out = new GZIPOutputStream(compressed)) {
+        out.write(bytes);
+      }
+      bytes = compressed.toByteArray();
+    }
+    if (bytes.length > MAX_BYTES) {
+      throw new IOException(
+          "with the beacon's script, its user data has %d bytes even when compressed, and EC2 allows %d. Move some of yours into the image."
+              .formatted(bytes.length, MAX_BYTES));
+    }
+    return bytes.length == 0 ? null : Base64.getEncoder().encodeToString(bytes);
+  }
+
+  /** Returns user data that runs this script last, in place of one that was added before. */
+  UserData with(String script) throws IOException {
+    String added = new String(script.getBytes(StandardCharsets.UTF_8), ISO_8859_1);
+    UserData own = own();
+    if (own.content.contains(added.strip())) {
+      return own;
+    }
+    String first = own.content.isEmpty() ? "" : NEXT + own.asPart();
+    return new UserData(HEAD + first + NEXT + SCRIPT + added + "\n--" + BOUNDARY + "--\n");
+  }
+
+  /**
+   * Returns the user's own part.
+   *
+   * @throws IOException if the archive was edited, so that it cannot be taken apart
+   */
+  UserData own() throws IOException {
+    if (!content.contains(BOUNDARY)) {
+      return this;
+    }
+    Matcher archive = ARCHIVE.matcher(content);
+    String part = archive.matches() ? archive.group(1) : content;
+    boolean endsWithTheScript = content.indexOf(NEXT, content.indexOf(SCRIPT)) < 0;
+    if (part == null && endsWithTheScript) {
+      return new UserData("");
+    }
+    if (part == null || !endsWithTheScript || part.contains(BOUNDARY)) {
+      throw new IOException(
+          "its user data was edited around the lines '--%s'. Put your own user data back, without those lines and the part 'zz-handoff'."
+              .formatted(BOUNDARY));
+    }
+    return part.startsWith(ENCODED)
+        ? decode(part.substring(ENCODED.length()))
+        : new UserData(part.startsWith(PLAIN) ? part.substring(PLAIN.length()) : part);
+  }
+
+  /** Whether this is, or has, a script of the Terraform module {@code aws-node}. */
+  boolean setsUpANode() {
+    return content.contains("# Sets up a Handoff node");
+  }
+
+  private String asPart() {
+    String headers = content.split("\r?\n\r?\n", 2)[0];
+    if (headers.matches("(?is)[\\w-]+:.*") && headers.matches("(?is).*mime-version:.*")) {
+      return content; // An archive brings its own headers.
+    }
+    // cloud-init reads an archive as text, and would damage other bytes than ASCII.
+    return content.chars().allMatch(c -> c < 128)
+        ? PLAIN + content
+        : ENCODED
+            + Base64.getMimeEncoder(76, new byte[] {'\n'})
+                .encodeToString(content.getBytes(ISO_8859_1));
+  }
+}

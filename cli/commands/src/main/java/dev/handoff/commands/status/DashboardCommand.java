@@ -1,0 +1,75 @@
+package dev.handoff.commands.status;
+
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.dashboard.DashboardServer;
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows a cluster in the browser. */
+@Command(
+    name = "dashboard",
+    description = {
+      "Show a cluster live in your browser.",
+      "The page shows where each group runs and why, the heartbeats, and the last day."
+          + " With several clusters, it begins with their list."
+          + " It is read-only and uses your credentials. Only this machine can reach it. Press"
+          + " Ctrl-C to stop it."
+    },
+    footer = "handoff dashboard --deployment deployment.json")
+public final class DashboardCommand extends BaseCommand {
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      defaultValue = "8421",
+      description = "The port on 127.0.0.1, or 0 for any free port. Default: ${DEFAULT-VALUE}.")
+  private int port;
+
+  @Mixin private final TargetOptions connection;
+
+  public DashboardCommand(TargetOptions connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public Integer call() throws NoControllerException, InvalidInputException {
+    try (DashboardServer page = open(connection.openAll(), port)) {
+      out().println(page.address());
+      out().flush();
+      new CountDownLatch(1).await(); // Blocks until the process is stopped.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // An in-process caller stops it by interrupting.
+    }
+    return ExitCode.DONE;
+  }
+
+  /**
+   * Starts the dashboard.
+   *
+   * @param client closed with the dashboard, or if the start fails
+   */
+  static DashboardServer open(ClusterClient client, int port)
+      throws NoControllerException, InvalidInputException {
+    if (port < 0 || port > 65_535) {
+      client.close();
+      throw new InvalidInputException("a port is a number from 0 to 65535, not " + port);
+    }
+    try {
+      return DashboardServer.open(client, port, new SystemTime());
+    } catch (IOException e) {
+      client.close();
+      throw new NoControllerException(
+          "cannot listen on port %d of 127.0.0.1 (%s); use 0 for any free port"
+              .formatted(port, e.getMessage()));
+    }
+  }
+}

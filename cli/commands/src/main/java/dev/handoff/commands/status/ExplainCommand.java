@@ -1,0 +1,66 @@
+package dev.handoff.commands.status;
+
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.TerminalOptions;
+import dev.handoff.ui.text.JsonLine;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.ui.status.ExplanationText;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Explains a group's placement. */
+@Command(
+    name = "explain",
+    description = {
+      "Explain why a group runs where it does.",
+      "The command also shows why the other nodes were not chosen, and what would move"
+          + " the group."
+    },
+    footer = "handoff explain web")
+public final class ExplainCommand extends BaseCommand {
+
+  @Parameters(paramLabel = "GROUP", description = "A group, or one of its resources.")
+  private String group = "";
+
+  @Option(names = "--scores", description = "Also print the score of each node, with its terms.")
+  private boolean scores;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Mixin private final TargetOptions connection;
+
+  @Mixin private final TerminalOptions terminal;
+
+  public ExplainCommand(TargetOptions connection, TerminalOptions terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call()
+      throws NoControllerException, ClusterClientException, InvalidInputException {
+    Answer answer;
+    try (ClusterClient controller = connection.open()) {
+      answer = controller.explain(group);
+    }
+    if (json) {
+      out().println(JsonLine.now("explanation").withMembersOf(answer));
+    } else {
+      ExplanationText.lines(answer, terminal.columns(), terminal.colors()).forEach(out()::println);
+      if (scores) {
+        ExplanationText.scores(answer, terminal.columns(), terminal.colors())
+            .forEach(out()::println);
+      }
+    }
+    return ExitCode.DONE;
+  }
+}

@@ -1,0 +1,168 @@
+package dev.handoff.commands.status;
+
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.TerminalOptions;
+import dev.handoff.ui.text.JsonLine;
+import dev.handoff.config.Suggestion;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.json.JsonBuilder;
+import dev.handoff.events.text.Durations;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.HistoryText;
+import dev.handoff.ui.status.JournalFilter;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows the journal. */
+@Command(
+    name = "history",
+    description = {
+      "Show what happened, when, and why.",
+      "Entries are marked '+' (recovered), '~' (moving), '!' (warning) or 'x'" + " (failure)."
+    },
+    footer = "handoff history --group web --since 12h")
+public final class HistoryCommand extends BaseCommand {
+
+  private static final int MAX_ENTRIES = 1_000;
+
+  @Mixin private final TargetOptions connection;
+
+  @Option(
+      names = {"-n", "--limit"},
+      paramLabel = "NUMBER",
+      defaultValue = "100",
+      description = "Show at most this many of the newest entries. Default: ${DEFAULT-VALUE}.")
+  private int limit;
+
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description = "Show only entries about this group or resource.")
+  private @Nullable String group;
+
+  @Option(names = "--node", paramLabel = "NODE", description = "Show only entries about this node.")
+  private @Nullable String node;
+
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      split = ",",
+      completionCandidates = Kinds.class,
+      description = "Show only entries of these kinds, such as owner-changed,node-silent.")
+  private List<String> kinds = List.of();
+
+  @Option(
+      names = "--since",
+      paramLabel = "WHEN",
+      description =
+          "Show only newer entries. Give an age such as 30m, 12h or 7d, or a time such as"
+              + " 2026-01-31T12:00:00Z.")
+  private @Nullable String since;
+
+  @Option(names = "--json", description = "Print one JSON object per line.")
+  private boolean json;
+
+  /** Shell completion candidates for {@code --kind}. */
+  static final class Kinds implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return JournalFilter.allKinds().iterator();
+    }
+  }
+
+  @Mixin private final TerminalOptions terminal;
+
+  public HistoryCommand(TargetOptions connection, TerminalOptions terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call()
+      throws NoControllerException, ClusterClientException, InvalidInputException {
+    Instant now = Instant.now();
+    List<JournalEntry> wanted;
+    try (ClusterClient controller = connection.open()) {
+      JournalFilter filter = filter(controller, now);
+      List<JournalEntry> found = controller.history(filter.isEmpty() ? limit : MAX_ENTRIES);
+      List<JournalEntry> admitted = found.stream().filter(filter::matches).toList();
+      wanted = admitted.subList(Math.max(0, admitted.size() - limit), admitted.size());
+      boolean cut = !filter.isEmpty() && found.size() >= MAX_ENTRIES && wanted.size() < limit;
+      if (cut && (filter.since() == null || found.getFirst().at().isAfter(filter.since()))) {
+        err().println("only the newest " + MAX_ENTRIES + " entries were searched");
+      }
+    }
+    if (json) {
+      wanted.forEach(entry -> out().println(line(entry)));
+    } else {
+      HistoryText.lines(wanted, now, terminal.columns(), terminal.colors()).forEach(out()::println);
+    }
+    return ExitCode.DONE;
+  }
+
+  private JournalFilter filter(ClusterClient controller, Instant now)
+      throws ClusterClientException, InvalidInputException {
+    if (limit < 1) {
+      throw new InvalidInputException("--limit " + limit + ": at least 1");
+    }
+    for (String kind : kinds) {
+      if (!JournalFilter.allKinds().contains(kind)) {
+        throw new InvalidInputException(
+            "unknown kind '%s': %s"
+                .formatted(kind, Suggestion.instead(kind, JournalFilter.allKinds())));
+      }
+    }
+    return new JournalFilter(
+        names(controller), node, Set.copyOf(kinds), since == null ? null : parseSince(since, now));
+  }
+
+  /** Returns the group and its members. A name removed from the spec still matches the journal. */
+  private Set<String> names(ClusterClient controller) throws ClusterClientException {
+    if (group == null) {
+      return Set.of();
+    }
+    Set<String> names = new HashSet<>(Set.of(group));
+    for (GroupView view : controller.status().groups()) {
+      if (view.name().equals(group)) {
+        names.addAll(view.members());
+      }
+    }
+    return names;
+  }
+
+  private static Instant parseSince(String text, Instant now) throws InvalidInputException {
+    Duration ago = Durations.parse(text);
+    if (ago != null) {
+      return now.minus(ago);
+    }
+    try {
+      return Instant.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new InvalidInputException(
+          "--since %s: %s; or a UTC timestamp such as 2026-01-31T12:00:00Z"
+              .formatted(text, Durations.ALLOWED));
+    }
+  }
+
+  private static JsonBuilder line(JournalEntry entry) {
+    return JsonLine.of(entry)
+        .with("number", entry.number())
+        .with("cluster", entry.cluster())
+        .withMembersOf(entry.details());
+  }
+}

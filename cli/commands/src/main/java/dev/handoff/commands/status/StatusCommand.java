@@ -1,0 +1,157 @@
+package dev.handoff.commands.status;
+
+import com.google.gson.JsonObject;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.TerminalOptions;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.JsonLine;
+import dev.handoff.ui.text.RelativeTime;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.ui.status.ClusterHealth;
+import dev.handoff.ui.status.ClusterListText;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.StatusText;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows what runs where. */
+@Command(
+    name = "status",
+    description = {
+      "Show the health of a cluster and where its addresses are.",
+      "The command also shows which nodes could take over, failure counts, moves and"
+          + " bans. If there are several clusters and none is chosen, it prints one line for each.",
+      "Lines are marked '+' (healthy), '~' (moving), '!' (warning) or 'x' (failure)."
+          + " The exit code is 1 while a group is not known to be served, unless the spec stops it."
+    },
+    footer = "handoff status --deployment deployment.json --watch")
+public final class StatusCommand extends BaseCommand {
+
+  private static final long REFRESH_MILLIS = 1_000;
+
+  @Mixin private final TargetOptions connection;
+
+  @Mixin private final TerminalOptions terminal;
+
+  @Option(names = "--watch", description = "Refresh every second until you press q or Ctrl-C.")
+  private boolean watch;
+
+  @Option(names = "--all", description = "Print one line per cluster, the worst first.")
+  private boolean all;
+
+  @Option(names = "--json", description = "Print one line of JSON per cluster.")
+  private boolean json;
+
+  public StatusCommand(TargetOptions connection, TerminalOptions terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call()
+      throws NoControllerException,
+          ClusterClientException,
+          InvalidInputException,
+          InterruptedException,
+          IOException {
+    try (ClusterClient controller = all ? connection.openAll() : connection.open()) {
+      if (watch && !json && AnsiColors.isTerminal()) {
+        watchInPlace(controller);
+        return ExitCode.DONE;
+      }
+      int columns = terminal.columns();
+      int code = print(controller, columns);
+      while (watch) {
+        Thread.sleep(REFRESH_MILLIS);
+        print(controller, columns);
+      }
+      return code;
+    }
+  }
+
+  private int print(ClusterClient controller, int columns) throws ClusterClientException {
+    boolean several = all || controller.isAboutSeveral();
+    List<ClusterView> views = several ? controller.overview() : List.of(controller.status());
+    if (json) {
+      views.forEach(view -> out().println(line(view)));
+    } else if (several) {
+      ClusterListText.lines(views, columns, terminal.colors()).forEach(out()::println);
+    } else {
+      StatusText.lines(views.getFirst(), columns, terminal.colors()).forEach(out()::println);
+    }
+    out().flush();
+    return exitCode(views);
+  }
+
+  /** Returns the exit code for what was printed: 1 unless all that should be served is served. */
+  public static int exitCode(List<ClusterView> views) {
+    boolean served =
+        views.stream()
+            .flatMap(view -> view.groups().stream())
+            .map(ClusterView.GroupView::service)
+            .allMatch(
+                service -> service.isServed() || service.outage() == ServiceStatus.Outage.INTENDED);
+    return served ? ExitCode.DONE : ExitCode.FAILED;
+  }
+
+  private List<String> lines(ClusterClient controller, int columns) throws ClusterClientException {
+    return all || controller.isAboutSeveral()
+        ? ClusterListText.lines(controller.overview(), columns, terminal.colors())
+        : StatusText.lines(controller.status(), columns, terminal.colors());
+  }
+
+  /** Refreshes the status, and keeps polling while the controller is unreachable. */
+  private void watchInPlace(ClusterClient controller) throws ClusterClientException, IOException {
+    List<String> last = lines(controller, terminal.columns());
+    try (WatchScreen screen = WatchScreen.open()) {
+      Instant reached = Instant.now();
+      List<String> shown = framed("", last);
+      do {
+        screen.show(shown);
+        try {
+          last = lines(controller, screen.columns());
+          reached = Instant.now();
+          shown = framed("", last);
+        } catch (ClusterClientException e) {
+          String since =
+              "UNREACHABLE since " + RelativeTime.moment(reached) + ": " + e.getMessage();
+          shown = framed(terminal.colors().red(since), last);
+        }
+      } while (screen.awaitNextFrame(REFRESH_MILLIS));
+    }
+  }
+
+  private List<String> framed(String notice, List<String> lines) {
+    List<String> frame = new ArrayList<>();
+    frame.add(
+        terminal
+            .colors()
+            .dim(RelativeTime.moment(Instant.now()) + ", every second; q or Ctrl-C quits"));
+    if (!notice.isEmpty()) {
+      frame.add(notice);
+    }
+    frame.addAll(lines);
+    return frame;
+  }
+
+  /** Returns the view as JSON, health first. See docs/reference/status.md. */
+  public static JsonObject line(ClusterView view) {
+    ClusterHealth health = ClusterHealth.of(view);
+    return JsonLine.of("status", view.at())
+        .with("level", health.level())
+        .with("troubles", health.troubles())
+        .withMembersOf(view)
+        .build();
+  }
+}

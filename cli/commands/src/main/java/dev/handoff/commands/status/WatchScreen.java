@@ -1,0 +1,89 @@
+package dev.handoff.commands.status;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.Terminal.Signal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.AttributedString;
+import org.jline.utils.Display;
+import org.jline.utils.InfoCmp.Capability;
+
+/**
+ * A screen that is redrawn in place. It writes only changes, and restores the terminal's content on
+ * close.
+ */
+public final class WatchScreen implements AutoCloseable {
+
+  private static final int EXPIRED = -2;
+
+  private final Terminal terminal;
+  private final Attributes before;
+  private final Display display;
+  private volatile boolean quit;
+
+  /** Takes over a terminal. */
+  public WatchScreen(Terminal terminal) {
+    this.terminal = terminal;
+    this.before = terminal.enterRawMode();
+    this.display = new Display(terminal, true);
+    terminal.handle(Signal.INT, signal -> quit = true);
+    terminal.puts(Capability.enter_ca_mode);
+    terminal.puts(Capability.cursor_invisible);
+    display.clear();
+  }
+
+  /** Takes over the terminal of this process. */
+  public static WatchScreen open() throws IOException {
+    return new WatchScreen(TerminalBuilder.builder().system(true).build());
+  }
+
+  /** Returns the usable width. An auto-wrapping terminal may lose the last column. */
+  public int columns() {
+    return Math.max(1, terminal.getSize().getColumns() - 1);
+  }
+
+  /** Replaces the displayed lines. Shows a count of those that do not fit. */
+  public void show(List<String> lines) {
+    int rows = Math.max(2, terminal.getSize().getRows());
+    List<String> fitting = new ArrayList<>(lines.subList(0, Math.min(rows, lines.size())));
+    if (lines.size() > rows) {
+      fitting.set(rows - 1, "... and " + (lines.size() - rows + 1) + " more lines");
+    }
+    display.resize(terminal.getSize());
+    display.update(
+        fitting.stream()
+            .map(AttributedString::fromAnsi)
+            .map(line -> line.columnSubSequence(0, columns()))
+            .toList(),
+        0);
+  }
+
+  /** Waits. Returns false if the user quits with {@code q} or Ctrl-C. */
+  public boolean awaitNextFrame(long millis) {
+    long end = System.nanoTime() + millis * 1_000_000;
+    while (!quit) {
+      long rest = (end - System.nanoTime()) / 1_000_000;
+      if (rest <= 0) {
+        return true;
+      }
+      try {
+        int key = terminal.reader().read(rest);
+        quit |= key != EXPIRED && (key == 'q' || key == 'Q' || key < 0);
+      } catch (IOException e) {
+        quit = true; // The terminal is gone.
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void close() throws IOException {
+    terminal.puts(Capability.cursor_visible);
+    terminal.puts(Capability.exit_ca_mode);
+    terminal.setAttributes(before);
+    terminal.close();
+  }
+}

@@ -1,0 +1,96 @@
+package dev.handoff.commands.validate;
+
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.Variables;
+import dev.handoff.ui.operator.Placeholders;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.scenario.ScenarioReader;
+import dev.handoff.lab.scenario.ScenarioResult;
+import dev.handoff.lab.scenario.SpecFile;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Checks a spec or a scenario without running anything. */
+@Command(
+    name = "validate",
+    description = {
+      "Check a cluster spec or a lab scenario for errors.",
+      "Each error comes with its line and column. The command needs no account. The"
+          + " exit code is 1 if the spec is valid but still has placeholders."
+    },
+    footer = "handoff validate cluster.yaml")
+public final class ValidateCommand extends BaseCommand {
+
+  @Parameters(paramLabel = "FILE", description = "The file to check.")
+  private Path file = Path.of("");
+
+  @Option(names = "--scenario", description = "Check the file as a lab scenario.")
+  private boolean isScenario;
+
+  @Option(
+      names = "--set",
+      paramLabel = "NAME=VALUE",
+      description = "Replace {{NAME}} in the input with VALUE. Can be repeated.")
+  private Map<String, String> variables = new HashMap<>();
+
+  @Override
+  public Integer call() {
+    Variables set = new Variables(variables);
+    return isScenario ? print(ScenarioReader.read(file, set)) : print(SpecFile.read(file, set));
+  }
+
+  private int print(ScenarioResult result) {
+    return switch (result) {
+      case ScenarioResult.Invalid invalid -> printErrors(invalid.toString());
+      case ScenarioResult.Valid valid -> {
+        valid.warnings().forEach(out()::println);
+        out()
+            .println(
+                file
+                    + ": a scenario of "
+                    + counted(valid.scenario().steps().size(), "step", "steps")
+                    + " for "
+                    + summary(valid.scenario().spec()));
+        yield ExitCode.DONE;
+      }
+    };
+  }
+
+  private int print(SpecResult result) {
+    return switch (result) {
+      case SpecResult.Invalid invalid -> printErrors(invalid.toString());
+      case SpecResult.Valid valid -> {
+        valid.warnings().forEach(out()::println);
+        out().println(file + ": " + summary(valid.spec()));
+        List<String> placeholders = Placeholders.in(file, valid.spec());
+        placeholders.forEach(err()::println);
+        yield placeholders.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+      }
+    };
+  }
+
+  private int printErrors(String problems) {
+    err().println(problems);
+    return ExitCode.BAD_INPUT;
+  }
+
+  private static String summary(ClusterSpec spec) {
+    return "cluster %s with %s, %s, %s"
+        .formatted(
+            spec.cluster(),
+            counted(spec.nodes().size(), "node", "nodes"),
+            counted(spec.groups().size(), "group", "groups"),
+            counted(spec.addresses().count(), "address", "addresses"));
+  }
+
+  private static String counted(long number, String one, String many) {
+    return number + " " + (number == 1 ? one : many);
+  }
+}

@@ -1,0 +1,5 @@
+/** {@code handoff validate}. */
+@NullMarked
+package dev.handoff.commands.validate;
+
+import org.jspecify.annotations.NullMarked;

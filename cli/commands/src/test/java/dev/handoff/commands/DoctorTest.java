@@ -1,0 +1,226 @@
+package dev.handoff.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.handoff.aws.local.FakeNode;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.commands.installation.AwsFront;
+import dev.handoff.controller.port.Samples;
+import dev.handoff.dispatch.DoctorReport;
+import dev.handoff.dispatch.Permission;
+import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.ClusterSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code handoff doctor} with only viewer and operator permissions. */
+@SuppressWarnings("NullAway.Init") // set before each test
+final class DoctorTest {
+
+  private static final ClusterSpec WEB = Samples.spec("web", 2);
+
+  @TempDir private Path home = Path.of("");
+  private TestInstallation world;
+  private FakeNode n1;
+  private FakeNode n2;
+
+  @BeforeEach
+  void start() {
+    world = new TestInstallation(home);
+    world.addCluster(WEB);
+    n1 = world.node(WEB, "n1");
+    n2 = world.node(WEB, "n2");
+    n1.beat(false);
+    n2.beat(false);
+  }
+
+  @AfterEach
+  void stop() {
+    world.close();
+  }
+
+  /** The function is invoked between the two beat readings. */
+  private void meanwhile(Runnable beats, Permission... permissions) {
+    DoctorReport selfTest = new DoctorReport("", Map.of("web", List.of(permissions)), Map.of());
+    world.front.function(call -> {
+      beats.run();
+      return call.returns(Json.write(selfTest));
+    });
+  }
+
+  private void bothBeat() {
+    n1.beat(false);
+    n2.beat(false);
+  }
+
+  private static Permission associate(Decision result) {
+    return new Permission(
+        "AssociateAddress",
+        "eipalloc-1 and eni-1 of n1",
+        result,
+        result == Decision.PERMITTED ? "" : "so says EC2");
+  }
+
+  @Test
+  void deniedReadIsNotAFailure() {
+    meanwhile(this::bothBeat, associate(Decision.PERMITTED));
+
+    assertEquals(ExitCode.DONE, world.handoff("doctor"), () -> world.out() + world.err());
+
+    prints("ok    credentials  you are " + AwsFront.CALLER);
+    prints("its stream is on");
+    prints("warn  function     you are not allowed to read it");
+    prints("EC2 permits the function all 1 calls");
+    prints("warn  network      web: cannot read the spec's resources from EC2");
+    prints("1 confirmed subscription");
+    prints("ok    beats        web: n1: last heartbeat");
+    prints("ok    beats        web: n2: last heartbeat");
+    prints("ok    schedule");
+    assertEquals("{\"doctor\": {}}", world.front.invoked().getFirst().event());
+  }
+
+  @Test
+  void failurePrintsFixAndExitsWith1() {
+    world.front.leaveSubscriptionPending();
+    meanwhile(() -> n1.beat(false), associate(Decision.REFUSED));
+
+    assertEquals(ExitCode.FAILED, world.handoff("doctor"), world::err);
+
+    prints("fail  permissions  web: AssociateAddress on eipalloc-1 and eni-1 of n1 is refused");
+    prints("fix: tag the resources to move with handoff = " + world.tables);
+    prints("fail  topic        nobody has confirmed");
+    prints("fail  beats        web: n2 sends no beats");
+    assertFalse(world.out().contains("fail  beats        web: n1"), world.out());
+  }
+
+  @Test
+  void checksFunctionAndStreamConfiguration() {
+    meanwhile(this::bothBeat, associate(Decision.PERMITTED));
+    world.front.describes(
+        "functions/" + world.tables + "/configuration?Qualifier=live",
+        "{\"State\": \"Active\", \"Timeout\": 3}");
+    world.front.describes(
+        "event-source-mappings?FunctionName=" + world.function().replace(":", "%3A"),
+        """
+        {"EventSourceMappings": [{"State": "Disabled", "UUID": "u-1",
+          "EventSourceArn": "arn:aws:dynamodb:x:1:table/%s-nodes/stream/now"}]}\
+        """
+            .formatted(world.tables));
+
+    assertEquals(ExitCode.FAILED, world.handoff("doctor"), world::err);
+
+    prints("warn  function     its timeout is 3 s");
+    prints("fail  stream       the event source is Disabled");
+  }
+
+  @Test
+  void untestedPermissionIsNotADenial() {
+    meanwhile(this::bothBeat, associate(Decision.UNCLEAR));
+
+    assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
+    prints(
+        "warn  permissions  web: AssociateAddress on eipalloc-1 and eni-1 of n1 could not be tried");
+  }
+
+  @Test
+  void aRefusedReleaseIsAWarningBecauseFailoversDoNotNeedIt() {
+    meanwhile(
+        this::bothBeat,
+        new Permission("DisassociateAddress", "eipalloc-1", Decision.RELEASE_REFUSED, "refused"));
+
+    assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
+    prints("warn  permissions  web: DisassociateAddress on eipalloc-1 is refused to the function;");
+  }
+
+  @Test
+  void callsWithoutADryRunAreReportedInOneLine() {
+    meanwhile(
+        this::bothBeat,
+        associate(Decision.PERMITTED),
+        new Permission("AssignPrivateIpAddresses", "10.0.0.9", Decision.NOT_TRIED, "no dry run"),
+        new Permission("UnassignPrivateIpAddresses", "10.0.0.9", Decision.NOT_TRIED, "no dry run"));
+
+    assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
+    prints("ok    permissions  web: EC2 permits the function all 1 calls that could be tried");
+    prints(
+        "warn  permissions  web: not known whether EC2 permits AssignPrivateIpAddresses,"
+            + " UnassignPrivateIpAddresses on 10.0.0.9: no dry run");
+  }
+
+  @Test
+  void aFunctionThatDoesNotAnswerFails() {
+    world.front.function(call -> {
+      bothBeat();
+      return call.answers(
+          200,
+          Map.of("X-Amz-Function-Error", "Unhandled"),
+          "{\"errorMessage\": \"out of memory\"}");
+    });
+
+    assertEquals(ExitCode.FAILED, world.handoff("doctor"), world::err);
+    prints("out of memory");
+    prints("/aws/lambda/" + world.tables);
+  }
+
+  @Test
+  void deniedInvokeIsNotAFailure() {
+    world.front.function(call -> {
+      bothBeat();
+      return call.answers(
+          403, Map.of("x-amzn-ErrorType", "AccessDeniedException"), "{\"Message\": \"no\"}");
+    });
+
+    assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
+    prints("warn  permissions  the function's permissions were not checked");
+  }
+
+  @Test
+  void printsChecksAndResultAsJsonLines() {
+    meanwhile(() -> n1.beat(false), associate(Decision.PERMITTED));
+
+    assertEquals(ExitCode.FAILED, world.handoff("doctor", "--json"), world::err);
+
+    List<JsonObject> lines =
+        world.out().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
+    assertEquals("result", lines.getLast().get("event").getAsString());
+    assertFalse(lines.getLast().get("ok").getAsBoolean());
+    JsonObject silent =
+        lines.stream()
+            .filter(line -> line.toString().contains("web: n2 sends no beats"))
+            .findFirst()
+            .orElseThrow();
+    assertEquals("check", silent.get("event").getAsString());
+    assertEquals("beats", silent.get("area").getAsString());
+    assertEquals("fail", silent.get("outcome").getAsString());
+    assertTrue(silent.has("fix"));
+  }
+
+  @Test
+  void checksOnlyTheNamedCluster() {
+    world.addCluster(Samples.spec("mail", 2));
+    meanwhile(this::bothBeat, associate(Decision.PERMITTED));
+
+    assertEquals(ExitCode.DONE, world.handoff("doctor", "--cluster", "web"), world::out);
+    assertFalse(world.out().contains("mail:"), world.out());
+  }
+
+  @Test
+  void requiresAnInstallation() {
+    assertEquals(ExitCode.BAD_INPUT, world.run("doctor"));
+    assertTrue(world.err().contains("--stack NAME"), world.err());
+  }
+
+  private void prints(String words) {
+    assertTrue(world.out().contains(words), () -> words + " is not in:\n" + world.out());
+  }
+}

@@ -1,0 +1,145 @@
+package dev.handoff.commands;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
+import dev.handoff.commands.browser.Browser;
+import dev.handoff.testing.HostNetwork;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.openqa.selenium.Keys;
+
+/** Builds the manual strictly, and reads it in Chromium. Pictures go to {@code target/manual}. */
+@Requires({Tool.MKDOCS, Tool.CHROMIUM, Tool.CHROMEDRIVER})
+@HostNetwork
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.SAME_THREAD)
+@SuppressWarnings("NullAway.Init") // set before the tests
+final class ManualInBrowserTest {
+
+  private static final Path OUTPUT = Path.of("target/manual").toAbsolutePath();
+  private static final int PHONE = 390;
+
+  private static final String CUT_OFF =
+      "[...document.querySelectorAll('.md-typeset__scrollwrap, .language-sh code')]"
+          + ".some(each => each.scrollWidth > each.clientWidth + 1)";
+
+  private HttpServer server;
+  private Browser browser;
+
+  @BeforeAll
+  void buildsWithoutAWarning() throws IOException, InterruptedException {
+    Path site = OUTPUT.resolve("site");
+    ProcessBuilder command =
+        new ProcessBuilder(Tool.MKDOCS.path().toString(), "build", "--site-dir", site.toString())
+            .directory(Path.of("../..").toFile())
+            .redirectErrorStream(true);
+    command.environment().put("PYTHONDONTWRITEBYTECODE", "1");
+    Process build = command.start();
+    String log = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, build.waitFor(), log);
+
+    server =
+        SimpleFileServer.createFileServer(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            site,
+            SimpleFileServer.OutputLevel.NONE);
+    server.start();
+    browser = new Browser();
+  }
+
+  @AfterAll
+  void close() {
+    if (browser != null) {
+      browser.close();
+    }
+    if (server != null) {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void searchLeadsFromAMailToItsEntry() throws IOException {
+    for (List<String> words :
+        List.of(
+            List.of("all-silent", "every node is unreachable"),
+            List.of("fence-refused", "could not be powered off"),
+            List.of("controller-silent", "controller-silent"),
+            List.of("keeps failing", "keeps failing, and no other node can take over"),
+            List.of(
+                "shop: 203.0.113.10 is served, but the cloud would deny a failover",
+                "the cloud would deny a failover"))) {
+      open("index.html", 1280);
+      browser.await(
+          "!document.querySelector('.md-search-result__meta').textContent.includes('Init')");
+      browser.click(".md-search__input");
+      browser.run("document.execCommand('insertText', false, '%s')".formatted(words.getFirst()));
+      browser.press(Keys.END); // The search begins when a key is released.
+
+      // The first result is the page, and the second is its best section.
+      browser.await(
+          "document.querySelectorAll('.md-search-result__link')[1]?.textContent.includes('%s')"
+              .formatted(words.getLast()));
+      assertTrue(browser.text(".md-search-result__link").contains("I was paged"));
+    }
+    browser.screenshot(OUTPUT.resolve("search.png"));
+  }
+
+  @Test
+  void pagesFitAPhoneAndLoadNothingFromElsewhere() throws IOException {
+    for (String page :
+        List.of("index", "get-started/init", "guides/paged", "guides/troubleshoot")) {
+      open(page + ".html", PHONE);
+
+      assertFalse(browser.holds("document.documentElement.scrollWidth > " + PHONE), page);
+      assertEquals(
+          List.of(),
+          browser.takeRequestedUrls().stream()
+              .filter(url -> url.getHost() != null && !url.getHost().equals("127.0.0.1"))
+              .toList());
+      assertFalse(browser.holds(CUT_OFF), page + " cuts off a table or a command");
+      browser.screenshot(OUTPUT.resolve(Path.of(page).getFileName() + ".png"));
+    }
+  }
+
+  @Test
+  void anEntryShowsItsWarningAndItsNumberedSteps() throws IOException {
+    open("guides/paged.html#fence-unconfirmed", PHONE);
+    browser.screenshot(OUTPUT.resolve("entry.png"));
+
+    assertTrue(browser.text(".admonition.warning").contains("only if you know"));
+    assertTrue(browser.holds("document.querySelector('article ol > li pre')"));
+  }
+
+  @Test
+  void aReaderSeesOneCloudUntilALinkNamesTheOther() throws IOException {
+    open("reference/permissions.html#aws", 1280);
+    browser.await("!document.querySelector('article').innerText.includes('dynamic group')");
+
+    open("reference/permissions.html#compartments-names-and-delays", 1280);
+
+    browser.await("document.querySelector('article').innerText.includes('dynamic group')");
+    browser.screenshot(OUTPUT.resolve("cloud.png"));
+  }
+
+  private void open(String page, int width) {
+    int port = server.getAddress().getPort();
+    browser.open(URI.create("http://127.0.0.1:" + port + "/" + page), width, 844);
+  }
+}

@@ -1,0 +1,71 @@
+package dev.handoff.commands.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.controller.operation.ApplyPreview;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullAndEmptySource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ApplyQuestionTest {
+  private static final ApplyPreview MOVE =
+      new ApplyPreview(
+          null, List.of("constraints changed"), List.of("web MOVES from a to b"), true);
+
+  private final StringWriter screen = new StringWriter();
+  private final PrintWriter out = new PrintWriter(screen);
+
+  @Test
+  void showsTheInterruptionAndGoesOnAfterYes() throws Exception {
+    ApplyQuestion.ask(MOVE, MOVE::describe, () -> "y", out);
+
+    assertEquals(
+        """
+        Changes
+          constraints changed
+        Effects
+          web MOVES from a to b
+        Clients will notice this. Apply it? [y/N]\
+        """
+            + " ",
+        screen.toString());
+  }
+
+  @ParameterizedTest
+  @NullAndEmptySource
+  @ValueSource(strings = {"n", "yesterday"})
+  void anyOtherAnswerCancels(@Nullable String answer) {
+    assertThrows(
+        InvalidInputException.class,
+        () -> ApplyQuestion.ask(MOVE, MOVE::describe, () -> answer, out));
+  }
+
+  @Test
+  void asksNothingIfNothingIsInterrupted() throws Exception {
+    ApplyQuestion.ask(
+        new ApplyPreview(null, List.of("beat changed"), List.of(), false),
+        () -> "",
+        () -> "n",
+        out);
+
+    assertEquals("", screen.toString());
+  }
+
+  @Test
+  void withoutATerminalAnInterruptionIsShownAndRefused() {
+    InvalidInputException refusal =
+        assertThrows(
+            InvalidInputException.class, () -> ApplyQuestion.ask(MOVE, MOVE::describe, null, out));
+
+    assertTrue(String.valueOf(refusal.getMessage()).endsWith("add --yes to apply it"));
+    assertEquals(MOVE.describe(), screen.toString().strip());
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands.apply;
+
+import org.jspecify.annotations.NullMarked;

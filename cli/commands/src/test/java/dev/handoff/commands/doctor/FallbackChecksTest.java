@@ -1,0 +1,59 @@
+package dev.handoff.commands.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.port.Samples;
+import dev.handoff.events.spec.Address;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.ec2.model.NatGateway;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
+
+final class FallbackChecksTest {
+  private static final List<RouteTable> VPC =
+      List.of(
+          RouteTable.builder()
+              .routeTableId("rtb-main")
+              .associations(RouteTableAssociation.builder().main(true).build())
+              .build(),
+          RouteTable.builder()
+              .routeTableId("rtb-public")
+              .associations(RouteTableAssociation.builder().subnetId("subnet-public").build())
+              .build(),
+          RouteTable.builder()
+              .routeTableId("rtb-private")
+              .associations(RouteTableAssociation.builder().subnetId("subnet-private").build())
+              .build());
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+rtb-private | available | subnet-public  | subnet-public  | is available
+rtb-main    | available |                | subnet-public  | is available
+rtb-private | deleted   | subnet-public  | subnet-public  | is deleted
+rtb-foreign | available | subnet-public  | subnet-public  | is in vpc-1, and not all tables
+rtb-private | available | subnet-private | subnet-public  | subnet-private uses rtb-private
+rtb-main    | available | subnet-other   | subnet-public  | subnet-other uses rtb-main
+rtb-private | available | subnet-public  | subnet-private | subnet-private uses rtb-private
+""")
+  void judgesTheGateway(
+      String moved,
+      String state,
+      @Nullable String subnetOfGateway,
+      String subnetOfNode,
+      String found) {
+    var route = new Address.Route("default", "0.0.0.0/0", List.of(moved), false, "nat-1");
+    NatGateway gateway =
+        NatGateway.builder().vpcId("vpc-1").state(state).subnetId(subnetOfGateway).build();
+
+    Check check =
+        FallbackChecks.judge(Samples.spec("web", 2), route, gateway, VPC, List.of(subnetOfNode));
+
+    assertTrue(check.found().contains(found), check::toString);
+  }
+}

@@ -1,0 +1,177 @@
+package dev.handoff.commands.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.commands.doctor.Check.Outcome;
+import dev.handoff.commands.installation.Deployment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexDescription;
+import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
+import software.amazon.awssdk.services.dynamodb.model.TableDescription;
+import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+import software.amazon.awssdk.services.lambda.model.EventSourceMappingConfiguration;
+import software.amazon.awssdk.services.lambda.model.GetFunctionConfigurationResponse;
+
+/** Tests the table, function, topic and clock checks with possible AWS responses. */
+final class InstallationChecksTest {
+
+  private static final Deployment PROD =
+      new Deployment(
+          "eu-central-1",
+          "123456789012",
+          "prod",
+          "arn:aws:lambda:eu-central-1:123456789012:function:prod:live",
+          "");
+
+  private static final TableDescription.Builder TABLE =
+      TableDescription.builder().tableName("prod-nodes").tableStatus(TableStatus.ACTIVE);
+
+  private static void prints(Outcome outcome, String text, Check check) {
+    assertEquals(outcome, check.outcome(), check::toString);
+    assertTrue((check.found() + " " + check.fix()).contains(text), check::toString);
+  }
+
+  private static GetFunctionConfigurationResponse function(
+      int timeout, String tables, String account) {
+    return GetFunctionConfigurationResponse.builder()
+        .state("Active")
+        .timeout(timeout)
+        .environment(e -> e.variables(Map.of("HANDOFF_TABLES", tables, "HANDOFF_ACCOUNT", account)))
+        .build();
+  }
+
+  private static List<EventSourceMappingConfiguration> source(String table, String state) {
+    String arn = "arn:aws:dynamodb:eu-central-1:123456789012:table/" + table + "/stream/1";
+    return List.of(
+        EventSourceMappingConfiguration.builder()
+            .uuid("u-1")
+            .state(state)
+            .eventSourceArn(arn)
+            .build());
+  }
+
+  @Test
+  void theNodesTableNeedsAStreamOfNewImages() {
+    prints(Outcome.FAIL, "has no stream", TableChecks.nodes(TABLE.copy().build()));
+    prints(
+        Outcome.FAIL,
+        "shows KEYS_ONLY",
+        TableChecks.nodes(
+            TABLE
+                .copy()
+                .streamSpecification(
+                    s -> s.streamEnabled(true).streamViewType(StreamViewType.KEYS_ONLY))
+                .build()));
+    prints(
+        Outcome.OK,
+        "stream is on",
+        TableChecks.nodes(
+            TABLE
+                .copy()
+                .streamSpecification(
+                    s -> s.streamEnabled(true).streamViewType(StreamViewType.NEW_IMAGE))
+                .build()));
+  }
+
+  @Test
+  void theClustersTableNeedsItsIndex() {
+    GlobalSecondaryIndexDescription index =
+        GlobalSecondaryIndexDescription.builder().indexName("clusters").build();
+
+    prints(Outcome.FAIL, "no index 'clusters'", TableChecks.clusters(TABLE.copy().build()));
+    prints(
+        Outcome.OK,
+        "exists",
+        TableChecks.clusters(TABLE.copy().globalSecondaryIndexes(List.of(index)).build()));
+  }
+
+  @Test
+  void tableBeingCreatedFails() {
+    TableDescription creating = TABLE.copy().tableStatus(TableStatus.CREATING).build();
+
+    prints(Outcome.FAIL, "is CREATING", TableChecks.nodes(creating));
+    prints(Outcome.FAIL, "is CREATING", TableChecks.clusters(creating));
+  }
+
+  @Test
+  void theFunctionWorksOnTheSameTables() {
+
+    prints(
+        Outcome.OK,
+        "is there",
+        FunctionChecks.configuration(PROD, function(150, "prod", "123456789012")));
+    prints(
+        Outcome.FAIL,
+        "on the tables of test, not of prod",
+        FunctionChecks.configuration(PROD, function(150, "test", "123456789012")));
+    prints(
+        Outcome.FAIL,
+        "nodes in account 999999999999",
+        FunctionChecks.configuration(PROD, function(150, "prod", "999999999999")));
+    prints(
+        Outcome.WARN,
+        "timeout is 3 s",
+        FunctionChecks.configuration(PROD, function(3, "prod", "123456789012")));
+  }
+
+  @Test
+  void reportsWhyFunctionIsInactive() {
+    prints(
+        Outcome.FAIL,
+        "it is Failed: no such key",
+        FunctionChecks.configuration(
+            PROD,
+            GetFunctionConfigurationResponse.builder()
+                .state("Failed")
+                .stateReason("no such key")
+                .build()));
+  }
+
+  @Test
+  void urgentBeatsNeedAnEventSource() {
+    prints(
+        Outcome.OK,
+        "reach the function",
+        FunctionChecks.sources(PROD, source("prod-nodes", "Enabled")));
+    prints(Outcome.FAIL, "trigger nothing", FunctionChecks.sources(PROD, List.of()));
+    prints(
+        Outcome.FAIL,
+        "trigger nothing",
+        FunctionChecks.sources(PROD, source("test-nodes", "Enabled")));
+    prints(
+        Outcome.FAIL,
+        "update-event-source-mapping --enabled --uuid u-1",
+        FunctionChecks.sources(PROD, source("prod-nodes", "Disabled")));
+  }
+
+  @Test
+  void topicNeedsConfirmedSubscription() {
+    prints(
+        Outcome.OK,
+        "2 confirmed",
+        TopicChecks.subscriptions(
+            "topic", Map.of("SubscriptionsConfirmed", "2", "SubscriptionsPending", "1")));
+    prints(
+        Outcome.FAIL,
+        "nobody has confirmed",
+        TopicChecks.subscriptions(
+            "topic", Map.of("SubscriptionsConfirmed", "0", "SubscriptionsPending", "1")));
+    prints(
+        Outcome.FAIL,
+        "no subscription",
+        TopicChecks.subscriptions(
+            "topic", Map.of("SubscriptionsConfirmed", "0", "SubscriptionsPending", "0")));
+  }
+
+  @Test
+  void thisMachinesClockIsComparedWithTheServers() {
+    prints(Outcome.OK, "agrees", ClockSkew.check("AWS", Duration.ofMillis(-900)));
+    prints(Outcome.WARN, "61 s ahead", ClockSkew.check("AWS", Duration.ofSeconds(61)));
+    prints(Outcome.WARN, "61 s behind", ClockSkew.check("AWS", Duration.ofSeconds(-61)));
+    prints(Outcome.WARN, "no date", ClockSkew.check("AWS", null));
+  }
+}

@@ -1,0 +1,141 @@
+package dev.handoff.commands.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.aws.ec2.Ec2Fixture;
+import dev.handoff.aws.ec2.Ec2Timeouts;
+import dev.handoff.aws.local.AwsServer;
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.commands.doctor.Check.Outcome;
+import dev.handoff.controller.port.Samples;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Tag;
+
+/** Runs the network checks against an AWS API server. */
+@SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
+@Requires(Tool.MOTO)
+final class NetworkTest {
+
+  private Ec2Fixture world;
+  private Ec2Client ec2;
+  private ClusterSpec spec;
+
+  @BeforeEach
+  void start() {
+    URI aws = AwsServer.require();
+    world = new Ec2Fixture(aws);
+    ec2 =
+        new AwsClients(Ec2Fixture.settings(aws), DynamoDbLocalServer.credentials("operator"))
+            .ec2(Duration.ofMinutes(1));
+    List<NodeSpec> nodes =
+        world.spec.nodes().stream()
+            .map(node -> new NodeSpec(node.name(), null, node.networkInterface(), Map.of()))
+            .toList();
+    spec = Samples.spec("web", nodes, List.of(world.eip(), world.route(), world.privateIp()));
+  }
+
+  @AfterEach
+  void stop() {
+    if (world != null) {
+      ec2.close();
+      world.close();
+    }
+  }
+
+  private List<Check> checks() {
+    return NetworkChecks.of(
+        spec, Network.read(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), spec), "prod");
+  }
+
+  private void tagAll() {
+    List<String> ids = new ArrayList<>(world.tables);
+    ids.add(world.allocation);
+    spec.nodes().forEach(node -> ids.add(String.valueOf(node.networkInterface())));
+    world.ec2.createTags(
+        r -> r.resources(ids).tags(Tag.builder().key("handoff").value("prod").build()));
+  }
+
+  private void check(NodeSpec node, boolean sourceAndDestination) {
+    world.ec2.modifyNetworkInterfaceAttribute(r ->
+        r.networkInterfaceId(node.networkInterface())
+            .sourceDestCheck(check -> check.value(sourceAndDestination)));
+  }
+
+  @Test
+  void passesWithTagsAndSourceDestCheckOff() {
+    tagAll();
+    spec.nodes().forEach(node -> check(node, false));
+
+    List<Check> checks = checks();
+
+    assertEquals(1, checks.size(), checks::toString);
+    assertEquals(Outcome.OK, checks.getFirst().outcome(), checks::toString);
+  }
+
+  @Test
+  void listsEachUntaggedResource() {
+    spec.nodes().forEach(node -> check(node, false));
+
+    List<Check> checks = checks();
+
+    assertEquals(5, checks.size(), checks::toString);
+    assertTrue(
+        checks.stream().allMatch(check -> check.found().contains("has no tag handoff")),
+        checks::toString);
+  }
+
+  @Test
+  void detectsEnabledSourceDestCheck() {
+    tagAll();
+    check(spec.nodes().get(0), false);
+    check(spec.nodes().get(1), true);
+
+    List<Check> checks = checks();
+
+    assertEquals(1, checks.size(), checks::toString);
+    assertTrue(checks.getFirst().found().contains("of n2 drops"), checks::toString);
+  }
+
+  @Test
+  void fencingRequiresExistingInstance() {
+    NodeSpec node = new NodeSpec("n1", "i-00000000000000001", null, Map.of());
+    spec = fenced(Samples.spec("web", List.of(node), List.of()));
+
+    List<Check> checks = checks();
+
+    assertEquals(1, checks.size(), checks::toString);
+    assertTrue(checks.getFirst().found().contains("EC2 shows no i-0"), checks::toString);
+  }
+
+  private static ClusterSpec fenced(ClusterSpec plain) {
+    return new ClusterSpec(
+        plain.cluster(),
+        plain.beat(),
+        plain.isolation(),
+        Fencing.STOP,
+        plain.limits(),
+        plain.symmetric(),
+        plain.nodes(),
+        plain.groups(),
+        plain.constraints(),
+        plain.probes(),
+        plain.topic());
+  }
+}

@@ -1,0 +1,166 @@
+package dev.handoff.commands.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonParser;
+import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.evaluation.Ports;
+import dev.handoff.controller.history.HandoverFinder;
+import dev.handoff.controller.record.DeniedCall;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.dispatch.Dispatcher;
+import dev.handoff.dispatch.EventLog;
+import dev.handoff.dispatch.Metrics;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.ui.status.JournalMessages;
+import dev.handoff.ui.status.StatusText;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.dashboard.SimulatedClient;
+import dev.handoff.ui.report.HandoverReport;
+import dev.handoff.ui.report.ReportPage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Status, the dashboard, doctor and the schedule say the same. The cloud and nodes are fakes. */
+final class OneVerdictTest {
+
+  private final List<DeniedCall> denied = new ArrayList<>();
+  private final List<String> log = Collections.synchronizedList(new ArrayList<>());
+
+  @ParameterizedTest
+  @CsvSource({
+    "first-start,           '',     true",
+    "first-start,           node-b, false",
+    "first-start,           node-a, true",
+    "failover,              '',     false",
+    "stopped-everywhere,    '',     false",
+    "standby-check-skipped, '',     true",
+    "standby-check-failed,  '',     false"
+  })
+  void allFourAgreeOnWhetherTheGroupCanFailOver(String scene, String untagged, boolean can)
+      throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after(scene);
+    if (!untagged.isEmpty()) {
+      untag(untagged);
+    }
+
+    schedule(cluster, 2);
+
+    SimulatedClient client = new SimulatedClient(cluster);
+    String status = String.join("\n", StatusText.lines(client.status()));
+    String page = client.headline();
+    Check doctor = doctor(client).getFirst();
+    assertEquals(
+        Map.of("status", can, "dashboard", can, "doctor", can, "schedule", can),
+        Map.of(
+            "status",
+            status.matches("(?s).*takeover +node-. can take over.*"),
+            "dashboard",
+            page.contains("one more may fail"),
+            "doctor",
+            doctor.outcome() == Check.Outcome.OK,
+            "schedule",
+            unprotected() == 0),
+        status + "\n" + page + "\n" + doctor);
+    assertEquals(can, !status.contains("cannot fail over") && !status.contains("DOWN"), status);
+  }
+
+  @Test
+  void aLostTagIsMailedOnceAndSoIsItsReturn() {
+    SimulatedCluster cluster = SimulatedCluster.after("first-start");
+    int before = cluster.subjects().size();
+    untag("node-a");
+    untag("node-b");
+
+    schedule(cluster, 10);
+    denied.clear();
+    schedule(cluster, 5);
+
+    assertEquals(
+        List.of(
+            "cluster-1/web: 203.0.113.10 is served, but the cloud would deny a failover (for 60 s)",
+            "cluster-1/web: 203.0.113.10 is served; warning cleared (the cloud would deny a failover of web)"),
+        cluster.subjects().stream().skip(before).toList());
+  }
+
+  @Test
+  void aServiceThatRunsEverywhereIsNeverCalledStopped() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("blocked-everywhere");
+    SimulatedClient client = new SimulatedClient(cluster);
+
+    List<String> all = new ArrayList<>(StatusText.lines(client.status()));
+    client.history(100).stream().map(JournalMessages::of).forEach(all::add);
+    all.addAll(client.explain("web").why());
+    all.addAll(cluster.subjects());
+
+    String text = String.join("\n", all);
+    assertTrue(text.contains("httpd blocked but left running"), text);
+    assertFalse(text.contains("stopped") || text.contains("not served"), text);
+  }
+
+  @Test
+  void aFailoverHasOneDurationFromTheFaultUntilItIsServed() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("node-silent-and-back");
+    SimulatedClient client = new SimulatedClient(cluster);
+    List<JournalEntry> journal = client.history(100);
+
+    String mails = String.join("\n", cluster.subjects());
+    String history = journal.stream().map(JournalMessages::of).toList().toString();
+    String page = HandoverFinder.of(journal).getLast().describe();
+    String report = ReportPage.html(HandoverReport.of(client, null, null));
+
+    assertTrue(mails.contains("node-a -> node-b in 6 s"), mails);
+    assertTrue(history.contains("6 s after the fault"), history);
+    assertTrue(page.contains("node-a → node-b in 6 s"), page);
+    assertTrue(report.contains("<h1>web: moved node-a → node-b in 6 s"), report);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"outside-check-blocked, true", "outside-check-passed, false", "first-start, false"})
+  void doctorWarnsOfAnOutsideCheckThatHasNeverPassed(String scene, boolean warns)
+      throws ClusterClientException {
+    List<Check> checks = doctor(new SimulatedClient(SimulatedCluster.after(scene)));
+
+    assertEquals(
+        warns
+            ? List.of("cluster-1: the outside-check of web has never passed on node-a")
+            : List.of(),
+        checks.stream().filter(c -> c.outcome() == Check.Outcome.WARN).map(Check::found).toList());
+  }
+
+  private void untag(String node) {
+    denied.add(new DeniedCall("eip", node, "AssociateAddress of 203.0.113.10 to " + node));
+  }
+
+  private void schedule(SimulatedCluster cluster, int minutes) {
+    Dispatcher function =
+        new Dispatcher(
+            cluster.ports(), _ -> List.of(), _ -> Optional.of(List.copyOf(denied)), Metrics.NONE);
+    for (int i = 0; i < minutes; i++) {
+      cluster.passAMinute();
+      function.schedule(new EventLog(log::add, "request"));
+    }
+  }
+
+  private int unprotected() {
+    String line = log.stream().filter(each -> each.contains("unprotected")).toList().getLast();
+    return JsonParser.parseString(line).getAsJsonObject().get("unprotected").getAsInt();
+  }
+
+  private static List<Check> doctor(SimulatedClient client) throws ClusterClientException {
+    Ports ports = client.cluster().ports();
+    var spec = client.record().spec();
+    var places = Serving.places(ports.addresses().locate(spec, spec.addresses().toList()));
+    var serving =
+        new Serving(client.record(), ports.channel().read(spec), places, ports.time().now());
+    return VerdictChecks.of(spec, serving);
+  }
+}

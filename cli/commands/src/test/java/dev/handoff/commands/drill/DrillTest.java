@@ -1,0 +1,323 @@
+package dev.handoff.commands.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.commands.drill.Drill.Exercise;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.memory.VirtualTime;
+import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.ui.status.BeatSnapshot;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.IneligibleNode;
+import dev.handoff.ui.status.ClusterView.NodeView;
+import dev.handoff.ui.status.GroupState;
+import dev.handoff.ui.status.NodeState;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.dashboard.SampleViews;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DrillTest {
+
+  private static final Duration WITHIN = Duration.ofMinutes(1);
+
+  private final VirtualTime time = new VirtualTime(SampleViews.NOON);
+  private final Cluster cluster = new Cluster();
+  private final Drill drill = new Drill(cluster, time);
+
+  @Test
+  void movesGroupToEligibleNode() throws Exception {
+    Exercise exercise = drill.check("web", null);
+    ClusterEvent.OwnerChanged changed = drill.move(exercise, WITHIN);
+
+    assertEquals("a", exercise.from());
+    assertEquals("b", changed.to());
+    assertTrue(
+        cluster.commands.getFirst()
+                instanceof OperatorCommand.Move(String group, String to, var lifetime, _)
+            && group.equals("web")
+            && "b".equals(to)
+            && lifetime != null);
+  }
+
+  @Test
+  void resourceNameSelectsItsGroup() throws Exception {
+    assertEquals("web", drill.check("httpd", "b").group());
+  }
+
+  @Test
+  void movingBackClearsManualMove() throws Exception {
+    Exercise exercise = drill.check("web", null);
+    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
+    ClusterEvent.OwnerChanged back = drill.moveBack(exercise, there, WITHIN);
+
+    assertEquals("a", back.to());
+    assertTrue(back.epoch() > there.epoch());
+    assertEquals(
+        new OperatorCommand.Clear("web", "a"),
+        cluster.commands.getLast(),
+        "bans from other nodes stay");
+  }
+
+  @Test
+  void restoresManualMoveWithRemainingLifetime() throws Exception {
+    cluster.constraints =
+        List.of(
+            new OperatorConstraint(
+                "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(20))));
+    Exercise exercise = drill.check("web", null);
+    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
+    time.pause(Duration.ofMinutes(5));
+    drill.moveBack(exercise, there, WITHIN);
+
+    assertEquals(
+        new OperatorCommand.Move("web", "a", Lifetime.of(Duration.ofMinutes(15)), true),
+        cluster.commands.getLast());
+  }
+
+  @Test
+  void restoresPermanentManualMove() throws Exception {
+    cluster.constraints = List.of(new OperatorConstraint("web", "a", Kind.PREFER, null));
+    Exercise exercise = drill.check("web", null);
+    drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
+
+    assertEquals(
+        new OperatorCommand.Move("web", "a", Lifetime.FOREVER, true), cluster.commands.getLast());
+  }
+
+  @Test
+  void doesNotRestoreExpiredManualMove() throws Exception {
+    cluster.constraints =
+        List.of(
+            new OperatorConstraint(
+                "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(1))));
+    Exercise exercise = drill.check("web", null);
+    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
+    time.pause(Duration.ofMinutes(1));
+    drill.moveBack(exercise, there, WITHIN);
+
+    assertEquals(new OperatorCommand.Clear("web", "a"), cluster.commands.getLast());
+  }
+
+  @Test
+  void refusesIfManuallyMovedToAnotherNode() {
+    cluster.constraints = List.of(new OperatorConstraint("web", "b", Kind.PREFER, null));
+
+    refused("it was manually moved to b ('handoff clear web b' undoes that)");
+  }
+
+  @Test
+  void refusesWhileANodeIsUnreachable() {
+    cluster.second = NodeState.SILENT;
+
+    refused("b is unreachable");
+  }
+
+  @Test
+  void refusesWithoutEligibleNode() {
+    cluster.reserve = List.of();
+    cluster.ineligible =
+        List.of(new IneligibleNode("b", "banned there", List.of("handoff clear web b")));
+
+    refused("no other node could take web (b: banned there)");
+  }
+
+  @Test
+  void refusesIfGroupIsNotServed() {
+    cluster.state = GroupState.MOVING;
+
+    refused("web is moving, not active");
+  }
+
+  @Test
+  void refusesCurrentOwnerAsTarget() {
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.check("web", "a"));
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("on a already"));
+    assertTrue(cluster.commands.isEmpty());
+  }
+
+  @Test
+  void reportsTimeout() throws Exception {
+    Exercise exercise = drill.check("web", null);
+    cluster.obeys = false;
+
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("within 60 s"));
+    assertTrue(failure.isRefused(), "a failed drill exits with 1");
+  }
+
+  @Test
+  void failsFastIfStartFails() throws Exception {
+    Exercise exercise = drill.check("web", null);
+    cluster.starts = false;
+
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
+
+    String output = String.valueOf(failure.getMessage());
+    assertTrue(output.startsWith("web did not start on b: httpd died"), output);
+    assertTrue(output.contains("'handoff cleanup web b' lets it try again"), output);
+    assertTrue(failure.isRefused(), "a failed drill exits with 1");
+    assertEquals(SampleViews.NOON, time.now(), "nothing was waited for");
+  }
+
+  @Test
+  void ignoresStartFailureOfEarlierMove() throws Exception {
+    cluster.emit(new ClusterEvent.StartFailed("web", "b", cluster.epoch, "httpd died"));
+    Exercise exercise = drill.check("web", null);
+    cluster.obeys = false;
+
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
+
+    assertTrue(String.valueOf(failure.getMessage()).contains("within 60 s"), failure::getMessage);
+  }
+
+  private void refused(String why) {
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.check("web", null));
+    assertTrue(String.valueOf(failure.getMessage()).contains(why), failure::getMessage);
+    assertTrue(cluster.commands.isEmpty(), "nothing was changed");
+  }
+
+  /** A cluster that executes commands immediately. */
+  private static final class Cluster implements ClusterClient {
+    final List<OperatorCommand> commands = new ArrayList<>();
+    final List<JournalEntry> journal = new ArrayList<>();
+    NodeState second = NodeState.PRESENT;
+    GroupState state = GroupState.ACTIVE;
+    String owner = "a";
+    long epoch = 3;
+    boolean obeys = true;
+    boolean starts = true;
+    List<String> reserve = List.of("b");
+    List<IneligibleNode> ineligible = List.of();
+    List<OperatorConstraint> constraints = List.of();
+
+    @Override
+    public ApplyPreview preview(ClusterSpec spec) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String operate(OperatorCommand command) {
+      commands.add(command);
+      if (obeys && command instanceof OperatorCommand.Move(String group, String to, _, _)) {
+        String from = owner;
+        owner = to == null ? owner : to;
+        if (!starts) {
+          emit(new ClusterEvent.StartFailed(group, owner, ++epoch, "httpd died"));
+          owner = from;
+        }
+        emit(
+            new ClusterEvent.OwnerChanged(
+                group,
+                from,
+                owner,
+                ++epoch,
+                new Cause.NodeEligible(owner),
+                List.of(),
+                Duration.ZERO,
+                Duration.ofMillis(400),
+                Duration.ofMillis(800)));
+      }
+      return "done";
+    }
+
+    void emit(ClusterEvent event) {
+      journal.add(new JournalEntry("shop", journal.size() + 1, SampleViews.NOON, event));
+    }
+
+    @Override
+    public ClusterView status() {
+      ClusterView calm = SampleViews.healthy();
+      GroupView web = calm.groups().getFirst();
+      GroupView group =
+          new GroupView(
+              web.name(),
+              state,
+              owner,
+              epoch,
+              null,
+              List.of(),
+              web.members(),
+              web.services(),
+              true,
+              reserve,
+              ineligible,
+              web.service());
+      return new ClusterView(
+          calm.cluster(),
+          calm.at(),
+          false,
+          null,
+          null,
+          List.of(
+              new NodeView("a", NodeState.PRESENT, false, Map.of()),
+              new NodeView("b", second, false, Map.of())),
+          List.of(group),
+          calm.addresses(),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          null);
+    }
+
+    @Override
+    public List<JournalEntry> history(int limit) {
+      return List.copyOf(journal);
+    }
+
+    @Override
+    public ClusterRecord record() {
+      return Operations.create(SampleViews.SPEC, 1, SampleViews.NOON, null)
+          .withConstraints(constraints);
+    }
+
+    @Override
+    public Answer explain(String group) {
+      throw new AssertionError("a drill explains nothing");
+    }
+
+    @Override
+    public BeatSnapshot pulse() {
+      throw new AssertionError("a drill needs no pulse");
+    }
+
+    @Override
+    public Optional<String> specText() {
+      return Optional.empty();
+    }
+
+    @Override
+    public String where() {
+      return "a test";
+    }
+
+    @Override
+    public void close() {}
+  }
+}

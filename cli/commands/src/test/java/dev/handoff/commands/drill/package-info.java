@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands.drill;
+
+import org.jspecify.annotations.NullMarked;

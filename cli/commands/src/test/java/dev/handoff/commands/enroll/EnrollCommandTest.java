@@ -1,0 +1,156 @@
+package dev.handoff.commands.enroll;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.ui.ExitCode;
+import dev.handoff.commands.account.Ec2Inventory;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
+
+/**
+ * Tests the order of a rollout with a fake ssh. EnrollScriptTest runs the steps on a booted
+ * machine, and FirstUseIT enrolls a real pair.
+ */
+final class EnrollCommandTest {
+
+  /** Notes each step with its host, and answers with a script that sees $host and $step. */
+  private static final String SSH =
+      """
+      host=$4
+      step=$(grep -oE "^'(inspect|start_beacon|remove_beacon)'" | tr -d "'")
+      echo "$host ${step:-copy}" >>"${0%/*}/calls"
+      echo format=deb; echo machine=x86_64
+      """;
+
+  /** The SHA-256 of the package's content. */
+  private static final String DIGEST =
+      "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+
+  private static final String UP_TO_DATE = "echo package=" + DIGEST + "\n";
+  private static final String OWNER_IS_A = "[ $host != a ] || echo groups=1\n";
+
+  @TempDir private Path folder = Path.of("");
+  private final StringWriter output = new StringWriter();
+  private String deployed = "web";
+
+  @BeforeEach
+  void hasAPackage() throws IOException {
+    Files.writeString(folder.resolve("handoff-beacon_1.0_amd64.deb"), "abc");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "echo instance=i-9|b: failed: this login leads to i-9, but the node is i-2",
+        "echo 'heading=# Node b of another.'|is for another node or installation",
+        "echo 'no route to host' >&2; exit 255|handoff enroll b=USER@HOST"
+      })
+  void changesNoNodeIfOneDoesNotFit(String answer, String message) throws IOException {
+    assertEquals(ExitCode.FAILED, enroll("if [ $host = b ]; then " + answer + "; fi"));
+
+    assertTrue(output.toString().contains(message), output::toString);
+    assertTrue(output.toString().contains("a: not changed"), output::toString);
+    assertEquals(List.of("a inspect", "b inspect"), calls());
+  }
+
+  @Test
+  void changesNoNodeWithoutAPackage() throws IOException {
+    Files.delete(folder.resolve("handoff-beacon_1.0_amd64.deb"));
+
+    assertEquals(ExitCode.FAILED, enroll(""));
+
+    assertTrue(output.toString().contains("has no .deb of handoff-beacon 1.0"), output::toString);
+    assertEquals(List.of("a inspect", "b inspect"), calls());
+  }
+
+  @Test
+  void logsInNowhereWithTheFileOfAnotherCluster() throws IOException {
+    deployed = "api";
+
+    enroll("");
+
+    assertTrue(output.toString().contains("is for the cluster api"), output::toString);
+    assertFalse(Files.exists(folder.resolve("calls")));
+  }
+
+  @Test
+  void beginsWithTheStandby() throws IOException {
+    assertEquals(ExitCode.DONE, enroll(UP_TO_DATE + OWNER_IS_A), output::toString);
+
+    assertEquals(List.of("a inspect", "b inspect", "b start_beacon", "a start_beacon"), calls());
+  }
+
+  @Test
+  void sparesTheOwnerAfterTheStandbyHasFailed() throws IOException {
+    assertEquals(ExitCode.FAILED, enroll(UP_TO_DATE + OWNER_IS_A + "[ $step = inspect ]"));
+
+    assertEquals(List.of("a inspect", "b inspect", "b start_beacon"), calls());
+    assertTrue(output.toString().contains("a: not changed"), output::toString);
+  }
+
+  @Test
+  void sendsThePackageOnlyToNodesWithAnotherBuild() throws IOException {
+    enroll("if [ $host = a ]; then echo package=0123; else " + UP_TO_DATE + "fi");
+
+    assertEquals(List.of("a copy"), calls().stream().filter(c -> c.endsWith("copy")).toList());
+  }
+
+  @Test
+  void removalGoesOnAfterANodeHasFailed() throws IOException {
+    assertEquals(ExitCode.FAILED, enroll("[ $host = b ]", "--remove"));
+
+    assertEquals(List.of("a inspect", "b inspect", "b remove_beacon"), calls());
+  }
+
+  private List<String> calls() throws IOException {
+    return Files.readAllLines(folder.resolve("calls"));
+  }
+
+  private int enroll(String answer, String... options) throws IOException {
+    Files.writeString(
+        folder.resolve("cluster.yaml"),
+        """
+        cluster: web
+        nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
+        groups: {web: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}}}}
+        """);
+    Files.writeString(
+        folder.resolve("deployment.json"),
+        """
+        {"region": "eu-west-1", "version": "1.0", "enrolls": "%s",
+         "beacons": {"a": "# Node a.", "b": "# Node b."}}
+        """
+            .formatted(deployed));
+    Path ssh = Files.writeString(folder.resolve("ssh"), SSH + answer);
+    URI nowhere = URI.create("http://127.0.0.1:1");
+    EnrollCommand command =
+        new EnrollCommand(
+            (_, _, _) ->
+                new Ec2Inventory(Region.EU_WEST_1, nowhere, AnonymousCredentialsProvider.create()),
+            Map.of());
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.addAll(List.of("--directory=" + folder, "--packages=" + folder, "--ssh=sh " + ssh));
+    return new CommandLine(command)
+        .setOut(new PrintWriter(output))
+        .setErr(new PrintWriter(output))
+        .execute(arguments.toArray(String[]::new));
+  }
+}

@@ -1,0 +1,322 @@
+package dev.handoff.commands.init;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Service;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/**
+ * Tests without an account. The console tests the account readers, and testing/system the Terraform.
+ */
+final class InitCommandTest {
+
+  private static final String AWS = "--cloud aws --node a --node b --service haproxy ";
+
+  @TempDir private Path folder = Path.of("");
+  private final StringWriter out = new StringWriter();
+  private Optional<BufferedReader> terminal = Optional.empty();
+
+  @ParameterizedTest
+  @CsvSource({
+    "aws, elastic-ip, eipalloc-FILL-IN-address",
+    "aws, elastic-ip --ip eipalloc-1, eipalloc-1",
+    "aws, private-ip --ip 10.0.0.5/24, 10.0.0.5",
+    "aws, route --ip 2001:db8::1, 2001:db8::1/128",
+    "aws, route --ip pl-1 --route-table rtb-1, pl-1",
+    "oci, public-ip --private-ip 10.0.0.5/24, ocid1.publicip.FILL-IN-address",
+    "oci, private-ip --ip 10.0.0.5/24, 10.0.0.5",
+    "oci, route --ip 0.0.0.0/0, 0.0.0.0/0"
+  })
+  void writesAValidSpecForEachKind(String cloud, String address, String expected) throws Exception {
+    assertEquals(
+        0,
+        init(
+            "--node 01,no --service wg-quick@wg0.service --cloud "
+                + cloud
+                + " --address "
+                + address));
+
+    assertEquals(List.of(expected), spec().addresses().map(Address::displayName).toList());
+    assertEquals(List.of("01", "no"), spec().nodes().stream().map(NodeSpec::name).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--cluster web, --address is missing",
+    "--address public-ip, expected: elastic-ip",
+    "--address private-ip --ip 10.0.0.5, add the prefix length",
+    "--address route --ip 10.0.0.5/24, did you mean",
+    "--address elastic-ip --ip 203.0.113.1, cannot look up names",
+    "--address elastic-ip --route-table rtb-1, applies only to",
+    "--address elastic-ip --email ops, an e-mail address",
+    "--address elastic-ip --port 65536, a port from 1",
+    "--address nat-gateway, no --service",
+    "--node a, given twice",
+    "--node $(reboot), is not valid",
+    "--image x, only to --cloud oci",
+    "--from-pacemaker cib.xml, remove --address"
+  })
+  void invalidOptionsWriteNothing(String options, String message) throws IOException {
+    String error =
+        String.valueOf(
+            assertThrows(InvalidInputException.class, () -> init(AWS + options)).getMessage());
+
+    assertTrue(error.contains(message), error);
+    assertEquals(List.of(), files());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"cluster.yaml", "main.tf", "terraform.tfvars", "vpc.tf", "terraform.tfstate"})
+  void refusesADirectoryThatIsInUse(String name) throws IOException {
+    Path mine = Files.writeString(folder.resolve(name), "mine");
+
+    assertThrows(InvalidInputException.class, () -> init(AWS + "--address elastic-ip"));
+
+    assertEquals(List.of(mine), files());
+    assertEquals("mine", Files.readString(mine));
+  }
+
+  @Test
+  void aFileThatAppearsDuringTheQuestionsIsKept() throws IOException {
+    Path mine = Files.writeString(folder.resolve("b"), "mine");
+
+    assertThrows(
+        InvalidInputException.class,
+        () -> new ProjectFiles(folder).write(Map.of("a", "", "b", "")));
+
+    assertEquals(List.of(mine), files());
+    assertEquals("mine", Files.readString(mine));
+  }
+
+  @Test
+  void aNatGatewayGetsBothAddressesAndTheHookOfTheTestedSample() throws Exception {
+    init("--node a,b --address nat-gateway --cloud aws");
+
+    String sample = Files.readString(Path.of("../../docs/samples/gateways/nat.yaml"));
+    var tested =
+        ((SpecResult.Valid) SpecReader.read("nat.yaml", sample)).spec().groups().getFirst();
+    var written = spec().groups().getFirst();
+    assertEquals(
+        List.of("eipalloc-FILL-IN-address", "0.0.0.0/0"),
+        spec().addresses().map(Address::displayName).toList());
+    assertEquals(tested.services(), written.services());
+    assertEquals(tested.options("flows"), written.options("flows"));
+  }
+
+  @Test
+  void aNatGatewayAllowsItsHookAndSaysHowToSetTheNodesUp() throws Exception {
+    init("--cloud aws --node a,b --address nat-gateway");
+
+    String variables = Files.readString(folder.resolve("terraform.tfvars"));
+    assertTrue(variables.contains("commands = [\"/usr/lib/handoff-beacon/nat/flows\"]"), variables);
+    assertTrue(out.toString().contains("/10 PRIVATE-IP-OF-a PRIVATE-IP-OF-b\n"), out::toString);
+  }
+
+  @Test
+  void endOfInputWritesNothing() throws IOException {
+    terminal = Optional.of(new BufferedReader(new StringReader("web\n")));
+
+    assertThrows(InvalidInputException.class, () -> init("--cloud aws"));
+
+    assertEquals(List.of(), files());
+  }
+
+  @Test
+  void anImportKeepsThePlaceholdersThatStayUnknown() throws Exception {
+    init("--cloud aws --cluster other --node lb1=i-1 --from-pacemaker ../../docs/samples/crm.txt");
+
+    assertEquals("other", spec().cluster());
+    assertEquals(
+        new NodeSpec("lb1", "i-1", "eni-FILL-IN-lb1", Map.of()), spec().nodes().getFirst());
+    assertTrue(out.toString().contains("Stop the old cluster manager"), out::toString);
+  }
+
+  @Test
+  void theGuideShowsTheCommandsThatArePrinted() throws Exception {
+    init("--cloud aws --node lb1,lb2 --service haproxy --address elastic-ip");
+    String[] parts =
+        out.toString()
+            .substring(out.toString().indexOf("If your own Terraform"))
+            .split("\nRun these commands in that directory:\n\n", -1);
+
+    String guide = Files.readString(Path.of("../../docs/get-started/init.md"));
+    assertTrue(guide.contains("```text\n" + parts[0] + "```"), parts[0]);
+    assertTrue(guide.contains("```sh\n" + parts[1].indent(-2) + "```"), parts[1]);
+  }
+
+  @Test
+  void theFilesNameNoPathOutsideTheDirectory() throws Exception {
+    init(AWS + "--address elastic-ip");
+
+    String text =
+        Files.readString(folder.resolve("main.tf"))
+            + Files.readString(folder.resolve("terraform.tfvars"));
+    assertFalse(text.contains("\"/") || text.contains("../"), text);
+    assertTrue(Files.exists(folder.resolve("vendor/terraform/aws-node/user-data.sh.tftpl")));
+    assertTrue(Files.exists(folder.resolve("vendor/enroll.sh")));
+  }
+
+  @Test
+  void twoInstallationsOfOneClusterNameGetDifferentNames() throws Exception {
+    Path parent = folder;
+    List<String> variables = new ArrayList<>();
+    for (String team : List.of("one", "two")) {
+      folder = parent.resolve(team).resolve("shop");
+      init(AWS + "--address elastic-ip");
+      variables.add(Files.readString(folder.resolve("terraform.tfvars")));
+    }
+
+    assertEquals("shop", spec().cluster());
+    assertNotEquals(variables.getFirst(), variables.getLast());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "haproxy, elastic-ip, EVERYWHERE",
+    "haproxy, private-ip --ip 10.0.0.5/24, ACTIVE",
+    "postgresql, elastic-ip, ACTIVE"
+  })
+  void onlyAProxyThatNeedsNoMovingIpRunsEverywhere(String unit, String address, Service.Runs runs)
+      throws Exception {
+    init("--cloud aws --node a,b --service " + unit + " --address " + address);
+
+    assertEquals(runs, spec().groups().getFirst().services().getLast().runs());
+  }
+
+  @Test
+  void saysWhatHappensWithoutASharedState() throws Exception {
+    init(AWS + "--address elastic-ip");
+
+    assertTrue(out.toString().contains("Terraform's state stays on this machine"), out::toString);
+    assertFalse(Files.exists(folder.resolve("backend.tf")));
+  }
+
+  @Test
+  void aFurtherClusterGetsItsOwnFolderAndTheCommandsOfItsGuide() throws Exception {
+    init(AWS + "--address elastic-ip --cluster web --region eu-west-1");
+    out.getBuffer().setLength(0);
+
+    init("--add-cluster api --node c,d --address elastic-ip --service nginx");
+
+    assertEquals("web", spec().cluster());
+    folder = folder.resolve("clusters/api");
+    assertEquals("api", spec().cluster());
+    String commands = out.toString().split("in that directory:\n\n", -1)[1].indent(-2);
+    String guide = Files.readString(Path.of("../../docs/guides/second-cluster.md"));
+    assertTrue(guide.contains("```sh\n" + commands + "```"), commands);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--add-cluster WEB, already has a cluster",
+    "--add-cluster ../x, is not valid",
+    "--add-cluster api --region us-east-1, from the installation"
+  })
+  void aFurtherClusterThatCannotWorkWritesNothing(String options, String message) throws Exception {
+    init(AWS + "--address elastic-ip --cluster web");
+
+    Exception error = assertThrows(InvalidInputException.class, () -> init(options));
+
+    assertTrue(String.valueOf(error.getMessage()).contains(message), error::getMessage);
+    assertFalse(Files.exists(folder.resolve("clusters")));
+  }
+
+  @Test
+  void anUpgradeReplacesOnlyTheVendorFolder() throws Exception {
+    init(AWS + "--address elastic-ip");
+    Path stale = Files.writeString(folder.resolve("vendor/terraform/aws/old.tf"), "");
+    Path mine = Files.writeString(folder.resolve("main.tf"), "mine");
+
+    init("--upgrade");
+
+    assertFalse(Files.exists(stale));
+    assertTrue(Files.exists(stale.resolveSibling("function.tf")));
+    assertEquals("mine", Files.readString(mine));
+  }
+
+  @Test
+  void anUpgradeLeavesAVendorFolderOfAnotherTool() throws IOException {
+    Path mine = Files.createDirectories(folder.resolve("vendor/mine"));
+
+    assertThrows(InvalidInputException.class, () -> init("--upgrade"));
+
+    assertTrue(Files.exists(mine));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"elastic-ip", "private-ip --ip 10.0.0.5/24"})
+  void aKnownPortIsCheckedFromOutside(String address) throws Exception {
+    init(AWS + "--port 443 --address " + address);
+
+    OutsideCheck check = Objects.requireNonNull(spec().groups().getFirst().outside());
+    assertEquals(443, assertInstanceOf(Monitor.Check.Tcp.class, check.check()).port());
+    assertEquals(OutsideCheck.OnFail.ALERT, check.onFail());
+  }
+
+  /** So many nodes have no link, and only a private IP would show them where to connect. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --port 443 --node c,d,e,f,g,h,i,j,k,l,m,n,o,p,q"})
+  void nothingIsCheckedFromOutsideWithoutAPortOrAWayToIt(String options) throws Exception {
+    init(AWS + "--address elastic-ip" + options);
+
+    assertNull(spec().groups().getFirst().outside());
+  }
+
+  private int init(String options) throws InvalidInputException, IOException {
+    InitCommand command =
+        new InitCommand(
+            (_, _, _) -> {
+              throw new AssertionError("--offline opened the account");
+            },
+            Path.of("../.."),
+            () -> terminal);
+    List<String> words = new ArrayList<>(List.of(options.split(" ", -1)));
+    words.addAll(List.of("--offline", "--output=" + folder));
+    new CommandLine(command).setOut(new PrintWriter(out)).parseArgs(words.toArray(String[]::new));
+    return command.call();
+  }
+
+  private ClusterSpec spec() {
+    return assertInstanceOf(SpecResult.Valid.class, SpecReader.read(folder.resolve("cluster.yaml")))
+        .spec();
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    }
+  }
+}

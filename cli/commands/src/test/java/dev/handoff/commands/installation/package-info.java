@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands.installation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands.pool;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code handoff completion}. */
-@NullMarked
-package dev.handoff.console.completion;
-
-import org.jspecify.annotations.NullMarked;

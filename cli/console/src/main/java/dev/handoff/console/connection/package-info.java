@@ -1,5 +1,0 @@
-/** Selects the lab or installation that a command talks to. */
-@NullMarked
-package dev.handoff.console.connection;
-
-import org.jspecify.annotations.NullMarked;

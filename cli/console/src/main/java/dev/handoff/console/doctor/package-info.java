@@ -1,8 +1,0 @@
-/**
- * Finds problems that would prevent a failover, and suggests fixes. Pure functions evaluate the
- * data. Nothing is changed.
- */
-@NullMarked
-package dev.handoff.console.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Failover drills. */
-@NullMarked
-package dev.handoff.console.drill;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.apply;
-
-import org.jspecify.annotations.NullMarked;

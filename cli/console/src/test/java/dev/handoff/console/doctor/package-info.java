@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.drill;
-
-import org.jspecify.annotations.NullMarked;

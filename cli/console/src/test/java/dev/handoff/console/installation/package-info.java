@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.installation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code handoff enroll}: installs the beacon on the nodes, or removes it. */
-@NullMarked
-package dev.handoff.init.enroll;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of {@code handoff enroll} that need no machine. */
-@NullMarked
-package dev.handoff.init.enroll;
-
-import org.jspecify.annotations.NullMarked;

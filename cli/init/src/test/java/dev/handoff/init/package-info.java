@@ -1,5 +1,0 @@
-/** {@code handoff init}: writes the spec and the Terraform files for existing instances. */
-@NullMarked
-package dev.handoff.init;
-
-import org.jspecify.annotations.NullMarked;

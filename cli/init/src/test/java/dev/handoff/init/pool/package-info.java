@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.init.pool;
-
-import org.jspecify.annotations.NullMarked;

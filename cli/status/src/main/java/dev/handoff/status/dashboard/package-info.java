@@ -1,8 +1,0 @@
-/**
- * The web dashboard. {@code SnapshotPublisher} polls and {@code DashboardServer} serves the
- * browser. The code between them is pure.
- */
-@NullMarked
-package dev.handoff.status.dashboard;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Cluster status, for users and scripts. */
-@NullMarked
-package dev.handoff.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds handovers in the journal and renders reports of them. */
-@NullMarked
-package dev.handoff.status.report;
-
-import org.jspecify.annotations.NullMarked;

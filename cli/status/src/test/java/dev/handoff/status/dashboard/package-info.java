@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.status.dashboard;
-
-import org.jspecify.annotations.NullMarked;

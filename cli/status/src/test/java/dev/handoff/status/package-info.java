@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.status;
-
-import org.jspecify.annotations.NullMarked;

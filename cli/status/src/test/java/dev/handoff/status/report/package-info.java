@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.status.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.handoff.cli;
-
-/** The input cannot be used; the message says where and why, a line for each problem. */
-public final class InvalidInputException extends Exception {
-  public InvalidInputException(String message) {
-    super(message);
-  }
-}

@@ -1,5 +1,0 @@
-/** Help texts and manual pages, rendered from the annotations of the commands. */
-@NullMarked
-package dev.handoff.cli.help;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Operator commands, shared by the shell, a scenario's run step and the lab prompt. */
-@NullMarked
-package dev.handoff.cli.operator;
-
-import org.jspecify.annotations.NullMarked;

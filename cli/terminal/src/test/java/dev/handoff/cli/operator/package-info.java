@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.cli.operator;
-
-import org.jspecify.annotations.NullMarked;

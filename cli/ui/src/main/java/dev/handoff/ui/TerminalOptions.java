@@ -1,0 +1,76 @@
+package dev.handoff.ui;
+
+import dev.handoff.ui.text.AnsiColors;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** Color and width of terminal output. */
+public final class TerminalOptions {
+
+  /** Output to a file or pipe is not wrapped, because programs parse its lines. */
+  static final int UNLIMITED = Integer.MAX_VALUE / 2;
+
+  private static final int MIN_WIDTH = 40;
+
+  @Option(
+      names = "--color",
+      paramLabel = "WHEN",
+      defaultValue = "auto",
+      description =
+          "When to use color: auto, always or never. Default: auto, which means on a"
+              + " terminal unless NO_COLOR is set.")
+  private AnsiColors.When when = AnsiColors.When.AUTO;
+
+  private final Map<String, String> environment;
+
+  /**
+   * Creates the options.
+   *
+   * @param environment the environment variables
+   */
+  public TerminalOptions(Map<String, String> environment) {
+    this.environment = Map.copyOf(environment);
+  }
+
+  public AnsiColors colors() {
+    return AnsiColors.of(when, environment, AnsiColors.isTerminal());
+  }
+
+  /** Returns the maximum line width. {@code COLUMNS} overrides it. */
+  public int columns() {
+    String value = environment.getOrDefault("COLUMNS", "");
+    if (value.matches("[1-9][0-9]{0,4}")) {
+      return Math.max(MIN_WIDTH, Integer.parseInt(value));
+    }
+    return AnsiColors.isTerminal() ? terminalColumns() : UNLIMITED;
+  }
+
+  /**
+   * Asks {@code stty}. A library would query the terminal, and the reply would appear at the shell
+   * prompt.
+   */
+  private static int terminalColumns() {
+    try {
+      Process stty =
+          new ProcessBuilder("stty", "size")
+              .redirectInput(new File("/dev/tty"))
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      String size =
+          new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+      return columnsOf(size);
+    } catch (IOException e) {
+      return UNLIMITED; // No stty: let the terminal wrap.
+    }
+  }
+
+  /** Parses rows and columns, such as {@code 24 80}. */
+  static int columnsOf(String size) {
+    return size.matches("[0-9]{1,4} [1-9][0-9]{0,4}")
+        ? Math.max(MIN_WIDTH, Integer.parseInt(size.substring(size.indexOf(' ') + 1)))
+        : UNLIMITED;
+  }
+}

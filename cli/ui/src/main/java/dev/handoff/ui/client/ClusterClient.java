@@ -1,0 +1,73 @@
+package dev.handoff.ui.client;
+
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.status.BeatSnapshot;
+import dev.handoff.ui.status.ClusterView;
+import java.util.List;
+import java.util.Optional;
+
+/** Access to one cluster, in a running lab or an installation. */
+public interface ClusterClient extends AutoCloseable {
+
+  /** Runs a command and returns the controller's reply. */
+  String operate(OperatorCommand command) throws ClusterClientException;
+
+  /** Returns what applying a spec would do. It changes nothing, and needs only read access. */
+  ApplyPreview preview(ClusterSpec spec) throws ClusterClientException;
+
+  /** Returns the current state. */
+  ClusterView status() throws ClusterClientException;
+
+  /** Returns every reachable cluster, without address locations. */
+  default List<ClusterView> overview() throws ClusterClientException {
+    return List.of(status());
+  }
+
+  /** Returns whether there are several clusters and none is selected. */
+  default boolean isAboutSeveral() throws ClusterClientException {
+    return false;
+  }
+
+  /**
+   * Returns a client for one of {@link #overview}. It shares this client's connection, so close
+   * only this one.
+   */
+  default ClusterClient select(String cluster) {
+    return this;
+  }
+
+  /**
+   * Returns the newest journal entries, oldest first.
+   *
+   * @param limit maximum number, clamped to 1 to 1,000
+   */
+  List<JournalEntry> history(int limit) throws ClusterClientException;
+
+  /** Explains the placement of a group or a resource's group. */
+  Answer explain(String group) throws ClusterClientException;
+
+  /** Returns each node's newest beat. Safe to call many times a minute. */
+  BeatSnapshot pulse() throws ClusterClientException;
+
+  /** Returns the cluster record. */
+  ClusterRecord record() throws ClusterClientException;
+
+  /**
+   * Returns the text that is stored beside the record. It belongs to the live spec only if {@link
+   * ClusterRecord#isAppliedFrom} says so.
+   *
+   * @throws ClusterClientException if the store cannot be read
+   */
+  Optional<String> specText() throws ClusterClientException;
+
+  /** Returns the cluster's location for display, such as {@code the lab}. */
+  String where();
+
+  @Override
+  void close();
+}

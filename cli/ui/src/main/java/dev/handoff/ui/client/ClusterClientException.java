@@ -1,0 +1,53 @@
+package dev.handoff.ui.client;
+
+import dev.handoff.ui.ExitCode;
+import picocli.CommandLine.IExitCodeGenerator;
+
+/** A request to the controller failed. */
+public final class ClusterClientException extends Exception implements IExitCodeGenerator {
+
+  private final Kind kind;
+
+  /** The cause. */
+  public enum Kind {
+    /** The request is invalid for its target and was not sent. */
+    INPUT,
+    /** The controller refused. */
+    REFUSED,
+    /** The controller could not be reached, or could not do it now. */
+    UNREACHABLE
+  }
+
+  /** Creates the exception. */
+  public ClusterClientException(String message, Kind kind) {
+    super(message);
+    this.kind = kind;
+  }
+
+  /**
+   * Creates the exception.
+   *
+   * @param refused whether the controller {@linkplain Kind#REFUSED refused}; else it is {@link
+   *     Kind#UNREACHABLE}
+   */
+  public ClusterClientException(String message, boolean refused) {
+    this(message, refused ? Kind.REFUSED : Kind.UNREACHABLE);
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  @Override
+  public int getExitCode() {
+    return switch (kind) {
+      case INPUT -> ExitCode.BAD_INPUT;
+      case REFUSED -> ExitCode.FAILED;
+      case UNREACHABLE -> ExitCode.UNREACHABLE;
+    };
+  }
+
+  public boolean isRefused() {
+    return kind == Kind.REFUSED;
+  }
+}

@@ -1,0 +1,49 @@
+package dev.handoff.ui.dashboard;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/** The dashboard's static files. Only those listed here are served. */
+final class Assets {
+
+  private static final String HTML = "text/html; charset=utf-8";
+  private static final String SCRIPT = "text/javascript; charset=utf-8";
+
+  private static final Map<String, String> TYPES =
+      Map.ofEntries(
+          Map.entry("index.html", HTML),
+          Map.entry("list.html", HTML),
+          Map.entry("list.js", SCRIPT),
+          Map.entry("page.css", "text/css; charset=utf-8"),
+          Map.entry("icon.svg", "image/svg+xml"),
+          Map.entry("page.js", SCRIPT),
+          Map.entry("feed.js", SCRIPT),
+          Map.entry("picture.js", SCRIPT),
+          Map.entry("pulse.js", SCRIPT),
+          Map.entry("timeline.js", SCRIPT),
+          Map.entry("panel.js", SCRIPT),
+          Map.entry("dom.js", SCRIPT));
+
+  private Assets() {}
+
+  /** Returns a file, or the index for the empty path. */
+  static DashboardResponse get(String path) throws IOException {
+    String name = path.isEmpty() ? "index.html" : path;
+    String type = TYPES.get(name);
+    if (type == null) {
+      return DashboardResponse.text(404, "not found");
+    }
+    try (InputStream in = Assets.class.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalStateException(name + " was not packaged with the page");
+      }
+      return new DashboardResponse(200, type, text(in), Map.of());
+    }
+  }
+
+  private static String text(InputStream in) throws IOException {
+    return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+  }
+}

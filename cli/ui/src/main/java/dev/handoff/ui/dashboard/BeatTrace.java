@@ -1,0 +1,109 @@
+package dev.handoff.ui.dashboard;
+
+import dev.handoff.ui.status.BeatSnapshot.NodePulse;
+import dev.handoff.ui.status.NodeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The observed beats of one node since the first poll.
+ *
+ * @param presence unseen, present, silent or left, as recorded by the controller
+ * @param latest the newest beat
+ * @param quietSince when the newest beat arrived; initially when the controller saw it, or else the
+ *     first poll
+ * @param ticks oldest first
+ * @param booted estimated boot time on the observer's clock
+ */
+record BeatTrace(
+    String node,
+    NodeState presence,
+    NodePulse latest,
+    Instant quietSince,
+    List<Tick> ticks,
+    Instant booted) {
+
+  /** How far back ticks are kept. */
+  static final Duration RETENTION = Duration.ofMinutes(2);
+
+  /** Maximum ticks between two polls. A beacon sends at most ten beats a second. */
+  private static final int MAX_TICKS_PER_POLL = 50;
+
+  /** Clocks may drift by one part in this many between two polls. */
+  private static final int DRIFT = 1_000;
+
+  BeatTrace {
+    ticks = List.copyOf(ticks);
+  }
+
+  /**
+   * A beat.
+   *
+   * @param at estimated arrival time
+   */
+  record Tick(Instant at, Kind kind) {}
+
+  /** The kind of beat. */
+  enum Kind {
+    ORDINARY,
+    /** Something has changed. */
+    URGENT,
+    /** The first beat seen after a boot. */
+    BOOT
+  }
+
+  /** Returns the trace of the first poll. */
+  static BeatTrace first(NodePulse node, Instant now) {
+    Instant since = Objects.requireNonNullElse(node.noted(), now);
+    return new BeatTrace(
+        node.node(), node.presence(), node, since, List.of(), now.minus(node.uptime()));
+  }
+
+  /**
+   * Returns the trace after another poll. Polls lag behind beats, so the spacing comes from the
+   * node's monotonic clock. Missed beats are spread evenly.
+   *
+   * @param before time of the previous poll
+   */
+  BeatTrace next(NodePulse node, Instant before, Instant now) {
+    List<Tick> all = new ArrayList<>(ticks);
+    boolean reboot = node.boot() != null && !node.boot().equals(latest.boot());
+    boolean moved = reboot || (node.boot() != null && node.sequence() > latest.sequence());
+    Instant zero = reboot ? now.minus(node.uptime()) : estimateBootTime(node, before, now);
+    Instant at = moved ? zero.plus(node.uptime()) : quietSince;
+    if (moved) {
+      long count = reboot ? 1 : Math.min(node.sequence() - latest.sequence(), MAX_TICKS_PER_POLL);
+      Duration apart = node.uptime().minus(latest.uptime()).dividedBy(count);
+      for (long i = 1; i < count; i++) {
+        all.add(new Tick(at.minus(apart.multipliedBy(count - i)), Kind.ORDINARY));
+      }
+      all.add(new Tick(at, reboot ? Kind.BOOT : node.urgent() ? Kind.URGENT : Kind.ORDINARY));
+    }
+    all.removeIf(tick -> tick.at().isBefore(now.minus(RETENTION)));
+    return new BeatTrace(node.node(), node.presence(), node, at, all, zero);
+  }
+
+  /** Estimates the boot time from the poll with the least lag, allowing for drift. */
+  private Instant estimateBootTime(NodePulse node, Instant before, Instant now) {
+    Instant seen = now.minus(node.uptime());
+    Instant drifted = booted.plus(Duration.between(before, now).dividedBy(DRIFT));
+    return node.sequence() > latest.sequence() && seen.isBefore(drifted) ? seen : drifted;
+  }
+
+  /** Returns a copy with the ticks after the given time, or all if it is null. */
+  BeatTrace since(@Nullable Instant moment) {
+    return moment == null
+        ? this
+        : new BeatTrace(
+            node,
+            presence,
+            latest,
+            quietSince,
+            ticks.stream().filter(tick -> tick.at().isAfter(moment)).toList(),
+            booted);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.handoff.ui.dashboard;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.handoff.controller.port.Time;
+import dev.handoff.events.json.Json;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.report.HandoverReport;
+import dev.handoff.ui.report.ReportPage;
+import java.io.IOException;
+
+/** Answers the requests of the page that shows one cluster. */
+final class ClusterPage implements AutoCloseable {
+
+  private static final String EXPLAIN = "explain/";
+
+  private final ClusterClient client;
+  private final Time time;
+  private final SnapshotPublisher publisher;
+
+  /** Prepares the page. It polls only while a browser watches, and does not close the client. */
+  ClusterPage(ClusterClient client, Time time) {
+    this.client = client;
+    this.time = time;
+    this.publisher = new SnapshotPublisher(client, time);
+  }
+
+  @Override
+  public void close() {
+    publisher.close();
+  }
+
+  /** Answers a request for a path below the page's own. */
+  void serve(HttpExchange exchange, String path) throws IOException {
+    if (path.equals("events") && exchange.getRequestMethod().equals("GET")) {
+      new EventStream(publisher).send(exchange);
+    } else {
+      reply(path, Query.of(exchange.getRequestURI())).send(exchange);
+    }
+  }
+
+  private DashboardResponse reply(String path, Query query) throws IOException {
+    try {
+      if (path.startsWith(EXPLAIN)) {
+        String group = path.substring(EXPLAIN.length());
+        return DashboardResponse.json(Json.write(client.explain(group)));
+      }
+      return switch (path) {
+        case "state" -> state();
+        case "report" -> report(query);
+        default -> Assets.get(path);
+      };
+    } catch (ClusterClientException e) {
+      return DashboardResponse.text(e.isRefused() ? 404 : 503, String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      // Otherwise the connection would close without an error message.
+      return DashboardResponse.text(500, e.getClass().getSimpleName() + ": " + e.getMessage());
+    }
+  }
+
+  private DashboardResponse state() throws ClusterClientException {
+    DashboardSnapshot snapshot = new ClusterPoller(client, time).poll();
+    if (snapshot.scene() == null) {
+      throw new ClusterClientException(String.valueOf(snapshot.trouble()), false);
+    }
+    return DashboardResponse.json(Json.write(snapshot.scene()));
+  }
+
+  private DashboardResponse report(Query query) throws ClusterClientException {
+    Long epoch;
+    try {
+      epoch = query.get("epoch") == null ? null : Long.valueOf(query.get("epoch"));
+    } catch (NumberFormatException e) {
+      return DashboardResponse.text(400, "epoch must be a number");
+    }
+    HandoverReport report = HandoverReport.of(client, query.get("group"), epoch);
+    return DashboardResponse.document(ReportPage.html(report), report.fileName());
+  }
+}

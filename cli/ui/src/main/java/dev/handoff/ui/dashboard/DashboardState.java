@@ -1,0 +1,91 @@
+package dev.handoff.ui.dashboard;
+
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.JournalMessages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The dashboard's data, except for beats.
+ *
+ * @param where the cluster's location, for display
+ * @param beat beat interval and timeout
+ * @param handovers handovers of the last day, newest first
+ * @param journal events of the last day, newest first
+ * @param cut whether the last day has more entries than were read
+ */
+record DashboardState(
+    String where,
+    ClusterView view,
+    Headline headline,
+    BeatSpec beat,
+    DashboardTimeline timeline,
+    List<HandoverSummary> handovers,
+    List<Line> journal,
+    boolean cut) {
+
+  static final Duration WINDOW = Duration.ofDays(1);
+
+  /** The most entries that a client returns per call. */
+  static final int MAX_ENTRIES = 1_000;
+
+  private static final int MAX_LINES = 300;
+
+  DashboardState {
+    handovers = List.copyOf(handovers);
+    journal = List.copyOf(journal);
+  }
+
+  /**
+   * A handover.
+   *
+   * @param failover whether a failure caused it
+   * @param text one-line summary
+   */
+  record HandoverSummary(Handover handover, boolean failover, String text) {}
+
+  /**
+   * A line of the journal.
+   *
+   * @param event what kind it is, for example {@code owner-changed}
+   */
+  record Line(long number, Instant at, String event, String text) {}
+
+  /**
+   * Builds the state.
+   *
+   * @param entries the newest of the journal, oldest first
+   */
+  static DashboardState of(
+      String where, ClusterView view, BeatSpec beat, List<JournalEntry> entries) {
+    Instant from = view.at().minus(WINDOW);
+    List<JournalEntry> shown =
+        entries.stream().filter(entry -> entry.at().isAfter(from)).toList().reversed();
+    return new DashboardState(
+        where,
+        view,
+        Headline.of(view),
+        beat,
+        DashboardTimeline.of(view, entries, from),
+        HandoverFinder.of(entries).reversed().stream()
+            .filter(handover -> handover.begun().isAfter(from))
+            .map(i -> new HandoverSummary(i, i.isFailover(), i.describe()))
+            .toList(),
+        shown.stream().limit(MAX_LINES).map(DashboardState::line).toList(),
+        entries.size() >= MAX_ENTRIES && shown.size() == entries.size());
+  }
+
+  private static Line line(JournalEntry entry) {
+    return new Line(
+        entry.number(),
+        entry.at(),
+        Kebab.of(entry.details().getClass()),
+        JournalMessages.of(entry));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.handoff.ui.dashboard;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.handoff.events.json.Json;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Server-sent events for one browser: {@code scene} for a new state, {@code pulse} after a
+ * successful poll, {@code trouble} after a failed one. Each connection starts with the full state,
+ * so a browser can simply reconnect.
+ */
+final class EventStream {
+
+  /** The browser's reconnect delay. */
+  private static final String RETRY = "retry: 1000\n\n";
+
+  /** A disconnected browser is detected only by a write. */
+  private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
+
+  /** A beat's estimated time may be slightly before the poll that missed it. */
+  private static final Duration OVERLAP = Duration.ofSeconds(2);
+
+  private final SnapshotPublisher publisher;
+  private long number;
+  private long sceneNumber;
+  private @Nullable Instant sentUntil;
+
+  EventStream(SnapshotPublisher publisher) {
+    this.publisher = publisher;
+  }
+
+  /** The beats since the previous event, with some overlap. */
+  record Beats(Instant at, long paceMillis, List<BeatTrace> strips) {}
+
+  /** The error of a failed poll. */
+  record PollError(Instant at, long paceMillis, String message) {}
+
+  /** Sends until the browser disconnects or the server closes. */
+  void send(HttpExchange exchange) throws IOException {
+    exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
+    exchange.sendResponseHeaders(200, 0);
+    publisher.join();
+    try (OutputStream out = exchange.getResponseBody()) {
+      write(out, RETRY);
+      while (!publisher.isClosed()) {
+        DashboardSnapshot snapshot = publisher.after(number, KEEP_ALIVE);
+        write(out, snapshot.number() > number ? events(snapshot) : ": waiting\n\n");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // The page is being closed.
+    } finally {
+      publisher.leave();
+    }
+  }
+
+  /** Returns the events that this browser has not received. */
+  private String events(DashboardSnapshot snapshot) {
+    StringBuilder events = new StringBuilder();
+    number = snapshot.number();
+    DashboardState scene = snapshot.scene();
+    if (scene != null && snapshot.sceneNumber() != sceneNumber) {
+      sceneNumber = snapshot.sceneNumber();
+      events.append(event("scene", Json.write(scene)));
+    }
+    long pace = snapshot.pace().toMillis();
+    String error = snapshot.trouble();
+    if (error != null) {
+      return events
+          .append(event("trouble", Json.write(new PollError(snapshot.at(), pace, error))))
+          .toString();
+    }
+    List<BeatTrace> strips =
+        snapshot.strips().stream().map(strip -> strip.since(sentUntil)).toList();
+    sentUntil = snapshot.at().minus(OVERLAP);
+    return events
+        .append(event("pulse", Json.write(new Beats(snapshot.at(), pace, strips))))
+        .toString();
+  }
+
+  /** Formats an event. The JSON has no newlines, so one data line is enough. */
+  private static String event(String name, String json) {
+    return "event: " + name + "\ndata: " + json + "\n\n";
+  }
+
+  private static void write(OutputStream out, String text) throws IOException {
+    out.write(text.getBytes(StandardCharsets.UTF_8));
+    out.flush();
+  }
+}

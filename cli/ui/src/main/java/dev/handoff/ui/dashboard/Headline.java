@@ -1,0 +1,119 @@
+package dev.handoff.ui.dashboard;
+
+import dev.handoff.events.text.FailCounts;
+import dev.handoff.ui.status.ClusterHealth;
+import dev.handoff.ui.status.ClusterHealth.Level;
+import dev.handoff.ui.status.ClusterHealth.Problem;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.IneligibleNode;
+import dev.handoff.ui.status.ClusterView.NodeView;
+import dev.handoff.ui.status.ClusterView.ServiceView;
+import dev.handoff.ui.status.NodeState;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The summary for an on-call operator: {@link ClusterHealth} in sentences.
+ *
+ * @param level overall health
+ * @param title one short sentence: the serving nodes, or the worst problem
+ * @param notes other problems, commands that fix them, and how many more nodes may fail
+ */
+record Headline(Level level, String title, List<String> notes) {
+
+  Headline {
+    notes = List.copyOf(notes);
+  }
+
+  /** The headline of a cluster. */
+  static Headline of(ClusterView view) {
+    ClusterHealth health = ClusterHealth.of(view);
+    List<String> problems =
+        health.troubles().stream().map(Problem::words).map(text -> text + ".").toList();
+    boolean served = health.level().compareTo(Level.MOVING) < 0;
+    Set<String> notes = new LinkedHashSet<>(served ? problems : rest(problems));
+    notes.addAll(remedies(view));
+    notes.addAll(failures(view));
+    notes.add(spare(view));
+    return new Headline(
+        health.level(), served ? served(view) : problems.getFirst(), new ArrayList<>(notes));
+  }
+
+  private static List<String> rest(List<String> problems) {
+    return problems.subList(1, problems.size());
+  }
+
+  private static String served(ClusterView view) {
+    List<GroupView> active =
+        view.groups().stream().filter(group -> group.service().isServed()).toList();
+    return active.isEmpty()
+        ? "There is nothing to serve."
+        : active.stream()
+            .map(group -> group.service().sentence(group.name()))
+            .collect(Collectors.joining(", ", "", "."));
+  }
+
+  /** Lists the commands that would let groups fail over again. */
+  private static List<String> remedies(ClusterView view) {
+    return view.groups().stream()
+        .flatMap(group ->
+            fixable(group)
+                .map(bar ->
+                    "%s cannot run on %s (%s) until '%s'."
+                        .formatted(group.name(), bar.node(), bar.why(), bar.remedies().getFirst())))
+        .toList();
+  }
+
+  private static Stream<IneligibleNode> fixable(GroupView group) {
+    return group.standbyCandidates().isEmpty()
+        ? group.ineligible().stream().filter(bar -> !bar.remedies().isEmpty())
+        : Stream.empty();
+  }
+
+  /** Lists counted failures that no remedy mentions. */
+  private static List<String> failures(ClusterView view) {
+    return view.groups().stream()
+        .flatMap(group ->
+            group.services().stream()
+                .filter(service -> service.failCount() > 0)
+                .filter(
+                    service -> fixable(group).noneMatch(bar -> bar.node().equals(service.node()))))
+        .map(Headline::failed)
+        .toList();
+  }
+
+  private static String failed(ServiceView service) {
+    return "%1$s %2$s on %3$s; 'handoff cleanup %1$s %3$s' resets it."
+        .formatted(
+            service.name(),
+            FailCounts.sentence(service.failCount(), service.threshold().value()),
+            service.node());
+  }
+
+  /** Describes how many more nodes the least redundant group can lose. */
+  private static String spare(ClusterView view) {
+    long online = view.nodes().stream().filter(Headline::isOnline).count();
+    int min =
+        view.groups().stream()
+            .filter(group -> group.owner() != null && group.managed())
+            .mapToInt(group -> group.standbyCandidates().size())
+            .min()
+            .orElse(0);
+    String more =
+        switch (min) {
+          case 0 -> ""; // Health already names the groups that cannot fail over.
+          case 1 -> "; one more may fail";
+          default -> "; " + min + " more may fail";
+        };
+    return "%d of %d nodes are online%s.".formatted(online, view.nodes().size(), more);
+  }
+
+  private static boolean isOnline(NodeView node) {
+    return node.presence() == NodeState.PRESENT && !node.standby();
+  }
+}

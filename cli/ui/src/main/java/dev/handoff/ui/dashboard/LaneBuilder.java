@@ -1,0 +1,104 @@
+package dev.handoff.ui.dashboard;
+
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.dashboard.DashboardTimeline.Lane;
+import dev.handoff.ui.dashboard.DashboardTimeline.LaneKind;
+import dev.handoff.ui.dashboard.DashboardTimeline.Mark;
+import dev.handoff.ui.dashboard.DashboardTimeline.Span;
+import dev.handoff.ui.dashboard.DashboardTimeline.SpanKind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds one timeline lane. */
+final class LaneBuilder {
+
+  private final LaneKind kind;
+  private final String name;
+  private final List<Span> spans = new ArrayList<>();
+  private final List<Mark> marks = new ArrayList<>();
+
+  /** The span that a hold interrupted. */
+  private @Nullable Span interrupted;
+
+  LaneBuilder(LaneKind kind, String name) {
+    this.kind = kind;
+    this.name = name;
+  }
+
+  /** Ends the current span and starts a new one. */
+  void startSpan(
+      Instant at, SpanKind what, @Nullable String node, String text, @Nullable Long epoch) {
+    interrupted =
+        (what == SpanKind.HELD || what == SpanKind.UNKNOWN) && !spans.isEmpty()
+            ? spans.getLast()
+            : null;
+    spans.add(new Span(close(at), null, what, node, text, epoch));
+  }
+
+  /** Resumes the interrupted span. */
+  void resume(Instant at) {
+    Span former = interrupted;
+    interrupted = null;
+    Instant end = close(at);
+    if (former != null && former.to() == null) {
+      spans.add(new Span(end, null, former.what(), former.node(), former.text(), former.epoch()));
+    }
+  }
+
+  /**
+   * Ends the open span, but not before its start, because timestamps may come from different
+   * clocks.
+   *
+   * @return the start of the next span
+   */
+  private Instant close(Instant at) {
+    if (spans.isEmpty()) {
+      return at;
+    }
+    Span last = spans.getLast();
+    Instant begun = last.to() == null ? last.from() : last.to();
+    Instant end = at.isBefore(begun) ? begun : at;
+    if (last.to() == null) {
+      spans.removeLast();
+      spans.add(new Span(last.from(), end, last.what(), last.node(), last.text(), last.epoch()));
+    }
+    return end;
+  }
+
+  /** Sets the state before the given time, if the lane is empty. */
+  void before(Instant at, SpanKind what, @Nullable String node, String text) {
+    if (spans.isEmpty()) {
+      spans.add(new Span(Instant.MIN, at, what, node, text, null));
+    }
+  }
+
+  /** Sets the state for the whole period, if the lane is empty. */
+  void fillIfEmpty(Instant from, SpanKind what, @Nullable String node, String text) {
+    if (spans.isEmpty()) {
+      spans.add(new Span(from, null, what, node, text, null));
+    }
+  }
+
+  void mark(JournalEntry entry, String text) {
+    marks.add(new Mark(entry.at(), Kebab.of(entry.details().getClass()), entry.number(), text));
+  }
+
+  /** Returns the lane from the given time on. */
+  Lane since(Instant from) {
+    return new Lane(
+        kind,
+        name,
+        spans.stream()
+            .filter(span -> span.to() == null || span.to().isAfter(from))
+            .map(span -> span.from().isBefore(from) ? beginning(span, from) : span)
+            .toList(),
+        marks.stream().filter(mark -> !mark.at().isBefore(from)).toList());
+  }
+
+  private static Span beginning(Span span, Instant from) {
+    return new Span(from, span.to(), span.what(), span.node(), span.text(), span.epoch());
+  }
+}

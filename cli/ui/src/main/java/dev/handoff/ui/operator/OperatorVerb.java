@@ -1,0 +1,22 @@
+package dev.handoff.ui.operator;
+
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.events.OperatorCommand;
+import java.nio.file.Path;
+
+/** A parsed operator command. */
+public interface OperatorVerb {
+
+  /**
+   * Returns the command for the controller.
+   *
+   * @param directory base of relative file names
+   * @throws InvalidInputException if a named file cannot be used
+   */
+  OperatorCommand command(Path directory) throws InvalidInputException;
+
+  /** Whether the operator only wants to see what the command would do. */
+  default boolean isDryRun() {
+    return false;
+  }
+}

@@ -1,0 +1,70 @@
+package dev.handoff.ui.operator;
+
+import dev.handoff.config.SpecProblem;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.ClusterSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the values that {@code handoff import} leaves for a person to fill in. */
+public final class Placeholders {
+  private static final String MARK = "FILL-IN";
+  private static final Pattern WORD = Pattern.compile("[\\w.-]+");
+
+  private Placeholders() {}
+
+  /**
+   * Returns one message with file, line and column for each placeholder outside of comments.
+   *
+   * @param spec what was read from the file
+   */
+  public static List<String> in(Path file, ClusterSpec spec) {
+    List<String> left =
+        WORD.matcher(Json.write(spec))
+            .results()
+            .map(word -> word.group())
+            .filter(word -> word.contains(MARK))
+            .distinct()
+            .toList();
+    List<String> lines = left.isEmpty() ? List.of() : lines(file);
+    return left.stream()
+        .map(word -> locate(file, lines, word))
+        .sorted()
+        .map(SpecProblem::toString)
+        .toList();
+  }
+
+  private static List<String> lines(Path file) {
+    try {
+      return Files.isRegularFile(file) ? Files.readAllLines(file) : List.of();
+    } catch (IOException e) {
+      throw new UncheckedIOException(file + " cannot be read", e);
+    }
+  }
+
+  private static SpecProblem locate(Path file, List<String> lines, String placeholder) {
+    for (int i = 0; i < lines.size(); i++) {
+      Matcher word = WORD.matcher(lines.get(i).replaceFirst("(^|\\s)#.*", ""));
+      while (word.find()) {
+        if (word.group().equals(placeholder)) {
+          return problem(file, i + 1, word.start() + 1, placeholder);
+        }
+      }
+    }
+    return problem(file, 1, 1, placeholder); // It came from a variable or a pipe.
+  }
+
+  private static SpecProblem problem(Path file, int line, int column, String placeholder) {
+    return new SpecProblem(
+        file.toString(),
+        line,
+        column,
+        placeholder + " is a placeholder",
+        "replace it with the real id (only the lab accepts it)");
+  }
+}

@@ -1,0 +1,94 @@
+package dev.handoff.ui.report;
+
+import dev.handoff.controller.alert.Alerts;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.HandoverFinder;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Alert;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data of a handover report.
+ *
+ * @param where the cluster's location, for display
+ * @param view the cluster at report time
+ * @param answer the group's placement explanation at report time
+ * @param excerpt the related journal entries
+ * @param alerts the alerts for those entries, with the state at report time
+ */
+public record HandoverReport(
+    String where,
+    Handover handover,
+    ClusterView view,
+    Answer answer,
+    IncidentExcerpt excerpt,
+    List<Alert> alerts) {
+
+  private static final int MAX_ENTRIES = 1_000;
+
+  public HandoverReport {
+    alerts = List.copyOf(alerts);
+  }
+
+  /**
+   * Reads the data.
+   *
+   * @param group a group or one of its resources; null for any
+   * @param epoch the handover's epoch; null for the last failover, or else the last handover
+   * @throws ClusterClientException if the handover is missing or unreadable
+   */
+  public static HandoverReport of(
+      ClusterClient client, @Nullable String group, @Nullable Long epoch)
+      throws ClusterClientException {
+    ClusterRecord record = client.record();
+    ClusterSpec spec = record.spec();
+    List<JournalEntry> all = client.history(MAX_ENTRIES);
+    String named = group == null ? null : group(spec, group);
+    Handover handover =
+        HandoverFinder.find(HandoverFinder.of(all), named, epoch)
+            .orElseThrow(
+                () -> new ClusterClientException(notFoundMessage(named, epoch, all), true));
+    IncidentExcerpt excerpt = IncidentExcerpt.of(handover, all, spec);
+    ClusterView view = client.status();
+    return new HandoverReport(
+        client.where(),
+        handover,
+        view,
+        client.explain(handover.group()),
+        excerpt,
+        excerpt.entries().stream().flatMap(entry -> Alerts.past(entry, record).stream()).toList());
+  }
+
+  private static String group(ClusterSpec spec, String named) throws ClusterClientException {
+    return spec.groupOf(named)
+        .orElseThrow(
+            () -> new ClusterClientException("there is no group or resource '" + named + "'", true))
+        .name();
+  }
+
+  private static String notFoundMessage(
+      @Nullable String group, @Nullable Long epoch, List<JournalEntry> all) {
+    String what =
+        Stream.of(
+                "no handover" + (group == null ? "" : " of " + group),
+                epoch == null ? "" : " with epoch " + epoch)
+            .reduce("", String::concat);
+    return all.size() < MAX_ENTRIES
+        ? "the journal has " + what
+        : "the newest " + MAX_ENTRIES + " journal entries have " + what;
+  }
+
+  /** Returns the default file name. */
+  public String fileName() {
+    String name = "handoff-%s-%s-%d".formatted(view.cluster(), handover.group(), handover.epoch());
+    return name.replaceAll("[^A-Za-z0-9_-]", "_") + ".html";
+  }
+}

@@ -1,0 +1,113 @@
+package dev.handoff.ui.run;
+
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.help.HelpPage;
+import dev.handoff.ui.help.HelpText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Help, error messages and exit codes, which are the same for every entry point. */
+public final class Commands {
+  private Commands() {}
+
+  /** Builds a command tree, runs it, and exits with its exit code. */
+  public static void runAndExit(Supplier<CommandLine> tree, String[] args) {
+    // Picocli handles only exceptions. After an Error the JVM would exit with 1.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler((_, problem) ->
+            System.exit(
+                printCrash(problem, new PrintWriter(System.err, true, StandardCharsets.UTF_8))));
+    System.exit(tree.get().execute(args));
+  }
+
+  /**
+   * Completes a command tree whose subcommands have been added.
+   *
+   * @param run runs the chosen subcommand, unless help was requested
+   */
+  public static CommandLine configure(CommandLine line, CommandLine.IExecutionStrategy run) {
+    line.getSubcommands().values().forEach(Commands::addHelp);
+    line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+    line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+    line.setExecutionStrategy(parsed -> execute(parsed, run));
+    line.setExecutionExceptionHandler((problem, command, _) -> printError(problem, command));
+    line.setParameterExceptionHandler(Commands::printUsageError);
+    line.setCaseInsensitiveEnumValuesAllowed(true);
+    return line;
+  }
+
+  private static int execute(ParseResult parsed, CommandLine.IExecutionStrategy run) {
+    if (!parsed.unmatched().isEmpty()) {
+      // Picocli does not report an unknown command when help is requested.
+      throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
+    }
+    for (CommandLine command : parsed.asCommandLineList()) {
+      if (command.isUsageHelpRequested()) {
+        printHelp(command.getCommandSpec(), command.getOut());
+        return ExitCode.DONE;
+      }
+    }
+    Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+    if (helpExitCode != null) {
+      return helpExitCode;
+    }
+    if (!parsed.hasSubcommand()) {
+      printHelp(parsed.commandSpec(), parsed.commandSpec().commandLine().getErr());
+      return ExitCode.BAD_INPUT;
+    }
+    return run.execute(parsed);
+  }
+
+  /** Prints the error of a command and returns its exit code. */
+  public static int printError(Exception problem, CommandLine line) {
+    line.getErr().println(problem.getMessage());
+    return switch (problem) {
+      case CommandLine.IExitCodeGenerator known -> known.getExitCode();
+      case InvalidInputException _ -> ExitCode.BAD_INPUT;
+      case IOException _, UncheckedIOException _ -> ExitCode.UNREACHABLE;
+      default -> printCrash(problem, line.getErr());
+    };
+  }
+
+  /** Prints only the error, because the full help would hide it. */
+  private static int printUsageError(ParameterException problem, String[] args) {
+    CommandLine command = problem.getCommandLine();
+    command.getErr().println(problem.getMessage());
+    if (!UnmatchedArgumentException.printSuggestions(problem, command.getErr())) {
+      command.getErr().println("see " + command.getCommandSpec().qualifiedName() + " --help");
+    }
+    return ExitCode.BAD_INPUT;
+  }
+
+  /** Adds {@code -h} and {@code --help}. */
+  public static void addHelp(CommandLine subcommand) {
+    subcommand
+        .getCommandSpec()
+        .addOption(
+            CommandLine.Model.OptionSpec.builder("-h", "--help")
+                .usageHelp(true)
+                .description("Show this help.")
+                .build());
+  }
+
+  private static void printHelp(CommandSpec command, PrintWriter out) {
+    out.print(HelpText.of(HelpPage.of(command)));
+    out.flush();
+  }
+
+  private static int printCrash(Throwable problem, PrintWriter err) {
+    err.println("Handoff crashed. Please report this bug with the following lines.");
+    problem.printStackTrace(err);
+    err.flush();
+    return ExitCode.CRASHED;
+  }
+}

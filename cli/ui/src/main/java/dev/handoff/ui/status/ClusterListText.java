@@ -1,0 +1,78 @@
+package dev.handoff.ui.status;
+
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.Row;
+import dev.handoff.ui.status.ClusterHealth.Level;
+import dev.handoff.ui.status.ClusterHealth.Problem;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Lists clusters one per line, worst first. */
+public final class ClusterListText {
+
+  /**
+   * One cluster of the list.
+   *
+   * @param text its problems, and where its groups are
+   */
+  public record Entry(String cluster, Level level, String text) {}
+
+  private ClusterListText() {}
+
+  /**
+   * Returns the lines, without newlines.
+   *
+   * @param columns of the screen; longer lines are wrapped
+   */
+  public static List<String> lines(List<ClusterView> views, int columns, AnsiColors colors) {
+    List<Entry> sorted = worstFirst(views);
+    int width = views.stream().mapToInt(view -> view.cluster().length()).max().orElse(0) + 2;
+    List<Row> rows = new ArrayList<>();
+    rows.add(Row.heading(summary(sorted)));
+    for (Entry line : sorted) {
+      String name = line.cluster();
+      String padded = name + " ".repeat(width - name.length());
+      rows.add(new Row(StatusText.mark(line.level()), 0, width, padded + line.text()));
+    }
+    return rows.stream().flatMap(row -> row.lines(columns, colors).stream()).toList();
+  }
+
+  /** Returns an entry for each cluster, the worst first, and otherwise by name. */
+  public static List<Entry> worstFirst(List<ClusterView> views) {
+    return views.stream()
+        .map(ClusterListText::entry)
+        .sorted(Comparator.comparing(Entry::level).reversed().thenComparing(Entry::cluster))
+        .toList();
+  }
+
+  /** Returns a line such as {@code 3 clusters: 1 DOWN, 2 OK}. */
+  public static String summary(List<Entry> lines) {
+    Map<Level, Integer> counts = new EnumMap<>(Level.class);
+    lines.forEach(line -> counts.merge(line.level(), 1, Integer::sum));
+    String counted =
+        counts.entrySet().stream()
+            .sorted(Map.Entry.<Level, Integer>comparingByKey().reversed())
+            .map(entry -> entry.getValue() + " " + entry.getKey())
+            .collect(Collectors.joining(", "));
+    return lines.size() == 1 ? "1 cluster: " + counted : lines.size() + " clusters: " + counted;
+  }
+
+  private static Entry entry(ClusterView view) {
+    ClusterHealth health = ClusterHealth.of(view);
+    String where =
+        view.groups().stream().map(ClusterListText::where).collect(Collectors.joining(", "));
+    String problems =
+        health.troubles().stream().map(Problem::words).collect(Collectors.joining("; "));
+    return new Entry(
+        view.cluster(), health.level(), problems.isEmpty() ? where : problems + " [" + where + "]");
+  }
+
+  private static String where(GroupView group) {
+    return group.name() + " on " + (group.owner() == null ? "no node" : group.owner());
+  }
+}

@@ -1,0 +1,268 @@
+package dev.handoff.ui.status;
+
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Warning;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SortedCopy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of a cluster: the controller's record, the nodes' reports and the address locations.
+ *
+ * @param at the controller's clock
+ * @param hold why the whole cluster is on hold; null if it is not
+ * @param closing the deletion policy; null unless the cluster is being destroyed
+ * @param constraints the spec's constraints, one per line
+ * @param manualPreferences manual moves and bans, and failed starts
+ * @param incidents open incidents
+ * @param warnings conditions that need an operator, except those that other members show
+ * @param maintenanceUntil when maintenance expires; null if never, or if it is off
+ */
+public record ClusterView(
+    String cluster,
+    Instant at,
+    boolean maintenance,
+    @Nullable String hold,
+    @Nullable String closing,
+    List<NodeView> nodes,
+    List<GroupView> groups,
+    List<AddressView> addresses,
+    List<String> constraints,
+    List<ManualPreference> manualPreferences,
+    List<IncidentView> incidents,
+    List<Warning> warnings,
+    @Nullable Instant maintenanceUntil) {
+
+  public ClusterView {
+    nodes = List.copyOf(nodes);
+    groups = List.copyOf(groups);
+    addresses = List.copyOf(addresses);
+    constraints = List.copyOf(constraints);
+    manualPreferences = List.copyOf(manualPreferences);
+    incidents = List.copyOf(incidents);
+    warnings = List.copyOf(warnings);
+  }
+
+  /**
+   * A node.
+   *
+   * @param attributes what location rules can ask for: of the spec, and of probes
+   * @param lastHeard when an overdue node sent its last beat; otherwise null
+   * @param link its link to each peer, by name; null without a link or without a recent beat
+   * @param member how it comes to its pool or leaves it; null if there is nothing to say
+   * @param oldBeacon the version of its beacon if that is older than the controller; otherwise null
+   */
+  public record NodeView(
+      String name,
+      NodeState presence,
+      boolean standby,
+      Map<String, String> attributes,
+      @Nullable Instant lastHeard,
+      @Nullable Map<String, LinkReport.State> link,
+      @Nullable String member,
+      @Nullable String oldBeacon) {
+    public NodeView(
+        String name, NodeState presence, boolean standby, Map<String, String> attributes) {
+      this(name, presence, standby, attributes, null, null, null, null);
+    }
+
+    public NodeView {
+      attributes = SortedCopy.of(attributes);
+      link = link == null ? null : SortedCopy.of(link);
+    }
+  }
+
+  /**
+   * A group.
+   *
+   * @param owner null if there is none
+   * @param detail what it waits for, or why it is stopped or held; may be null
+   * @param reasons why each node may not run the stopped group, or why a newly added service has
+   *     not started
+   * @param members names of its addresses and services, in start order
+   * @param managed whether the controller moves it
+   * @param standbyCandidates the other nodes that can take over the whole group now
+   * @param ineligible the other nodes that cannot, and why
+   * @param service whether it is served
+   */
+  public record GroupView(
+      String name,
+      GroupState state,
+      @Nullable String owner,
+      long epoch,
+      @Nullable String detail,
+      List<String> reasons,
+      List<String> members,
+      List<ServiceView> services,
+      boolean managed,
+      List<String> standbyCandidates,
+      List<IneligibleNode> ineligible,
+      ServiceStatus service) {
+    public GroupView {
+      reasons = List.copyOf(reasons);
+      members = List.copyOf(members);
+      services = List.copyOf(services);
+      standbyCandidates = List.copyOf(standbyCandidates);
+      ineligible = List.copyOf(ineligible);
+    }
+
+    /** Returns the group without the texts that count seconds. */
+    GroupView timeless() {
+      return new GroupView(
+          name,
+          state,
+          owner,
+          epoch,
+          state == GroupState.HELD ? null : detail,
+          reasons,
+          members,
+          services,
+          managed,
+          standbyCandidates,
+          ineligible,
+          new ServiceStatus(service.state(), service.node(), null, null, service.outage()));
+    }
+  }
+
+  /**
+   * A node that cannot take over a group.
+   *
+   * @param why the reason
+   * @param remedies commands that fix it, if any
+   */
+  public record IneligibleNode(String node, String why, List<String> remedies) {
+    public IneligibleNode {
+      remedies = List.copyOf(remedies);
+    }
+  }
+
+  /**
+   * An incident that was alerted.
+   *
+   * @param about for example {@code group web}
+   * @param id of its first alert
+   * @param times consecutive occurrences; zero if it was planned
+   */
+  public record IncidentView(String about, String id, Instant since, int times) {}
+
+  /**
+   * A service on one node.
+   *
+   * @param kind for example {@code systemd httpd}
+   * @param threshold fail-count at which its group leaves the node
+   * @param lastFailure null if no failure counts
+   * @param lastDetail cause of that failure; null if there is none or it is unknown
+   * @param expires when its failures expire; null if only cleanup resets them
+   * @param detail the node's reason for the current state; may be null
+   */
+  public record ServiceView(
+      String name,
+      String kind,
+      String node,
+      State state,
+      int failCount,
+      Score threshold,
+      @Nullable Instant lastFailure,
+      @Nullable String lastDetail,
+      @Nullable Instant expires,
+      @Nullable String detail) {}
+
+  /**
+   * An address.
+   *
+   * @param kind for example {@code elastic-ip 203.0.113.10}
+   * @param node the node it points to; null if none of this cluster
+   * @param place its location, for display
+   * @param known false if the location could not be read
+   * @param url where the lab serves it; null outside the lab
+   */
+  public record AddressView(
+      String name,
+      String kind,
+      @Nullable String node,
+      String place,
+      boolean known,
+      @Nullable String url) {}
+
+  /**
+   * A manual move or ban, or a failed start on a node.
+   *
+   * @param until when it expires; null if never
+   * @param lift the command that removes it
+   */
+  public record ManualPreference(
+      String group, String node, Kind kind, @Nullable Instant until, String lift) {}
+
+  /**
+   * Builds the view.
+   *
+   * @param readings of each node, by name
+   * @param located the addresses; empty: the cloud was not asked
+   * @param urls where addresses are served, by name; empty outside of the lab
+   * @param now the controller's clock
+   */
+  public static ClusterView of(
+      ClusterRecord record,
+      Map<String, NodeReading> readings,
+      List<Located> located,
+      Map<String, String> urls,
+      Instant now) {
+    return new ClusterViewBuilder(record, readings, Serving.places(located), now)
+        .view(located, urls);
+  }
+
+  /** Returns a copy without clock-dependent values, to detect changes. */
+  public ClusterView timeless() {
+    return new ClusterView(
+        cluster,
+        Instant.EPOCH,
+        maintenance,
+        hold,
+        closing,
+        nodes,
+        groups.stream().map(GroupView::timeless).toList(),
+        addresses,
+        constraints,
+        manualPreferences,
+        incidents,
+        warnings,
+        maintenanceUntil);
+  }
+
+  /** Returns whether each group is served, by name. */
+  public Map<String, ServiceStatus> service() {
+    return groups.stream().collect(Collectors.toMap(GroupView::name, GroupView::service));
+  }
+
+  /** Returns the nodes that can take over a group. */
+  public List<String> candidates(GroupSpec group) {
+    return groups.stream()
+        .filter(each -> each.name().equals(group.name()))
+        .flatMap(each -> each.standbyCandidates().stream())
+        .toList();
+  }
+
+  /** Describes an address location. */
+  public static String describe(Place place) {
+    return switch (place) {
+      case Place.AtNode at -> "at " + at.node();
+      case Place.AtFallback at -> "at its fallback " + at.gateway();
+      case Place.Elsewhere elsewhere -> "elsewhere: " + elsewhere.detail();
+      case Place.Nowhere _ -> "nowhere";
+      case Place.Unreadable unreadable -> "not known: " + unreadable.detail();
+    };
+  }
+}

@@ -1,0 +1,58 @@
+package dev.handoff.ui.status;
+
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.LineWrapper;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Answer.NodeLine;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Renders a group's placement: why it is there and not elsewhere, what would move it and, on
+ * request, the node scores.
+ */
+public final class ExplanationText {
+
+  private ExplanationText() {}
+
+  /** Returns unwrapped lines. The first is the summary. */
+  public static List<String> lines(Answer answer) {
+    return lines(answer, Integer.MAX_VALUE / 2, new AnsiColors(false));
+  }
+
+  /**
+   * Returns the lines. The first is the summary.
+   *
+   * @param columns of the screen; longer lines are wrapped
+   */
+  public static List<String> lines(Answer answer, int columns, AnsiColors colors) {
+    List<String> lines = new ArrayList<>();
+    answer.why().forEach(line -> lines.addAll(wrapped("", line, columns)));
+    lines.set(0, colors.bold(lines.getFirst()));
+    answer.elsewhere().forEach(line -> lines.addAll(wrapped("  ", line, columns)));
+    if (!answer.movers().isEmpty()) {
+      lines.add(
+          colors.bold(answer.belongs() == null ? "What would start it:" : "What would move it:"));
+      answer.movers().forEach(line -> lines.addAll(wrapped("  - ", line, columns)));
+    }
+    return lines;
+  }
+
+  /** Returns each node's score with its terms, under a heading. */
+  public static List<String> scores(Answer answer, int columns, AnsiColors colors) {
+    List<String> lines = new ArrayList<>(List.of(colors.bold("Scores:")));
+    int width = answer.scores().stream().mapToInt(line -> line.node().length()).max().orElse(0);
+    for (NodeLine line : answer.scores()) {
+      String name = line.node() + " ".repeat(width - line.node().length());
+      String sum = line.terms().isEmpty() ? "" : " = " + String.join(", ", line.terms());
+      lines.addAll(
+          wrapped("  ", name + "  " + line.score() + sum + "  (" + line.verdict() + ")", columns));
+    }
+    return lines;
+  }
+
+  private static List<String> wrapped(String margin, String text, int columns) {
+    return LineWrapper.lines(
+        margin, margin.isEmpty() ? "  " : " ".repeat(margin.length() + 2), text, columns);
+  }
+}

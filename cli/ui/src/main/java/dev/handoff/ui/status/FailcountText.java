@@ -1,0 +1,42 @@
+package dev.handoff.ui.status;
+
+import dev.handoff.events.text.FailCounts;
+import dev.handoff.ui.status.ClusterView.ServiceView;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Fail-counts, a line for each service and node. */
+public final class FailcountText {
+
+  private FailcountText() {}
+
+  /** Returns the lines, without newlines. */
+  public static List<String> lines(List<ServiceView> services) {
+    return services.stream().map(FailcountText::line).toList();
+  }
+
+  private static String line(ServiceView service) {
+    String line =
+        "%s on %s: %s"
+            .formatted(
+                service.name(),
+                service.node(),
+                FailCounts.of(service.failCount(), service.threshold().value()));
+    Instant last = service.lastFailure();
+    if (service.failCount() == 0 || last == null) {
+      return line;
+    }
+    String detail = service.lastDetail() == null ? "" : " (" + service.lastDetail() + ")";
+    Instant expires = service.expires();
+    String end =
+        expires == null
+            ? "until 'handoff cleanup %s %s'".formatted(service.name(), service.node())
+            : "until " + seconds(expires);
+    return line + ", last at " + seconds(last) + detail + "; counts " + end;
+  }
+
+  private static Instant seconds(Instant instant) {
+    return instant.truncatedTo(ChronoUnit.SECONDS);
+  }
+}

@@ -1,0 +1,76 @@
+package dev.handoff.ui.status;
+
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.RelativeTime;
+import dev.handoff.ui.text.Row;
+import dev.handoff.ui.text.Row.Mark;
+import dev.handoff.ui.text.Timestamps;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import java.time.Instant;
+import java.util.List;
+
+/** Renders the journal: number, time, age and event. */
+public final class HistoryText {
+
+  private static final int AGO_WIDTH = 11;
+
+  private HistoryText() {}
+
+  /**
+   * Returns the lines, without newlines.
+   *
+   * @param columns of the screen; longer lines are wrapped
+   */
+  public static List<String> lines(
+      List<JournalEntry> entries, Instant now, int columns, AnsiColors colors) {
+    return entries.stream()
+        .flatMap(entry -> row(entry, now).lines(columns, colors).stream())
+        .toList();
+  }
+
+  private static Row row(JournalEntry entry, Instant now) {
+    String ago = RelativeTime.ago(entry.at(), now);
+    String head =
+        "%4d  %s  %s  "
+            .formatted(
+                entry.number(),
+                Timestamps.iso(entry.at()),
+                ago + " ".repeat(Math.max(0, AGO_WIDTH - ago.length())));
+    return new Row(mark(entry.details()), 0, head.length(), head + JournalMessages.of(entry));
+  }
+
+  private static Mark mark(ClusterEvent event) {
+    return switch (event) {
+      case ClusterEvent.OwnerChanged _,
+          ClusterEvent.NodeReturned _,
+          ClusterEvent.HoldEnded _,
+          ClusterEvent.FallbackEnded _,
+          ClusterEvent.WarningCleared _,
+          ClusterEvent.ResourceRecovered _ ->
+          Mark.WELL;
+      case ClusterEvent.MemberChanged h ->
+          h.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.LOOK : Mark.NONE;
+      case ClusterEvent.HandoverBegun _ -> Mark.MOVING;
+      case ClusterEvent.ResourceFailed _,
+          ClusterEvent.NodeSilent _,
+          ClusterEvent.DriftFound _,
+          ClusterEvent.FallbackBegun _,
+          ClusterEvent.StartFailed _,
+          ClusterEvent.WarningRaised _,
+          ClusterEvent.ConstraintExpiring _ ->
+          Mark.LOOK;
+      case ClusterEvent.GroupStopped h -> h.cause().isWantedStop() ? Mark.NONE : Mark.BROKEN;
+      case ClusterEvent.GroupPartiallyActive _,
+          ClusterEvent.AddressMoveRefused _,
+          ClusterEvent.Held _ ->
+          Mark.BROKEN;
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.ProbeChanged _,
+          ClusterEvent.NodeLeft _ ->
+          Mark.NONE;
+    };
+  }
+}

@@ -1,0 +1,25 @@
+package dev.handoff.ui.text;
+
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.json.JsonBuilder;
+import dev.handoff.events.text.Kebab;
+import java.time.Instant;
+
+/** Starts a line of {@code --json} output. Its first members are {@code at} and {@code event}. */
+public final class JsonLine {
+  private JsonLine() {}
+
+  public static JsonBuilder of(String event, Instant at) {
+    return JsonBuilder.of("at", Timestamps.iso(at)).with("event", event);
+  }
+
+  /** Starts the line of a journal entry, without the members of its event. */
+  public static JsonBuilder of(JournalEntry entry) {
+    return of(Kebab.of(entry.details().getClass()), entry.at());
+  }
+
+  /** Starts a line with the current time. */
+  public static JsonBuilder now(String event) {
+    return of(event, Instant.now());
+  }
+}

@@ -1,0 +1,60 @@
+package dev.handoff.ui.text;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A screen line with a status mark that needs no color: {@code +} healthy, {@code ~} moving, {@code
+ * !} warning, {@code x} broken.
+ *
+ * @param indent columns between the mark and the text
+ * @param hanging extra indent of wrapped lines
+ */
+public record Row(Mark mark, int indent, int hanging, String text) {
+
+  /** The status of a line. */
+  public enum Mark {
+    NONE(' '),
+    WELL('+'),
+    MOVING('~'),
+    LOOK('!'),
+    BROKEN('x');
+
+    private final char sign;
+
+    Mark(char sign) {
+      this.sign = sign;
+    }
+  }
+
+  /** Creates a heading. */
+  public static Row heading(String text) {
+    return new Row(Mark.NONE, -1, 2, text);
+  }
+
+  /** Wraps the row to the given width. */
+  public List<String> lines(int width, AnsiColors colors) {
+    boolean heading = indent < 0;
+    String margin = heading ? "" : mark.sign + " " + " ".repeat(indent);
+    String blank = " ".repeat(margin.length());
+    List<String> lines = new ArrayList<>();
+    for (String line : LineWrapper.lines(margin, blank + " ".repeat(hanging), text, width)) {
+      boolean first = lines.isEmpty();
+      lines.add(
+          heading
+              ? colors.bold(line)
+              : colorize(
+                  first ? margin : "", first ? line.substring(margin.length()) : line, colors));
+    }
+    return lines;
+  }
+
+  private String colorize(String margin, String content, AnsiColors colors) {
+    return switch (mark) {
+      case NONE -> (margin + content).stripTrailing();
+      case WELL -> (margin.isEmpty() ? "" : colors.green(margin)) + content;
+      case MOVING, LOOK -> colors.yellow(margin + content);
+      case BROKEN -> colors.red(margin + content);
+    };
+  }
+}

@@ -1,0 +1,151 @@
+package dev.handoff.ui.dashboard;
+
+import static dev.handoff.ui.dashboard.SampleViews.NOON;
+import static dev.handoff.ui.dashboard.SampleViews.journal;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.port.Time;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.ui.status.GroupState;
+import dev.handoff.ui.status.NodeState;
+import dev.handoff.ui.client.ClusterClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Tests polling cost and error reporting, in virtual time. */
+final class ClusterPollerTest {
+
+  private final Clock clock = new Clock();
+  private final FakeClient contact = new FakeClient();
+  private final ClusterPoller poller = new ClusterPoller(contact, clock);
+
+  @Test
+  void idleClusterIsFullyReadOncePerBeatTimeout() {
+    for (int second = 0; second < 60; second++) {
+      poller.poll();
+      clock.passes(Duration.ofSeconds(1));
+    }
+
+    assertEquals(60, contact.pulses.get());
+    assertEquals(8, contact.statuses.get());
+    assertEquals(0, contact.histories.get());
+  }
+
+  @Test
+  void nextPollReadsAChange() {
+    DashboardSnapshot before = poller.poll();
+    contact.revision = "2";
+    clock.passes(Duration.ofSeconds(1));
+
+    DashboardSnapshot after = poller.poll();
+
+    assertEquals(2, contact.statuses.get());
+    assertEquals(before.number() + 1, after.sceneNumber());
+  }
+
+  @Test
+  void oldStateIsNotReportedAsNew() {
+    poller.poll();
+    clock.passes(Duration.ofSeconds(1));
+
+    assertEquals(1, poller.poll().sceneNumber());
+  }
+
+  @Test
+  void everyPollReadsEverythingDuringAMove() {
+    contact.view =
+        SampleViews.view(
+            SampleViews.group(GroupState.MOVING, "b", "starting services", 0),
+            List.of(
+                SampleViews.node("a", NodeState.PRESENT),
+                SampleViews.node("b", NodeState.PRESENT)));
+    for (int i = 0; i < 4; i++) {
+      poller.poll();
+      clock.passes(Duration.ofMillis(250));
+    }
+
+    assertEquals(4, contact.statuses.get());
+  }
+
+  @Test
+  void laggingJournalIsReadAgain() {
+    contact.newestEntry = 1;
+    poller.poll();
+    clock.passes(Duration.ofSeconds(1));
+    contact.journal = journal(1, new ClusterEvent.NodeReturned("a"));
+
+    DashboardSnapshot caughtUp = poller.poll();
+    clock.passes(Duration.ofSeconds(1));
+    poller.poll();
+
+    assertEquals(1, Objects.requireNonNull(caughtUp.scene()).journal().size());
+    assertEquals(2, contact.statuses.get());
+  }
+
+  @Test
+  void readErrorKeepsLastStateAndSlowsPolling() {
+    DashboardSnapshot good = poller.poll();
+    contact.failure = new ClusterClientException("the store does not answer", false);
+
+    DashboardSnapshot first = poller.poll();
+    DashboardSnapshot second = poller.poll();
+
+    assertEquals("the store does not answer", first.trouble());
+    assertSame(good.scene(), first.scene());
+    assertTrue(second.pace().compareTo(first.pace()) > 0);
+    contact.failure = null;
+    assertNull(poller.poll().trouble());
+  }
+
+  @Test
+  void internalErrorDoesNotStopPolling() {
+    contact.fault = new IllegalStateException("broken");
+
+    assertEquals("IllegalStateException: broken", poller.poll().trouble());
+
+    contact.fault = null;
+    assertNotNull(poller.poll().scene());
+  }
+
+  @Test
+  void pollingGapAddsNoTicks() {
+    poller.poll();
+    clock.passes(Duration.ofSeconds(1));
+    assertEquals(1, poller.poll().strips().getFirst().ticks().size());
+
+    clock.passes(Duration.ofMinutes(5));
+
+    assertEquals(0, poller.poll().strips().getFirst().ticks().size());
+  }
+
+  /** A manually advanced clock. */
+  private static final class Clock implements Time {
+    private Duration passed = Duration.ZERO;
+
+    void passes(Duration time) {
+      passed = passed.plus(time);
+    }
+
+    @Override
+    public Instant now() {
+      return NOON.plus(passed);
+    }
+
+    @Override
+    public long nanos() {
+      return passed.toNanos();
+    }
+
+    @Override
+    public void pause(Duration duration) {
+      passes(duration);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.handoff.ui.dashboard;
+
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.status.BeatSnapshot;
+import dev.handoff.ui.status.BeatSnapshot.NodePulse;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.NodeState;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** A configurable client that counts reads. */
+final class FakeClient implements ClusterClient {
+
+  volatile ClusterView view = SampleViews.healthy();
+  volatile List<JournalEntry> journal = List.of();
+  volatile String revision = "1";
+  volatile long newestEntry;
+  volatile @Nullable ClusterClientException failure;
+  volatile @Nullable RuntimeException fault;
+  volatile boolean closed;
+  final AtomicInteger pulses = new AtomicInteger();
+  final AtomicInteger statuses = new AtomicInteger();
+  final AtomicInteger histories = new AtomicInteger();
+
+  @Override
+  public ApplyPreview preview(ClusterSpec spec) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public String operate(OperatorCommand command) {
+    throw new AssertionError("a page that can only be read gave an order");
+  }
+
+  private void failIfItShould() throws ClusterClientException {
+    if (failure != null) {
+      throw failure;
+    }
+    if (fault != null) {
+      throw fault;
+    }
+  }
+
+  @Override
+  public BeatSnapshot pulse() throws ClusterClientException {
+    failIfItShould();
+    long sequence = pulses.incrementAndGet();
+    Duration uptime = Duration.ofSeconds(sequence);
+    return new BeatSnapshot(
+        "shop",
+        view.at(),
+        revision,
+        newestEntry,
+        new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8)),
+        List.of(
+            new NodePulse(
+                "a", NodeState.PRESENT, "boot-a", sequence, uptime, false, Duration.ZERO, null),
+            new NodePulse(
+                "b", NodeState.PRESENT, "boot-b", sequence, uptime, false, Duration.ZERO, null)));
+  }
+
+  @Override
+  public ClusterView status() throws ClusterClientException {
+    failIfItShould();
+    statuses.incrementAndGet();
+    return view;
+  }
+
+  @Override
+  public List<JournalEntry> history(int limit) throws ClusterClientException {
+    failIfItShould();
+    histories.incrementAndGet();
+    return journal;
+  }
+
+  @Override
+  public Answer explain(String group) throws ClusterClientException {
+    failIfItShould();
+    if (!group.equals("web")) {
+      throw new ClusterClientException("there is no group or resource '" + group + "'", true);
+    }
+    return new Answer("web", "a", "a", List.of("web stays on a."), List.of(), List.of(), List.of());
+  }
+
+  @Override
+  public ClusterRecord record() {
+    return Operations.create(SampleViews.SPEC, 1, SampleViews.NOON, null);
+  }
+
+  @Override
+  public Optional<String> specText() {
+    return Optional.empty();
+  }
+
+  @Override
+  public String where() {
+    return "a test";
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,95 @@
+package dev.handoff.ui.dashboard;
+
+import static dev.handoff.ui.dashboard.SampleViews.group;
+import static dev.handoff.ui.dashboard.SampleViews.node;
+import static dev.handoff.ui.dashboard.SampleViews.view;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.ui.status.ClusterHealth.Level;
+import dev.handoff.ui.status.GroupState;
+import dev.handoff.ui.status.NodeState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class HeadlineTest {
+
+  @Test
+  void healthyClusterShowsOwnerAndRedundancy() {
+    Headline headline = Headline.of(SampleViews.healthy());
+
+    assertEquals(Level.OK, headline.level());
+    assertEquals("web is served by a.", headline.title());
+    assertEquals(List.of("2 of 2 nodes are online; one more may fail."), headline.notes());
+  }
+
+  @Test
+  void failureNoteNamesTheCleanupCommand() {
+    Headline headline =
+        Headline.of(
+            view(
+                group(GroupState.ACTIVE, "a", null, 1),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT))));
+
+    assertEquals(Level.OK, headline.level());
+    assertEquals(
+        "httpd failed 1 of 2 on a; 'handoff cleanup httpd a' resets it.",
+        headline.notes().getFirst());
+  }
+
+  @Test
+  void groupWithoutStandbyNodeNamesTheFix() {
+    Headline headline =
+        Headline.of(
+            view(
+                group(GroupState.ACTIVE, "b", null, 2),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT))));
+
+    assertEquals(Level.DEGRADED, headline.level());
+    assertEquals("web is served by b.", headline.title());
+    assertEquals(
+        List.of(
+            "web cannot fail over: no other node can take over.",
+            "web cannot run on a (httpd failed 2 of 2) until 'handoff cleanup httpd a'.",
+            "2 of 2 nodes are online."),
+        headline.notes());
+  }
+
+  @Test
+  void unreachableNodeIsTheFirstNoteWhileServed() {
+    Headline headline =
+        Headline.of(
+            view(
+                group(GroupState.ACTIVE, "a", null, 0),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.SILENT))));
+
+    assertEquals(Level.DEGRADED, headline.level());
+    assertEquals("b is UNREACHABLE.", headline.notes().getFirst());
+    assertTrue(headline.notes().getLast().startsWith("1 of 2 nodes are online;"));
+  }
+
+  @Test
+  void movingGroupIsTheTitle() {
+    Headline headline =
+        Headline.of(
+            view(
+                group(GroupState.MOVING, "b", "moving addresses: a is silent", 0),
+                List.of(node("a", NodeState.SILENT), node("b", NodeState.PRESENT))));
+
+    assertEquals(Level.MOVING, headline.level());
+    assertEquals("web moves: moving addresses: a is silent.", headline.title());
+    assertTrue(headline.notes().contains("a is UNREACHABLE."), headline.notes()::toString);
+  }
+
+  @Test
+  void outageComesFirst() {
+    Headline headline =
+        Headline.of(
+            view(
+                group(GroupState.STOPPED, null, "no node may run it", 2),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.SILENT))));
+
+    assertEquals(Level.DOWN, headline.level());
+    assertEquals("web is not served: no node may run it.", headline.title());
+  }
+}

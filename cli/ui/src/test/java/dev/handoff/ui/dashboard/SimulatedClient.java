@@ -1,0 +1,120 @@
+package dev.handoff.ui.dashboard;
+
+import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Explain;
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.status.BeatSnapshot;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A client for a cluster that is simulated in virtual time. */
+public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient {
+
+  /** Returns a reader of the page's title; the title is empty while the page is not live. */
+  public Supplier<String> page() {
+    ClusterPoller poller = new ClusterPoller(this, cluster.ports().time());
+    return () -> {
+      DashboardSnapshot moment = poller.poll();
+      DashboardState scene = moment.scene();
+      return scene == null || moment.trouble() != null ? "" : scene.headline().title();
+    };
+  }
+
+  /** Returns the page's title and the notes under it. */
+  public String headline() {
+    ClusterPoller poller = new ClusterPoller(this, cluster.ports().time());
+    Headline headline = Objects.requireNonNull(poller.poll().scene()).headline();
+    return headline.title() + " " + String.join(" ", headline.notes());
+  }
+
+  @Override
+  public ApplyPreview preview(ClusterSpec spec) throws ClusterClientException {
+    ClusterRecord record = record();
+    var readings = cluster.ports().channel().read(record.spec());
+    return ApplyPreview.of(
+        new Evidence(record, readings, Map.of(), Duration.ZERO, cluster.ports().time().now()),
+        spec);
+  }
+
+  @Override
+  public String operate(OperatorCommand command) {
+    return new Operator(cluster.ports()).run(cluster.spec().cluster(), command).toString();
+  }
+
+  @Override
+  public ClusterView status() throws ClusterClientException {
+    return ClusterView.of(record(), beats(), located(), Map.of(), now());
+  }
+
+  @Override
+  public List<JournalEntry> history(int limit) {
+    return cluster.ports().journal().newest(cluster.spec().cluster(), limit);
+  }
+
+  @Override
+  public Answer explain(String group) throws ClusterClientException {
+    return Explain.about(
+            new Evidence(record(), beats(), Map.of(), Duration.ZERO, now()), located(), group)
+        .orElseThrow();
+  }
+
+  @Override
+  public BeatSnapshot pulse() throws ClusterClientException {
+    return BeatSnapshot.of(found(), beats(), now());
+  }
+
+  @Override
+  public ClusterRecord record() throws ClusterClientException {
+    return found().record();
+  }
+
+  @Override
+  public Optional<String> specText() {
+    return Optional.empty();
+  }
+
+  @Override
+  public String where() {
+    return "virtual time";
+  }
+
+  @Override
+  public void close() {}
+
+  private Reading.Found found() throws ClusterClientException {
+    if (cluster.ports().store().read(cluster.spec().cluster()) instanceof Reading.Found found) {
+      return found;
+    }
+    throw new ClusterClientException("the store does not answer", false);
+  }
+
+  private Map<String, NodeReading> beats() {
+    return cluster.ports().channel().read(cluster.spec());
+  }
+
+  private List<Located> located() {
+    return cluster.ports().addresses().locate(cluster.spec(), cluster.spec().addresses().toList());
+  }
+
+  private Instant now() {
+    return cluster.ports().time().now();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.ui.dashboard;
+
+import org.jspecify.annotations.NullMarked;

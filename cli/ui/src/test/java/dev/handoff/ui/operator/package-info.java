@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.ui.operator;
+
+import org.jspecify.annotations.NullMarked;

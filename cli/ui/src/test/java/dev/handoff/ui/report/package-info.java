@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.ui.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,245 @@
+package dev.handoff.ui.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the reasons shown while a newly added service waits, and the peer link. */
+class ClusterViewBuilderTest {
+
+  private static final Instant NOW = Instant.parse("2026-01-01T03:00:00Z");
+  private static final ClusterSpec SPEC =
+      assertInstanceOf(
+              SpecResult.Valid.class,
+              SpecReader.read(
+                  "spec.yaml",
+                  """
+                  cluster: web
+                  nodes: {node-a: {}, node-b: {}}
+                  groups:
+                    front:
+                      resources:
+                        httpd: {type: systemd, unit: httpd}
+                        worker: {type: systemd, unit: worker}
+                  """))
+          .spec();
+
+  @Test
+  void waitsForANodeThatHasNotReported() {
+    GroupView front = front(Presence.PRESENT, beat());
+
+    assertEquals(GroupState.ACTIVE, front.state());
+    assertEquals(
+        List.of("worker waits: node-b has not reported yet whether it runs there"),
+        front.reasons());
+    assertEquals(
+        List.of("worker waits: node-b has not reported yet whether it runs there"),
+        front(Presence.PRESENT, beat(State.UNKNOWN)).reasons());
+  }
+
+  @Test
+  void showsTheLinkOnlyAsAPresentNodeReportsIt() {
+    var link =
+        new LinkReport(null, List.of(new LinkReport.Peer("node-a", LinkReport.State.UP, null)));
+    Beat beat =
+        new Beat(
+            "web",
+            "node-b",
+            "boot-1",
+            1,
+            Duration.ZERO,
+            NOW,
+            false,
+            false,
+            "",
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            link);
+    ClusterView view = view(Presence.PRESENT, beat);
+
+    assertTrue(StatusText.lines(view).toString().contains("online; link to node-a: up"));
+    assertTrue(Json.write(view).contains("\"link\":{\"node-a\":\"up\"}"));
+    assertFalse(StatusText.lines(view(Presence.SILENT, beat)).toString().contains("link:"));
+  }
+
+  @Test
+  void showsThatTheStartWaitsForAHolderAfterTheAddressesHaveMoved() {
+    var handover = new Phase.Handover("node-b", new Cause.NodeSilent("node-b"), NOW, Duration.ZERO);
+    Assignment moved =
+        Assignment.NONE
+            .withHolders(Map.of("node-b", new Holder(1, "boot-1", false)))
+            .handedTo("node-a", "boot-1", new Phase.Moving(handover, null, false, NOW));
+
+    assertEquals(
+        "waits until node-b must have stopped: " + handover.cause().describe(),
+        view(moved, Presence.SILENT, beat()).groups().getFirst().detail());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.9.0, true", "1.10.0-SNAPSHOT, true", "1.10.0, false", "2.0.0, false", "x, false"})
+  void showsABeaconThatIsOlderThanTheController(String version, boolean shown) {
+    String text = StatusText.lines(view(Presence.PRESENT, beat().sentBy(version))).toString();
+
+    assertEquals(shown, text.contains("its beacon " + version + " is older"), text);
+  }
+
+  @Test
+  void nodesWithoutALinkSurviveJson() throws Exception {
+    ClusterView view = view(Presence.PRESENT, beat());
+
+    assertEquals(view.nodes(), Json.read(Json.write(view), ClusterView.class).nodes());
+  }
+
+  @Test
+  void waitingServiceIsAProblem() {
+    ClusterView view = view(Presence.PRESENT, beat());
+
+    assertEquals(ClusterHealth.Level.DEGRADED, ClusterHealth.of(view).level());
+    assertEquals(
+        "front: worker waits: node-b has not reported yet whether it runs there",
+        ClusterHealth.of(view).troubles().getFirst().words());
+  }
+
+  @Test
+  void waitsForANodeThatRunsTheService() {
+    assertEquals(
+        List.of("worker waits: it is running on node-b"),
+        front(Presence.LEFT, beat(State.RUNNING)).reasons());
+  }
+
+  @Test
+  void ignoresOfflineNodesAndStoppedInstances() {
+    assertEquals(List.of(), front(Presence.SILENT, beat()).reasons());
+    assertEquals(List.of(), front(Presence.PRESENT, beat(State.STOPPED)).reasons());
+  }
+
+  @Test
+  void statusShowsTheWarningOfANode() {
+    Beat beat =
+        beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 0, "was started")));
+
+    String text =
+        String.join(
+            "\n", StatusText.lines(view(Presence.PRESENT, beat), 80, new AnsiColors(false)));
+
+    assertTrue(text.matches("(?s).*Warnings.*node-b +httpd: was started.*"), text);
+  }
+
+  @Test
+  void clearedFailureIsNotAWarning() {
+    String text = statusAfterAClearedFailure("killed");
+
+    assertFalse(text.contains("killed"), text);
+  }
+
+  @Test
+  void clearedFailureHidesNoLaterWarning() {
+    String text = statusAfterAClearedFailure("it lags behind");
+
+    assertTrue(text.contains("httpd: it lags behind"), text);
+  }
+
+  private static String statusAfterAClearedFailure(String detail) {
+    NodeRecord.Failures cleared = NodeRecord.Failures.NONE.reporting(1, "killed", NOW).forgive();
+    NodeRecord nodeB =
+        NodeRecord.UNSEEN.present(Presence.PRESENT).withFailures(Map.of("httpd", cleared));
+    Beat beat = beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 1, detail)));
+    Assignment served =
+        new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+    return StatusText.lines(view(served, nodeB, beat)).toString();
+  }
+
+  private static Beat beat(State... worker) {
+    return beatOf("node-b", "worker", worker);
+  }
+
+  private static Beat beatOf(String node, String service, State... states) {
+    return beatWith(
+        node, Stream.of(states).map(s -> new ResourceReport(service, s, 0, null)).toList());
+  }
+
+  private static Beat beatWith(String node, List<ResourceReport> reports) {
+    return new Beat(
+        "web",
+        node,
+        "boot-1",
+        7,
+        Duration.ofSeconds(7),
+        NOW,
+        false,
+        false,
+        "",
+        List.of(),
+        reports,
+        Map.of(),
+        List.of());
+  }
+
+  private static GroupView front(Presence nodeB, Beat beat) {
+    return view(nodeB, beat).groups().getFirst();
+  }
+
+  private static ClusterView view(Presence nodeB, Beat beat) {
+    Assignment served =
+        new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+    return view(served.withAwaitingProbes(List.of("worker")), nodeB, beat);
+  }
+
+  private static ClusterView view(Assignment front, Presence nodeB, Beat beat) {
+    return view(front, NodeRecord.UNSEEN.present(nodeB), beat);
+  }
+
+  private static ClusterView view(Assignment front, NodeRecord nodeB, Beat beat) {
+    ClusterRecord record =
+        new ClusterRecord(
+            SPEC,
+            Map.of("node-a", NodeRecord.UNSEEN.present(Presence.PRESENT), "node-b", nodeB),
+            Map.of("front", front),
+            List.of(),
+            false,
+            null,
+            null,
+            1,
+            List.of());
+    return ClusterView.of(
+        record.writtenBy("1.10.0"),
+        Map.of(
+            "node-a",
+            new NodeReading.Heard(beatOf("node-a", "httpd", State.RUNNING), null),
+            "node-b",
+            new NodeReading.Heard(beat, null)),
+        List.of(),
+        Map.of(),
+        NOW);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.handoff.ui.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.RelativeTime;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.testing.Golden;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests journal filtering and rendering. */
+final class HistoryTextTest {
+
+  private static final Instant NOW = Views.NOW;
+  private static final JournalEntry APPLIED =
+      entry(1, 90_000, ClusterEvent.SpecApplied.creation(null));
+  private static final JournalEntry FAILED =
+      entry(2, 300, new ClusterEvent.ResourceFailed("httpd", "srv-lb01", 2, 2, "killed"));
+  private static final JournalEntry BEGUN =
+      entry(
+          3,
+          299,
+          new ClusterEvent.HandoverBegun(
+              "front",
+              "srv-lb01",
+              "srv-lb02",
+              7,
+              new Cause.ServiceFailed("httpd", "srv-lb01", 2, 2)));
+  private static final JournalEntry ASKED =
+      entry(
+          4,
+          12,
+          new ClusterEvent.OperatorActed(new OperatorCommand.Cleanup("httpd", "srv-lb01"), "ada"));
+  private static final List<JournalEntry> ALL = List.of(APPLIED, FAILED, BEGUN, ASKED);
+
+  private static JournalEntry entry(long number, long secondsAgo, ClusterEvent event) {
+    return new JournalEntry("web", number, NOW.minusSeconds(secondsAgo), event);
+  }
+
+  private static List<JournalEntry> admitted(JournalFilter filter) {
+    return ALL.stream().filter(filter::matches).toList();
+  }
+
+  @Test
+  void groupFilterIncludesMembers() {
+    JournalFilter ofFront =
+        new JournalFilter(Set.of("front", "eip", "httpd"), null, Set.of(), null);
+
+    assertEquals(List.of(FAILED, BEGUN, ASKED), admitted(ofFront));
+  }
+
+  @Test
+  void nodeFilterMatchesAnyRole() {
+    assertEquals(List.of(BEGUN), admitted(new JournalFilter(Set.of(), "srv-lb02", Set.of(), null)));
+    assertEquals(
+        List.of(FAILED, BEGUN, ASKED),
+        admitted(new JournalFilter(Set.of(), "srv-lb01", Set.of(), null)));
+  }
+
+  @Test
+  void filtersByKindAndTime() {
+    assertEquals(
+        List.of(BEGUN),
+        admitted(new JournalFilter(Set.of(), null, Set.of("handover-begun"), null)));
+    assertEquals(
+        List.of(ASKED),
+        admitted(new JournalFilter(Set.of(), null, Set.of(), NOW.minusSeconds(60))));
+    assertEquals(ALL, admitted(new JournalFilter(Set.of(), null, Set.of(), null)));
+  }
+
+  @Test
+  void everyLineShowsItsAge() throws IOException {
+    List<String> lines = HistoryText.lines(ALL, NOW, 80, new AnsiColors(false));
+
+    lines.forEach(line -> assertTrue(line.length() <= 80, line));
+    Golden.ofProperty("handoff.golden", HistoryTextTest.class)
+        .check(Path.of("src/test/resources/dev/handoff/ui/status/history-80.txt"), lines);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-5, just now",
+    "0, 0 s ago",
+    "119, 119 s ago",
+    "120, 2 min ago",
+    "7199, 119 min ago",
+    "7200, 2 h ago",
+    "172799, 47 h ago",
+    "172800, 2 d ago"
+  })
+  void olderAgesUseCoarserUnits(long seconds, String text) {
+    assertEquals(text, RelativeTime.ago(NOW.minusSeconds(seconds), NOW));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.ui.status;
+
+import org.jspecify.annotations.NullMarked;

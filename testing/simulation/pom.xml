@@ -1,0 +1,152 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.handoff</groupId>
+    <artifactId>handoff</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>simulation</artifactId>
+  <name>Handoff: simulation</name>
+  <description>A deterministic simulation around the production code: faults, invariants, and their checkers.</description>
+
+  <properties>
+    <!-- Long runs of hot code: here the optimizing compiler pays. -->
+    <test.jvm.flags>-XX:TieredStopAtLevel=4</test.jvm.flags>
+    <test.sources>src/test/java</test.sources>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>controller</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>node-beacon</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <testSourceDirectory>${test.sources}</testSourceDirectory>
+    <plugins>
+      <plugin>
+        <!-- Publishes the scripted cluster, which a system test compares with Pacemaker. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!handoff.launcher</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Keeps the controller's state out of the checkers. -->
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- The contract of the beacon's transports. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>node-beacon</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Checks that an invariant or a test catches each mutant. With a JDK 25 as JAVA_HOME:
+           ./mvnw -q -pl testing/simulation -am -DskipTests -Pmutants test
+           See docs/engineering/mutants.md. -->
+      <id>mutants</id>
+      <properties>
+        <test.sources>src/mutants/java</test.sources>
+        <!-- The number of simulation seeds for each mutant. -->
+        <seeds>200</seeds>
+        <!-- If positive, the simulation alone searches for each mutant, for so long. -->
+        <cpu-seconds>0</cpu-seconds>
+        <!-- Selects mutants by part of their source or name. -->
+        <mutants></mutants>
+      </properties>
+      <dependencies>
+        <dependency>
+          <!-- The tests of the core, to be run against each bug. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>controller</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>model</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.amazonaws</groupId>
+          <artifactId>DynamoDBLocal</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Runs tests until the first one fails. -->
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.3</version>
+            <executions>
+              <execution>
+                <phase>test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <classpathScope>test</classpathScope>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>dev.handoff.simulation.mutation.MutationRun</argument>
+                    <argument>${project.basedir}/../..</argument>
+                    <argument>${seeds}</argument>
+                    <argument>${cpu-seconds}</argument>
+                    <argument>${mutants}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,120 @@
+package dev.handoff.installation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.packages.Built;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Lints what runs the tests. */
+@Requires(Tool.SHELLCHECK)
+final class ContinuousIntegrationTest {
+
+  private static final Program.Result CLEAN = new Program.Result(0, "");
+
+  @Test
+  @Requires(Tool.ACTIONLINT)
+  void actionlintFindsNothingInTheWorkflows() {
+    Program lint =
+        Program.of(
+            Tool.ACTIONLINT,
+            "-shellcheck=" + Tool.SHELLCHECK.path(),
+            ".github/workflows/manual.yaml",
+            ".github/workflows/tests.yaml",
+            ".github/workflows/release.yaml");
+
+    assertEquals(CLEAN, lint.run(Policies.root()));
+  }
+
+  @Test
+  @Requires(Tool.ACTIONLINT)
+  void actionlintFindsNothingInTheWorkflowOfTheGuide(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("cluster.yaml"), block("docs/guides/pipeline.md", "yaml github"));
+
+    Program lint =
+        Program.of(Tool.ACTIONLINT, "-shellcheck=" + Tool.SHELLCHECK.path(), "cluster.yaml");
+
+    assertEquals(CLEAN, lint.run(folder));
+  }
+
+  @Test
+  void everyActionIsPinnedByItsDigest() throws IOException {
+    try (var workflows = Files.newDirectoryStream(Policies.root().resolve(".github/workflows"))) {
+      for (Path workflow : workflows) {
+        for (String line : Files.readAllLines(workflow)) {
+          assertTrue(
+              !line.contains("uses:") || line.matches(".*uses: (\\./.*|\\S+@[0-9a-f]{40} # v.*)"),
+              workflow + ": " + line);
+        }
+      }
+    }
+  }
+
+  @Test
+  void shellcheckFindsNothingInTheScripts() {
+    Program lint =
+        Program.of(
+            Tool.SHELLCHECK,
+            ".ci/run",
+            ".ci/install-tools",
+            ".ci/build-image",
+            ".ci/sign-release",
+            "node-beacon/src/main/resources/dev/handoff/beacon/host/kill-timer.sh",
+            "cli/commands/src/main/resources/dev/handoff/commands/enroll/node.sh");
+
+    assertEquals(CLEAN, lint.run(Policies.root()));
+  }
+
+  @Test
+  @Requires({Tool.GPG, Tool.RPM})
+  void theDocumentedCheckAcceptsOnlyASignedFileAndTheRightKey(@TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve("check"), block("SECURITY.md", "sh"));
+    String script =
+        """
+        set -e
+        trap 'gpgconf --kill all' EXIT
+        gpg --batch --passphrase '' --quick-generate-key test@release.invalid rsa2048
+        mkdir release
+        cp "$PACKAGES"/portable/* release
+        "$ROOT/.ci/sign-release" release test@release.invalid
+        cd release
+        sha256sum --check SHA256SUMS
+        key=$(gpg --list-keys --with-colons | grep -m 1 ^fpr | cut -d : -f 10)
+        mv ./*_all.deb renamed.deb
+        echo forged >forged.deb
+        FINGERPRINT=$key FILE=renamed.deb sh ../check
+        FINGERPRINT=$key FILE=forged.deb sh ../check && exit 1
+        FINGERPRINT=$key FILE=missing.deb sh ../check && exit 1
+        FINGERPRINT=0123456789 FILE=renamed.deb sh ../check && exit 1
+        rpmkeys --dbpath "$GNUPGHOME/rpm" --import handoff.asc
+        rpmkeys --dbpath "$GNUPGHOME/rpm" --checksig *.rpm
+        """;
+
+    String output =
+        Program.shell(script)
+            .with(
+                Map.of(
+                    "GNUPGHOME", folder.toString(),
+                    "PACKAGES", Built.folder().toString(),
+                    "ROOT", Policies.root().toAbsolutePath().toString()))
+            .output(folder);
+
+    assertTrue(output.contains("_all.deb: OK") && output.contains("digests signatures OK"), output);
+  }
+
+  /** Returns the first code block of a page in this language. */
+  private static String block(String page, String language) throws IOException {
+    String text = Files.readString(Policies.root().resolve(page));
+    int start = text.indexOf("```" + language + "\n") + language.length() + 4;
+    return text.substring(start, text.indexOf("```", start));
+  }
+}

@@ -1,0 +1,191 @@
+package dev.handoff.installation.terraform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.aws.ec2.ExistingInstances;
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.aws.local.LocalFunction;
+import dev.handoff.commands.init.InitCommand;
+import dev.handoff.commands.account.Ec2Inventory;
+import dev.handoff.installation.Infra;
+import dev.handoff.installation.Program;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import picocli.CommandLine;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.ec2.model.Tag;
+
+/**
+ * Runs Terraform on the output of {@code handoff init}, on moto. {@link FirstUseIT} adds machines.
+ */
+@Requires({Tool.TERRAFORM, Tool.MOTO, Tool.CURL})
+@Execution(ExecutionMode.CONCURRENT)
+class InitIT {
+
+  @TempDir Path folder;
+
+  @Test
+  void terraformRefusesAnAddressThatAnotherInstallationHasTakenSince() throws Exception {
+    try (ExistingInstances account = new ExistingInstances(Region.EU_CENTRAL_1)) {
+      String ip = account.elasticIp(account.launch("old1")).allocationId();
+      account.launch("old2");
+      Path project = init(account.endpoint, "--node=old1,old2");
+      account.ec2.createTags(
+          r -> r.resources(ip).tags(Tag.builder().key("handoff").value("other").build()));
+
+      try (Terraform terraform = Terraform.onAws(account.endpoint, project)) {
+        String plan = terraform.run("plan", "-no-color").output();
+
+        assertTrue(plan.contains(ip + " belongs to another installation"), plan);
+        assertEquals("", terraform.run("fmt", "-check", "-diff").output());
+      }
+    }
+  }
+
+  @Test
+  void aTeamSharesOneInstallationThatACloneWithoutTheStateCannotHarm() throws Exception {
+    try (ExistingInstances account = new ExistingInstances(Region.EU_CENTRAL_1)) {
+      String ip = account.elasticIp(account.launch("live1")).allocationId();
+      account.launch("live2");
+      String secondIp = account.elasticIp(account.launch("api1")).allocationId();
+      account.launch("api2");
+      String bucket = account.endpoint + "/team-state";
+      Program.of(Tool.CURL, "--fail", "--noproxy", "*", "--request", "PUT", bucket).output(folder);
+      Path project = init(account.endpoint, "--node=live1,live2", "--state-bucket=team-state");
+      run(
+          account.endpoint,
+          "--add-cluster=api",
+          "--node=api1,api2",
+          "--address=elastic-ip",
+          "--service=nginx");
+      // The tests have Terraform 1.9, which cannot lock a state in S3 alone.
+      Path backend = project.resolve("backend.tf");
+      Files.writeString(
+          backend,
+          Files.readString(backend).replace("1.10", "1.9").replace("use_lockfile = true", ""));
+
+      try (Terraform live = Terraform.onAws(account.endpoint, project)) {
+        live.apply();
+        assertFalse(Files.exists(project.resolve("terraform.tfstate")));
+        String deployment = Files.readString(project.resolve("clusters/api/deployment.json"));
+        assertTrue(deployment.contains("Node api1") && !deployment.contains("live1"), deployment);
+        assertTrue(isTagged(account, ip) && isTagged(account, secondIp));
+
+        applyAndDestroyAClone(account.endpoint, project);
+
+        assertTrue(isTagged(account, ip) && isTagged(account, secondIp));
+        assertEquals(Set.of(), deletedOutside(live));
+        String removal = live.run("plan", "-destroy", "-no-color").output();
+        assertTrue(
+            removal.contains("aws_vpc_endpoint.dynamodb[") && removal.contains("prevent_destroy"),
+            removal);
+        assertEquals(0, live.run("state", "rm", "aws_vpc_endpoint.dynamodb").code());
+        assertEquals(0, live.run("plan", "-destroy", "-no-color").code());
+      }
+    }
+  }
+
+  /** Does what a colleague does whose clone lacks the backend. */
+  private void applyAndDestroyAClone(URI server, Path project) throws IOException {
+    Path clone = folder.resolve("clone");
+    Program.of(
+            Tool.BASH,
+            "-c",
+            "cp -r \"$0\" clone && rm -r clone/.terraform clone/backend.tf",
+            project.toString())
+        .output(folder);
+    try (Terraform colleague = Terraform.onAws(server, clone)) {
+      assertNotEquals(0, colleague.run("apply", "-no-color", "-auto-approve").code());
+      colleague.destroy("");
+    }
+  }
+
+  /** Returns the resources of the state that no longer exist. */
+  private static Set<String> deletedOutside(Terraform terraform) {
+    return terraform
+        .run("plan", "-no-color")
+        .output()
+        .lines()
+        .filter(line -> line.endsWith("will be created"))
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isTagged(ExistingInstances account, String allocation) {
+    return account.ec2.describeAddresses(r -> r.allocationIds(allocation)).addresses().stream()
+        .flatMap(address -> address.tags().stream())
+        .anyMatch(tag -> tag.key().equals("handoff"));
+  }
+
+  @Test
+  void terraformRefusesAPoolWhoseNewMembersWouldGetNoBeacon() throws Exception {
+    try (ExistingInstances account = new ExistingInstances(Region.EU_CENTRAL_1)) {
+      account.pool("fleet");
+      String ip = account.ec2.allocateAddress().allocationId();
+      Path project = init(account.endpoint, "--node=fleet", "--ip=" + ip);
+
+      try (Terraform terraform = Terraform.onAws(account.endpoint, project)) {
+        String plan = terraform.run("plan", "-no-color").output();
+
+        assertTrue(plan.contains("vendor/beacon has no package for new members"), plan);
+      }
+    }
+  }
+
+  private Path init(URI server, String... nodes) throws IOException {
+    Path project = folder.resolve("shop");
+    Path home = folder.resolve("home");
+    Infra.copy(home.resolve("infra"));
+    Files.copy(
+        LocalFunction.artifact(),
+        Files.createDirectories(home.resolve("functions/aws/target"))
+            .resolve("handoff-aws-lambda.zip"));
+    String[] common = {
+      "--cloud=aws", "--cluster=shop", "--address=elastic-ip", "--service=haproxy"
+    };
+    run(server, Stream.concat(Stream.of(nodes), Stream.of(common)).toArray(String[]::new));
+    // The provider of the tests does not know java25.
+    Files.writeString(
+        project.resolve("override.tf"),
+        """
+        terraform {
+          required_providers {
+            aws = { source = "hashicorp/aws", version = ">= 5.100" }
+          }
+        }
+
+        module "handoff" {
+          runtime = "java21"
+        }
+        """);
+    return project;
+  }
+
+  private void run(URI server, String... options) {
+    InitCommand init =
+        new InitCommand(
+            (_, _, _) -> new Ec2Inventory(Region.EU_CENTRAL_1, server, DynamoDbLocalServer.TEST),
+            folder.resolve("home"),
+            Optional::empty);
+    String[] all =
+        Stream.concat(Stream.of(options), Stream.of("--output=" + folder.resolve("shop")))
+            .toArray(String[]::new);
+    assertEquals(0, new CommandLine(init).setOut(new PrintWriter(new StringWriter())).execute(all));
+  }
+}

@@ -1,0 +1,160 @@
+package dev.handoff.installation.terraform;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.aws.local.TerraformMirror;
+import dev.handoff.installation.Policies;
+import dev.handoff.installation.Program;
+import dev.handoff.oci.local.Tenancy;
+import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** An operator's shell in an empty directory, with the real handoff, terraform, ssh and aws. */
+final class Workstation implements AutoCloseable {
+
+  final Path directory;
+
+  private final Path bin;
+  private final Map<String, String> environment;
+  private final @Nullable Provider provider;
+
+  Workstation(Path folder, URI moto, String ssh) throws IOException {
+    directory = Files.createDirectories(folder.resolve("web"));
+    bin = Files.createDirectories(folder.resolve("bin"));
+    environment = Terraform.environment(folder, moto);
+    provider = Provider.start(Provider.AWS, directory, environment);
+    environment.put("TF_REATTACH_PROVIDERS", provider.reattachment());
+    environment.put("TF_CLI_ARGS_apply", "-no-color -parallelism=50");
+    environment.put("TF_CLI_ARGS_destroy", "-no-color -parallelism=50");
+    environment.put("PATH", bin + ":" + System.getenv("PATH"));
+    install("terraform", "echo yes | " + Tool.TERRAFORM.path());
+    install("aws", Tool.AWS_CLI.path().toString());
+    install("ssh", ssh);
+    useServicesAt(moto);
+  }
+
+  /** Terraform starts Oracle's provider itself, because one process for each alias matters. */
+  Workstation(Path folder, Tenancy tenancy, String ssh) throws IOException {
+    directory = Files.createDirectories(folder.resolve("web"));
+    bin = Files.createDirectories(folder.resolve("bin"));
+    provider = null;
+    environment = new HashMap<>(TerraformMirror.environment(folder));
+    environment.putAll(tenancy.environment("WORK"));
+    environment.put("TF_CLI_ARGS", "-no-color");
+    environment.put("PATH", bin + ":" + System.getenv("PATH"));
+    install("terraform", "echo yes | " + Tool.TERRAFORM.path());
+    install("ssh", ssh);
+    installHandoff("");
+  }
+
+  /** Sets a variable for all that follows. */
+  void export(String name, String value) {
+    environment.put(name, value);
+  }
+
+  /** Sets where handoff finds Lambda and Systems Manager. Terraform finds everything on moto. */
+  void useServicesAt(URI services) throws IOException {
+    installHandoff(
+        "AWS_ENDPOINT_URL_LAMBDA=%1$s AWS_ENDPOINT_URL_SSM=%1$s AWS_ENDPOINT_URL_DYNAMODB=%2$s"
+            .formatted(services, DynamoDbLocalServer.shared().endpoint()));
+  }
+
+  private void installHandoff(String variables) throws IOException {
+    Path root = Policies.root().toAbsolutePath().normalize();
+    Path console = root.resolve("cli/commands/target");
+    install(
+        "handoff",
+        String.join(
+            " ",
+            variables,
+            System.getProperty("java.home") + "/bin/java -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+            "-Dhandoff.home=" + root,
+            // Java ignores HOME, and the command refuses to guess while a lab of this user runs.
+            "-Duser.home=" + directory.getParent(),
+            "-cp \"$(ls %1$s/commands-*.jar | grep -v tests.jar):$(cat %1$s/class-path)\""
+                .formatted(console),
+            "dev.handoff.commands.Handoff"));
+  }
+
+  private void install(String name, String command) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.writeString(bin.resolve(name), "#!/bin/sh\n" + command + " \"$@\"\n"),
+        PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  /** Runs a line that must succeed, and returns its output. */
+  String type(String line) {
+    Program.Result result = attempt(line);
+    assertTrue(result.code() == 0, () -> line + "\n" + result.output());
+    return result.output();
+  }
+
+  /** Runs a line. The test's output gets what the operator would read, except Terraform's. */
+  Program.Result attempt(String line) {
+    long began = System.nanoTime();
+    Program.Result result = Program.shell(line).with(environment).run(directory);
+    System.out.printf(
+        "$ %s  [%d s]%n%s",
+        line,
+        (System.nanoTime() - began) / 1_000_000_000,
+        line.startsWith("handoff") ? result.output() : "");
+    return result;
+  }
+
+  /**
+   * Returns the lines of the first code block below a heading.
+   *
+   * @param page its path below docs
+   */
+  static List<String> block(String page, String heading, String language) throws IOException {
+    List<String> lines = Files.readAllLines(Policies.root().resolve("docs/" + page));
+    assertTrue(lines.contains(heading), page + " has no " + heading);
+    return lines.stream()
+        .dropWhile(line -> !line.equals(heading))
+        .dropWhile(line -> !line.equals("```" + language))
+        .skip(1)
+        .takeWhile(line -> !line.equals("```"))
+        .toList();
+  }
+
+  /**
+   * Returns the commands of all numbered steps between a heading and the next one.
+   *
+   * @param page its path below docs
+   */
+  static List<String> steps(String page, String heading) throws IOException {
+    String section =
+        Files.readAllLines(Policies.root().resolve("docs/" + page)).stream()
+            .dropWhile(line -> !line.equals(heading))
+            .skip(1)
+            .takeWhile(line -> !line.startsWith("#"))
+            .collect(Collectors.joining("\n"));
+    List<String> commands =
+        Pattern.compile("(?s)\n {4}```sh\n(.*?)\n {4}```")
+            .matcher(section)
+            .results()
+            .flatMap(block -> block.group(1).lines().map(String::strip))
+            .toList();
+    assertFalse(commands.isEmpty(), page + " has no steps below " + heading);
+    return commands;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (provider != null) {
+      provider.close();
+    }
+  }
+}

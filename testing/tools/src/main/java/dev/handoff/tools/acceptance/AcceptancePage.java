@@ -1,0 +1,62 @@
+package dev.handoff.tools.acceptance;
+
+import dev.handoff.ui.text.Timestamps;
+import dev.handoff.events.text.TimeText;
+import dev.handoff.ui.report.Html;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The report as one HTML file, which needs no script, no other file and no network. */
+public final class AcceptancePage {
+
+  private AcceptancePage() {}
+
+  /** Returns the complete file. */
+  public static String html(AcceptanceReport report) {
+    Html html = Html.page("Acceptance run of " + report.site());
+    html.raw("<p class=\"kind\">").text("Acceptance report").raw("</p>\n");
+    html.element("h1", report.summary());
+    html.facts(
+        List.of(
+            List.of("Where", report.site()),
+            List.of("Begun", Timestamps.iso(report.begun())),
+            List.of("Ended", Timestamps.iso(report.ended()))));
+    html.element("h2", "Checks");
+    html.table(
+        List.of("Outcome", "Check", "Details"),
+        report.results().stream()
+            .map(result ->
+                List.of(
+                    ReportText.label(result.outcome()),
+                    result.check().title() + ". " + result.check().proves(),
+                    result.detail()))
+            .toList());
+    failovers(report.failovers(), html);
+    return html.endPage();
+  }
+
+  private static void failovers(List<Failover> failovers, Html html) {
+    if (failovers.isEmpty()) {
+      return;
+    }
+    html.element("h2", "Failovers");
+    html.facts(ReportText.LEGEND);
+    List<List<String>> rows = new ArrayList<>();
+    for (Failover failover : failovers) {
+      for (Failover.Arrival arrival : failover.arrivals()) {
+        rows.add(
+            List.of(
+                failover.check().title(),
+                arrival.address(),
+                TimeText.span(failover.noticed()),
+                TimeText.span(failover.decided()),
+                ReportText.orUnknown(arrival.accepted()),
+                TimeText.span(arrival.seen()),
+                TimeText.span(arrival.waited()) + ", " + arrival.client()));
+      }
+    }
+    html.table(
+        List.of("Cause", "Address", "Noticed", "Decided", "Accepted", "Seen", "Waited, client"),
+        rows);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.handoff.tools.acceptance;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.tools.acceptance.Testbed.Client;
+import java.time.Duration;
+
+/**
+ * The client on the run's third instance. It polls an address that is reachable only inside the
+ * network. See {@code client.py} in the Terraform module for its output format.
+ */
+public final class RemoteClient implements Client {
+
+  private static final double STEADY_SECONDS = 1;
+
+  /** The client writes its file ten times a second. */
+  private static final double FRESH_SECONDS = 1;
+
+  private final Source source;
+  private final String url;
+  private double marked;
+
+  /** Reads the file of the client. */
+  @FunctionalInterface
+  public interface Source {
+    String read() throws ClusterClientException;
+  }
+
+  /**
+   * @param url the polled URL to report on
+   */
+  public RemoteClient(Source source, String url) {
+    this.source = source;
+    this.url = url;
+  }
+
+  @Override
+  public void mark() throws ClusterClientException {
+    marked = read().get("now").getAsDouble();
+  }
+
+  @Override
+  public boolean isServed() throws ClusterClientException {
+    JsonObject all = read();
+    JsonObject seen = seen(all);
+    if (!(seen.get("last") instanceof JsonPrimitive last)) {
+      return false; // No response yet.
+    }
+    double lastGap = 0;
+    for (JsonElement gap : seen.getAsJsonArray("gaps")) {
+      lastGap = Math.max(lastGap, end(gap));
+    }
+    return all.get("now").getAsDouble() - last.getAsDouble() < FRESH_SECONDS
+        && last.getAsDouble() - lastGap >= STEADY_SECONDS;
+  }
+
+  @Override
+  public Duration waited() throws ClusterClientException {
+    double longest = 0;
+    for (JsonElement gap : seen(read()).getAsJsonArray("gaps")) {
+      if (end(gap) >= marked) {
+        longest = Math.max(longest, end(gap) - gap.getAsJsonArray().get(0).getAsDouble());
+      }
+    }
+    return Duration.ofMillis(Math.round(longest * 1_000));
+  }
+
+  private static double end(JsonElement gap) {
+    JsonArray pair = gap.getAsJsonArray();
+    return pair.get(1).getAsDouble();
+  }
+
+  private JsonObject read() throws ClusterClientException {
+    String text = source.read();
+    try {
+      return JsonParser.parseString(text).getAsJsonObject();
+    } catch (JsonParseException | IllegalStateException e) {
+      throw new ClusterClientException("the client instance wrote invalid JSON: " + text, false);
+    }
+  }
+
+  private JsonObject seen(JsonObject all) throws ClusterClientException {
+    if (all.getAsJsonObject("urls").get(url) instanceof JsonObject seen) {
+      return seen;
+    }
+    throw new ClusterClientException(
+        "the client instance does not poll " + url + ": " + all, false);
+  }
+
+  @Override
+  public String place() {
+    return "another instance of the network";
+  }
+}

@@ -1,0 +1,76 @@
+package dev.handoff.tools.acceptance;
+
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The running cluster of an acceptance run, with fault injection. */
+public interface Testbed extends AutoCloseable {
+
+  /** A message of the alert topic. Its attributes are empty if the controller did not send it. */
+  record ReceivedAlert(String subject, Map<String, String> attributes) {}
+
+  /** Names the installation, and its cloud, account and region. */
+  String site();
+
+  /** Returns the spec to apply. */
+  ClusterSpec spec();
+
+  /** Returns the controller's client. */
+  ClusterClient controller();
+
+  /** Returns the clients, keyed by the name of the address they poll. */
+  Map<String, Client> clients();
+
+  /**
+   * Causes a failure on a node: {@link AcceptanceCheck#SERVICE_KILLED}, {@link
+   * AcceptanceCheck#STORE_CUT_OFF} or {@link AcceptanceCheck#NODE_STOPPED}.
+   *
+   * @return when it happened, on the node's clock where that can be read
+   * @throws ClusterClientException if it cannot be done
+   */
+  Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException;
+
+  /** Undoes {@link #cause}, if it changed anything. */
+  void repair(AcceptanceCheck failure, String node) throws ClusterClientException;
+
+  /** Returns the times known so far at which the cloud accepted address moves. */
+  Failover.AcceptedCalls acceptedCalls() throws ClusterClientException;
+
+  /**
+   * Returns the subjects of alerts received since the last call, or empty if a run cannot receive
+   * alerts on this cloud.
+   */
+  Optional<List<ReceivedAlert>> alerts() throws ClusterClientException;
+
+  /** Runs the cloud-specific checks. Requires a working cluster. */
+  void checkCloud(Consumer<CheckResult> results);
+
+  /** Returns the checks that a run leaves to a person, each with the step to take. */
+  Map<AcceptanceCheck, String> manualChecks();
+
+  @Override
+  void close();
+
+  /** A client that continuously polls one address. */
+  interface Client {
+
+    /** Starts a new measurement. */
+    void mark() throws ClusterClientException;
+
+    /** Returns whether responses were steady for one second. */
+    boolean isServed() throws ClusterClientException;
+
+    /** Returns the longest time without a response since {@link #mark}. */
+    Duration waited() throws ClusterClientException;
+
+    /** Returns where the client runs. */
+    String place();
+  }
+}

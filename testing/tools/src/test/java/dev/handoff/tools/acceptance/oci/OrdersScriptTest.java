@@ -1,0 +1,100 @@
+package dev.handoff.tools.acceptance.oci;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.handoff.dispatch.SystemTime;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests the real orders script. A small server fakes Object Storage's pre-authenticated URL, and a
+ * {@code systemctl} stub records its calls.
+ */
+@SuppressWarnings("NullAway.Init") // set before each test
+final class OrdersScriptTest {
+
+  @TempDir private Path folder = Path.of("");
+  private final AtomicReference<String> object = new AtomicReference<>("nothing yet");
+  private HttpServer storage;
+  private Process script;
+  private Messages messages;
+
+  @BeforeEach
+  void start() throws IOException {
+    storage = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    storage.createContext("/", this::handle);
+    storage.start();
+    URI url = URI.create("http://127.0.0.1:" + storage.getAddress().getPort() + "/node-a");
+    Path systemctl =
+        Files.writeString(
+            folder.resolve("systemctl"),
+            "#!/bin/sh\necho \"$*\" >>" + folder.resolve("calls") + "\n");
+    assertTrue(systemctl.toFile().setExecutable(true));
+    Path orders =
+        Path.of(System.getProperty("basedir", ""))
+            .toAbsolutePath()
+            .resolve("../../infra/terraform/acceptance/nodes/orders.sh");
+    ProcessBuilder builder = new ProcessBuilder("/bin/sh", orders.toString(), url.toString());
+    builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+    script =
+        builder.redirectErrorStream(true).redirectOutput(folder.resolve("out").toFile()).start();
+    messages = new Messages(Map.of("node-a", url), new SystemTime());
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      byte[] answer = new byte[0];
+      if (exchange.getRequestMethod().equals("PUT")) {
+        object.set(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+      } else {
+        answer = object.get().getBytes(StandardCharsets.UTF_8);
+      }
+      exchange.sendResponseHeaders(200, answer.length == 0 ? -1 : answer.length);
+      exchange.getResponseBody().write(answer);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    messages.close();
+    script.destroyForcibly();
+    storage.stop(0);
+  }
+
+  @Test
+  void executesOrderOnceAndReportsTime() throws Exception {
+    Instant before = Instant.now().minusSeconds(1);
+
+    Instant killed = messages.order("node-a", "kill");
+    messages.order("node-a", "cut");
+    messages.order("node-a", "join");
+
+    assertTrue(killed.isAfter(before), killed::toString);
+    assertTrue(
+        Duration.between(before, killed).compareTo(Duration.ofMinutes(1)) < 0, killed::toString);
+    assertEquals(
+        List.of(
+            "kill --signal=KILL handoff-acceptance",
+            "set-property --runtime handoff-beacon IPAddressDeny=any IPAddressAllow=localhost"
+                + " IPAddressAllow=link-local",
+            "set-property --runtime handoff-beacon IPAddressDeny= IPAddressAllow="),
+        Files.readAllLines(folder.resolve("calls")));
+  }
+}
