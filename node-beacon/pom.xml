@@ -144,13 +144,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Generates hostile input from a seed. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>model</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- Test libraries log through SLF4J, which warns without a binding. -->
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-nop</artifactId>

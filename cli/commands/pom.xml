@@ -227,13 +227,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Generates hostile input from a seed. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>model</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- The contract suites that every implementation of a port passes. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>

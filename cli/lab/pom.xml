@@ -51,12 +51,6 @@
         </dependency>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>model</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -52,7 +52,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Publishes the generator of hostile input for the tests of other modules. -->
+        <!-- Publishes sample messages, for the tests of other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

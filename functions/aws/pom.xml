@@ -248,13 +248,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Generates hostile input from a seed. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>model</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- Runs the published JSON Schema of embedded metrics over those of the function. -->
           <groupId>com.networknt</groupId>
           <artifactId>json-schema-validator</artifactId>

@@ -101,13 +101,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Generates hostile input from a seed. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>model</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- Keeps clocks, randomness and I/O out of the core. -->
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit-junit5</artifactId>

@@ -100,12 +100,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>model</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>
           <scope>test</scope>

@@ -85,12 +85,6 @@
         </dependency>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>model</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -312,7 +312,7 @@ placement/LocalScores:
   - name: a ban outlives its time
     was: "&& !constraint.isOver(table.problem.now())"
     becomes: ""
-beacon/loop/AcceptedOrders:
+beacon/loop/orders/AcceptedOrders:
   - name: follows orders for another boot
     was: "if (!orders.boot().equals(boot)) {"
     becomes: "if (false) {"
@@ -325,7 +325,7 @@ beacon/loop/AcceptedOrders:
   - name: starts without the plan
     was: "lacksPlan ? withoutItsPlan(order) : order"
     becomes: "order"
-beacon/loop/IsolationGuard:
+beacon/loop/lease/IsolationGuard:
   - name: an isolated node goes on serving
     was: "if (nowNanos < lease.stopAtNanos()) {"
     becomes: "if (true) {"
@@ -341,7 +341,7 @@ beacon/loop/IsolationGuard:
   - name: lease - reboots a node that runs nothing
     was: "&& !rebooting && needsReboot()"
     becomes: "&& !rebooting"
-beacon/loop/Lease:
+beacon/loop/lease/Lease:
   - name: lease - a restarted beacon begins a new lease
     was: "stopAtNanos = saved.stopAtNanos();\n      endNanos = saved.endNanos();"
     becomes: ""
@@ -349,18 +349,18 @@ beacon/loop/BeaconLoop:
   - name: lease - every pause extends the lease
     was: "postponeStop(Nanos.after(nowNanos, scheduler.timeoutNanos()));"
     becomes: "renew(nowNanos - scheduler.timeoutNanos());"
-beacon/loop/PauseDetector:
+beacon/loop/time/PauseDetector:
   - name: lease - takes overdue work for a pause
     was: "Math.clamp(wantedNanos, nowNanos, "
     becomes: "Math.min(wantedNanos, "
-beacon/loop/PeerWatch:
+beacon/loop/peer/PeerWatch:
   - name: does not notice that a peer goes on beating
     was: "|| old.sequence() != fresh.sequence();"
     becomes: ";"
   - name: holds its own freeze against its peers
     was: "void reset(long nowNanos) {\n    lastSeen.clear();"
     becomes: "void reset(long nowNanos) {"
-beacon/loop/Group:
+beacon/loop/service/Group:
   - name: says standby while services still stop
     was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"
     becomes: "yield stuck ? Progress.STOP_FAILED : Progress.STANDBY;"
@@ -373,11 +373,11 @@ beacon/loop/Group:
   - name: never gives up
     was: "(f.isAtThreshold() && !f.keepsTrying())"
     becomes: "false"
-beacon/loop/BeatScheduler:
+beacon/loop/beat/BeatScheduler:
   - name: a beat without an answer blocks all others
     was: "if (inFlight != 0 && nowNanos >= deadlineNanos()) {"
     becomes: "if (false) {"
-beacon/loop/LinkSession:
+beacon/loop/peer/LinkSession:
   - name: link - promises to a lost peer
     was: "boolean promise = peer.lost() == null;"
     becomes: "boolean promise = true;"
@@ -390,7 +390,7 @@ beacon/loop/LinkSession:
   - name: link - counts a promise from its arrival
     was: "Math.max(promiseReceivedNanos, message.echo())"
     becomes: "nowNanos"
-beacon/loop/PeerLink:
+beacon/loop/peer/PeerLink:
   - name: link - one promise is enough
     was: "Math.min(oldestNanos, session.promiseReceivedNanos())"
     becomes: "session.promiseReceivedNanos()"
@@ -420,7 +420,7 @@ controller/warning/Reachability:
   - name: outside check - never moves the group
     was: "record.constraints().stream().noneMatch(this::isMark)"
     becomes: "false"
-beacon/loop/OutsideChecks:
+beacon/loop/probe/OutsideChecks:
   - name: outside check - reports a failure as a pass
     was: "target.check().id(), watch.reports,"
     becomes: "target.check().id(), 0,"

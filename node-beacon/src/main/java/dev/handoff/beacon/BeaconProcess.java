@@ -1,18 +1,18 @@
 package dev.handoff.beacon;
 
 import dev.handoff.beacon.config.BeaconConfig;
-import dev.handoff.beacon.host.AddressLifetimes;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.KillTimer;
-import dev.handoff.beacon.host.OwnUnit;
-import dev.handoff.beacon.host.StateDirectory;
+import dev.handoff.beacon.host.address.AddressLifetimes;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.host.systemd.OwnUnit;
 import dev.handoff.beacon.link.LinkSocket;
-import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.BeaconLoop;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.FailureRecord;
-import dev.handoff.beacon.loop.Identity;
-import dev.handoff.beacon.loop.SavedLease;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.beacon.loop.message.Identity;
+import dev.handoff.beacon.loop.message.SavedLease;
 import dev.handoff.beacon.metrics.Meter;
 import dev.handoff.beacon.metrics.MetricsSocket;
 import dev.handoff.beacon.threads.Background;

@@ -1,8 +1,8 @@
 package dev.handoff.beacon;
 
 import dev.handoff.beacon.host.Host;
-import dev.handoff.beacon.host.StateDirectory;
-import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.FloatingAddresses;
 import dev.handoff.beacon.transport.StoredPlan;

@@ -2,7 +2,7 @@ package dev.handoff.beacon;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
-import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.host.Transports;
+import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;

@@ -2,12 +2,12 @@ package dev.handoff.beacon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.BeatDraft;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.Identity;
-import dev.handoff.beacon.loop.PeerBeat;
-import dev.handoff.beacon.loop.Status;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.BeatDraft;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.Identity;
+import dev.handoff.beacon.loop.message.PeerBeat;
+import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;

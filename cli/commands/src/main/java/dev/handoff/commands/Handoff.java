@@ -1,17 +1,17 @@
 package dev.handoff.commands;
 
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.help.CommandIndex;
 import dev.handoff.ui.help.HelpPage;
 import dev.handoff.ui.help.HelpText;
 import dev.handoff.ui.operator.OperatorVerb;
 import dev.handoff.ui.run.Commands;
-import dev.handoff.commands.connection.TargetOptions;
-import dev.handoff.commands.connection.TargetOptions.NoControllerException;
-import dev.handoff.events.OperatorCommand;
-import dev.handoff.ui.client.ClusterClient;
-import dev.handoff.ui.client.ClusterClientException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,13 @@ package dev.handoff.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.events.json.Json;
 import dev.handoff.oci.local.Functions;
 import dev.handoff.oci.local.LocalObjectStorage;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.Principal;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package dev.handoff.commands;
 
+import dev.handoff.testing.Golden;
 import dev.handoff.ui.help.HelpPage;
-import dev.handoff.events.testing.Golden;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.commands.browser.Browser;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
-import dev.handoff.commands.browser.Browser;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.command.LabSession;

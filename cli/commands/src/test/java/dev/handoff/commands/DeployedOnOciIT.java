@@ -3,11 +3,11 @@ package dev.handoff.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.oci.local.LocalInstallation;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.Principal;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.ui.ExitCode;
 import dev.handoff.commands.installation.AwsFront;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.Addresses.Place;
@@ -14,6 +13,7 @@ import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioTarget;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.ec2.ExistingInstances;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.ui.ExitCode;
 import dev.handoff.commands.account.Ec2Inventory;
 import dev.handoff.commands.enroll.EnrollCommand;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,9 +2,9 @@ package dev.handoff.commands;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.importer.KeepalivedSamples;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

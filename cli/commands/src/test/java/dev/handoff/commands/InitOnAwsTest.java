@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.aws.ec2.ExistingInstances;
-import dev.handoff.ui.ExitCode;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
+import dev.handoff.commands.connection.UserAccounts;
+import dev.handoff.commands.init.InitCommand;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
-import dev.handoff.commands.connection.UserAccounts;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.commands.init.InitCommand;
+import dev.handoff.ui.ExitCode;
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;

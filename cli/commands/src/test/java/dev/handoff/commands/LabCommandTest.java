@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.ui.ExitCode;
 import dev.handoff.lab.client.LabFile;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.commands.connection.RunningLabs;
 import dev.handoff.lab.client.LabFile;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.ui.ExitCode;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.Addresses.Place;
@@ -20,6 +19,7 @@ import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.scenario.ScenarioTarget;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.handoff.commands;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

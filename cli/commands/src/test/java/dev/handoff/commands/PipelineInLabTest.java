@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.ui.ExitCode;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.command.LabSession;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

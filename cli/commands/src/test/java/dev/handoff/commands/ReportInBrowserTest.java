@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.commands.browser.Browser;
 import dev.handoff.controller.SimulatedCluster;
-import dev.handoff.ui.dashboard.SimulatedClient;
-import dev.handoff.ui.report.HandoverReport;
-import dev.handoff.ui.report.ReportPage;
 import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.ui.dashboard.SimulatedClient;
+import dev.handoff.ui.report.HandoverReport;
+import dev.handoff.ui.report.ReportPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.status.StatusCommand;
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.testing.Slow;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
-import dev.handoff.testing.Slow;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;

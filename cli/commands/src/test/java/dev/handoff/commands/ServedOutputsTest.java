@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.commands.status.StatusCommand;
 import dev.handoff.controller.SimulatedCluster;
-import dev.handoff.events.testing.Golden;
-import dev.handoff.ui.status.ClusterView;
+import dev.handoff.testing.Golden;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
 import dev.handoff.ui.report.HandoverReport;
 import dev.handoff.ui.report.ReportPage;
+import dev.handoff.ui.status.ClusterView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.ui.ExitCode;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.ui.ExitCode;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;

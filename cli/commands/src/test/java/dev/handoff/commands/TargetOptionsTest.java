@@ -3,9 +3,9 @@ package dev.handoff.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.lab.client.LabFile;
+import dev.handoff.ui.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -1,7 +1,7 @@
 package dev.handoff.commands;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.testing.Slow;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

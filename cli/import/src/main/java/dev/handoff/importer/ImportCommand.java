@@ -1,10 +1,10 @@
 package dev.handoff.importer;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.importer.draft.ImportResult.Refused;
 import dev.handoff.importer.draft.TargetCloud;
+import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;

@@ -12,6 +12,7 @@ import dev.handoff.importer.keepalived.NearbyFiles;
 import dev.handoff.importer.keepalived.Source;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.pacemaker.PacemakerImport;
 import dev.handoff.importer.pcs.PcsReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -17,9 +17,9 @@ import java.util.List;
  *
  * <p>The list that the JVM records differs from run to run, so a reproducible build cannot record
  * it. It cannot be checked in either, because it refers to constant pool entries by index. The
- * files in {@code src/main/beacon/class-lists} therefore have only names: a class on each line, followed
- * by the lambdas that it uses. This program looks up the indexes, and skips names that no longer
- * exist. It must run on the packaged runtime, because jlink rewrites the classes of the JDK.
+ * files in {@code src/main/beacon/class-lists} therefore have only names: a class on each line,
+ * followed by the lambdas that it uses. This program looks up the indexes, and skips names that no
+ * longer exist. It must run on the packaged runtime, because jlink rewrites the classes of the JDK.
  */
 public final class ClassList {
 

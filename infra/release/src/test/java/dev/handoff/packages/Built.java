@@ -11,7 +11,8 @@ public final class Built {
   /** Maximum package size. */
   static final long MAX_BYTES = 45L << 20;
 
-  private static final Path TARGET = Path.of("../../infra/release/target").toAbsolutePath().normalize();
+  private static final Path TARGET =
+      Path.of("../../infra/release/target").toAbsolutePath().normalize();
 
   private Built() {}
 

@@ -67,9 +67,12 @@ class CreateClassArchiveTest {
     assertTrue(
         BuildSteps.write(FAKE_JAVA, home.resolve("runtime/bin/java")).toFile().setExecutable(true));
     Files.writeString(home.resolve("class-path"), "-cp beacon.jar\n");
-    Files.copy(Path.of("../../infra/release/src/main/beacon/package/find-java"), home.resolve("find-java"));
+    Files.copy(
+        Path.of("../../infra/release/src/main/beacon/package/find-java"),
+        home.resolve("find-java"));
     String script =
-        Files.readString(Path.of("../../infra/release/src/main/beacon/package/create-class-archive"))
+        Files.readString(
+                Path.of("../../infra/release/src/main/beacon/package/create-class-archive"))
             .replace("/sys/class/dmi/id/chassis_asset_tag", home + "/tag");
     return Programs.run("sh", Files.writeString(home.resolve("script"), script).toString());
   }

@@ -84,6 +84,7 @@ class RpmTest {
   }
 
   private static String script(String name) throws IOException {
-    return Objects.requireNonNull(Files.readString(Path.of("../../infra/release/src/main/beacon/rpm", name)));
+    return Objects.requireNonNull(
+        Files.readString(Path.of("../../infra/release/src/main/beacon/rpm", name)));
   }
 }

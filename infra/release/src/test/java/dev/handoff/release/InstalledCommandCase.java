@@ -41,7 +41,8 @@ abstract class InstalledCommandCase {
 
   /** Returns the release's file that matches a pattern. */
   static Path released(String glob) throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(Built.folder().resolve("release"), glob)) {
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(Built.folder().resolve("release"), glob)) {
       return files.iterator().next().toAbsolutePath();
     }
   }

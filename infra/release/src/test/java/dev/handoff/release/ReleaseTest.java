@@ -30,8 +30,7 @@ class ReleaseTest {
   private static final Path RELEASE = Built.folder().resolve("release");
 
   private static final Path FUNCTIONS = Path.of("..", "..", "functions");
-  private static final Path BEACON =
-      Built.folder().resolve("stage/usr/lib/handoff-beacon");
+  private static final Path BEACON = Built.folder().resolve("stage/usr/lib/handoff-beacon");
 
   private static Sbom sbom(String artifact) throws IOException {
     return Sbom.read(RELEASE.resolve(artifact + ".cdx.json"));

@@ -41,6 +41,7 @@ class ReproducibleBuildTest {
             .start();
 
     assertEquals(0, build.waitFor(), "the second build failed; see " + log);
-    Programs.run("diff", "-rq", Built.folder() + "/release", copy + "/infra/release/target/release").orFail();
+    Programs.run("diff", "-rq", Built.folder() + "/release", copy + "/infra/release/target/release")
+        .orFail();
   }
 }

@@ -1,13 +1,13 @@
 package dev.handoff.beacon.check;
 
 import dev.handoff.beacon.config.BeaconConfig;
-import dev.handoff.beacon.host.Advice;
 import dev.handoff.beacon.host.Host;
-import dev.handoff.beacon.host.StateDirectory;
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.Measurement;
-import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.host.driver.Advice;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor;

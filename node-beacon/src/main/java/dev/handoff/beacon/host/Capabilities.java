@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The Linux capabilities of this process. */
-final class Capabilities {
+public final class Capabilities {
 
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final String EFFECTIVE = "CapEff:";
@@ -24,7 +24,7 @@ final class Capabilities {
   }
 
   /** Reads the capability from {@code /proc/PID/status}. */
-  static boolean mayPing(List<String> status) {
+  public static boolean mayPing(List<String> status) {
     return status.stream()
         .filter(line -> line.startsWith(EFFECTIVE))
         .map(line -> Long.parseUnsignedLong(line.substring(EFFECTIVE.length()).strip(), 16))

@@ -1,7 +1,11 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.SavedLease;
+import dev.handoff.beacon.host.exec.CleanProcess;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.host.systemd.ClusterUnits;
+import dev.handoff.beacon.host.systemd.UnitFlags;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.SavedLease;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.link;
 
-import dev.handoff.beacon.loop.Identity;
+import dev.handoff.beacon.loop.message.Identity;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

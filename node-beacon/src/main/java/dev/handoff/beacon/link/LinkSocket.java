@@ -1,9 +1,9 @@
 package dev.handoff.beacon.link;
 
 import dev.handoff.beacon.config.LinkConfig;
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.Identity;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.Identity;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.handoff.beacon.metrics;
 
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.FailureRecord;
-import dev.handoff.beacon.loop.Identity;
-import dev.handoff.beacon.loop.PeerBeat;
-import dev.handoff.beacon.loop.Status;
-import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.beacon.loop.message.Identity;
+import dev.handoff.beacon.loop.message.PeerBeat;
+import dev.handoff.beacon.loop.message.Status;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.metrics.ServiceCount.MonitorCount;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.metrics;
 
-import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.loop.message.TaskResult;
 import java.util.Map;
 import java.util.TreeMap;
 

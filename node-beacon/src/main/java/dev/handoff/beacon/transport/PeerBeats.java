@@ -1,7 +1,7 @@
 package dev.handoff.beacon.transport;
 
 import com.google.gson.stream.JsonReader;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.events.Beat;
 import java.io.IOException;
 import java.io.StringReader;

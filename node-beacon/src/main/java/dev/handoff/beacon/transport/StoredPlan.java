@@ -1,6 +1,6 @@
 package dev.handoff.beacon.transport;
 
-import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.config.PlanChecks;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
-import dev.handoff.beacon.host.StateDirectory;
+import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;

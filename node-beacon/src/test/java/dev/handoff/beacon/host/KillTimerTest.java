@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.SavedLease;
+import dev.handoff.beacon.host.exec.CleanProcess;
+import dev.handoff.beacon.host.exec.SupervisedPid;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.SavedLease;
 import dev.handoff.events.spec.Service;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;

@@ -3,6 +3,10 @@ package dev.handoff.beacon.loop;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.peer.PeerLink;
+import dev.handoff.beacon.loop.peer.PeerWatch;
 import dev.handoff.events.Orders;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;

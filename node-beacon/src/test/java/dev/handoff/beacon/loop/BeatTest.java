@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.beat.OrderPoller;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport.State;

@@ -1,12 +1,14 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.TaskResult;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A service that the test controls. */
-final class Fake {
+public final class Fake {
 
-  boolean runs;
+  public boolean runs;
   TaskResult start = TaskResult.OK;
   TaskResult health = TaskResult.OK;
 
@@ -18,8 +20,8 @@ final class Fake {
   Duration inspectionDelay = LoopHarness.STEP;
   Duration stopDelay = LoopHarness.STEP;
   Duration monitorDelay = LoopHarness.STEP;
-  boolean ignoresStop;
-  boolean immortal;
+  public boolean ignoresStop;
+  public boolean immortal;
 
   /** The task that has started it, or found it running. */
   long instance;

@@ -3,6 +3,7 @@ package dev.handoff.beacon.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import java.time.Duration;

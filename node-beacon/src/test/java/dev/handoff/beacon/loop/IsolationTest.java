@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;

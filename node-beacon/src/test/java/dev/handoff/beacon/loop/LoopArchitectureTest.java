@@ -25,11 +25,11 @@ class LoopArchitectureTest {
   void dependsOnlyOnValueTypes() {
     classes()
         .that()
-        .resideInAPackage(LOOP)
+        .resideInAPackage(LOOP + "..")
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
-            LOOP,
+            LOOP + "..",
             "dev.handoff.events",
             "dev.handoff.events.link",
             "dev.handoff.events.text",

@@ -1,5 +1,14 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.beacon.loop.message.Identity;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.PeerBeat;
+import dev.handoff.beacon.loop.message.SavedLease;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.metrics.Exposed;
 import dev.handoff.beacon.metrics.Meter;
 import dev.handoff.events.Beat;
@@ -27,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * Simulates a node and its store in virtual time. Runs the loop's actions on fake services and
  * records them.
  */
-final class LoopHarness {
+public final class LoopHarness {
 
-  static final String BOOT = "boot-1";
+  public static final String BOOT = "boot-1";
 
   private static final Identity SELF = new Identity("web", "a", BOOT);
 
@@ -38,17 +47,17 @@ final class LoopHarness {
 
   static final Duration STEP = Duration.ofMillis(10);
 
-  final List<Done> done = new ArrayList<>();
+  public final List<Done> done = new ArrayList<>();
   final Map<String, Fake> services = new LinkedHashMap<>();
-  final Map<String, Measurement> measurements = new HashMap<>();
+  public final Map<String, Measurement> measurements = new HashMap<>();
   final List<PeerBeat> peers = new ArrayList<>();
   Map<String, FailureRecord> disk = Map.of();
-  @Nullable SavedLease lease;
+  public @Nullable SavedLease lease;
 
   /** Checks that fail whatever the service does. */
   final List<Monitor.Check> wrongChecks = new ArrayList<>();
 
-  boolean storeAway;
+  public boolean storeAway;
   boolean peersAway;
 
   /** So many of the next beats get no answer, not even an error. */
@@ -57,18 +66,18 @@ final class LoopHarness {
   /** Whether each urgent beat is answered by new orders, so that it is not repeated. */
   boolean answersUrgentBeats;
 
-  Duration storeDelay = STEP;
-  @Nullable Orders orders;
-  @Nullable Plan plan;
-  boolean exited;
+  public Duration storeDelay = STEP;
+  public @Nullable Orders orders;
+  public @Nullable Plan plan;
+  public boolean exited;
 
   /** Why the plan in the store is refused; null: it is not. */
-  @Nullable String refusal;
+  public @Nullable String refusal;
 
   /** See every event before the loop does, and every action before it is carried out. */
   Consumer<Event> onEvent = event -> {};
 
-  Consumer<Action> onAction = action -> {};
+  public Consumer<Action> onAction = action -> {};
 
   private final PriorityQueue<Due> queue =
       new PriorityQueue<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::order));
@@ -85,13 +94,13 @@ final class LoopHarness {
 
   private record Due(long atNanos, long order, Consumer<LoopHarness> what) {}
 
-  LoopHarness() {
+  public LoopHarness() {
     loop = new BeaconLoop(SELF, disk, lease, nowNanos);
     meter = new Meter(SELF, disk, nowNanos);
   }
 
   /** Returns a settled node with a plan and active orders of epoch 1. */
-  static LoopHarness active(Plan plan) {
+  public static LoopHarness active(Plan plan) {
     LoopHarness world = standby(plan);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(3));
@@ -99,7 +108,7 @@ final class LoopHarness {
   }
 
   /** Returns a node with a plan and standby orders of epoch 0. */
-  static LoopHarness standby(Plan plan) {
+  public static LoopHarness standby(Plan plan) {
     LoopHarness world = new LoopHarness();
     world.plan = plan;
     world.order(0, Role.STANDBY);
@@ -108,12 +117,12 @@ final class LoopHarness {
     return world;
   }
 
-  Fake service(String name) {
+  public Fake service(String name) {
     return services.computeIfAbsent(name, key -> new Fake());
   }
 
   /** Gives the same order to every group. */
-  void order(long epoch, Role role) {
+  public void order(long epoch, Role role) {
     order(epoch, role, Map.of());
   }
 
@@ -133,7 +142,7 @@ final class LoopHarness {
   }
 
   /** Restarts the beacon without touching services. */
-  void restartBeacon() {
+  public void restartBeacon() {
     loseEverything();
     exited = false;
     loop = new BeaconLoop(SELF, disk, lease, nowNanos);
@@ -141,7 +150,7 @@ final class LoopHarness {
   }
 
   /** A supervised process of the service ends by itself. */
-  void crash(String name) {
+  public void crash(String name) {
     Fake fake = service(name);
     fake.runs = false;
     feed(new Event.ProcessExited(fake.instance, "exited with 1"));
@@ -156,7 +165,7 @@ final class LoopHarness {
   }
 
   /** Lets time pass. */
-  void run(Duration duration) {
+  public void run(Duration duration) {
     long endNanos = nowNanos + duration.toNanos();
     while (!exited && nextNanos() <= endNanos) {
       long atNanos = Math.max(nowNanos, nextNanos());
@@ -173,7 +182,7 @@ final class LoopHarness {
   }
 
   /** Pauses only the beacon for this duration. */
-  void freeze(Duration duration) {
+  public void freeze(Duration duration) {
     nowNanos += duration.toNanos();
   }
 
@@ -189,7 +198,7 @@ final class LoopHarness {
     feed(new Event.Tick());
   }
 
-  void feed(Event event) {
+  public void feed(Event event) {
     feed(List.of(event));
   }
 
@@ -208,7 +217,7 @@ final class LoopHarness {
     }
   }
 
-  long nowNanos() {
+  public long nowNanos() {
     return nowNanos;
   }
 
@@ -393,12 +402,12 @@ final class LoopHarness {
 
   // Queries for tests.
 
-  <A extends Action> List<A> actions(Class<A> type) {
+  public <A extends Action> List<A> actions(Class<A> type) {
     return done.stream().map(Done::action).filter(type::isInstance).map(type::cast).toList();
   }
 
   /** Starts, stops and kills in order, for example {@code "start db, start web, stop web"}. */
-  String steps() {
+  public String steps() {
     return done.stream()
         .map(d -> step(d.action))
         .filter(step -> !step.isEmpty())
@@ -414,23 +423,23 @@ final class LoopHarness {
     };
   }
 
-  List<Beat> beats() {
+  public List<Beat> beats() {
     return actions(Action.Publish.class).stream()
         .map(publish -> publish.draft().sentAt(Instant.EPOCH))
         .toList();
   }
 
-  Beat lastBeat() {
+  public Beat lastBeat() {
     return beats().getLast();
   }
 
   /** Returns progress and epoch from the newest beat, for example {@code "ACTIVE 1"}. */
-  String progress() {
+  public String progress() {
     GroupReport report = lastBeat().groups().getFirst();
     return report.progress() + " " + report.epoch();
   }
 
-  ResourceReport report(String resource) {
+  public ResourceReport report(String resource) {
     return lastBeat().resource(resource).orElseThrow();
   }
 

@@ -4,6 +4,8 @@ import static dev.handoff.beacon.Plans.everywhere;
 import static dev.handoff.beacon.Plans.process;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.PeerBeat;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.metrics.Exposed;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;

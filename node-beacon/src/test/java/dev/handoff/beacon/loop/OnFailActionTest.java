@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;

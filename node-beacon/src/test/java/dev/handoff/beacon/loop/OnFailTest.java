@@ -4,6 +4,7 @@ import static dev.handoff.beacon.Plans.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;

@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.orders.AcceptedOrders;
+import dev.handoff.beacon.loop.orders.PlanKeeper;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;

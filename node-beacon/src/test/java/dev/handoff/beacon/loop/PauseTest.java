@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * Pauses the machine during a start (10 s), stop (3 s) or inspection. The beat timeout is minutes
  * here, so these do not count as long pauses. A timeout caused by a pause is not a failure.
  */
-class PauseTest {
+public class PauseTest {
 
   private static final Service BARE = process("web", List.of("web"));
 
@@ -293,7 +296,7 @@ class PauseTest {
   }
 
   /** Clears the recorded actions and runs until one of this type is requested. */
-  static void untilA(LoopHarness world, Class<? extends Action> kind) {
+  public static void untilA(LoopHarness world, Class<? extends Action> kind) {
     world.done.clear();
     long timeout = world.nowNanos() + Duration.ofMinutes(1).toNanos();
     while (world.actions(kind).isEmpty()) {

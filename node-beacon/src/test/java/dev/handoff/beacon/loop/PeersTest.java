@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.message.PeerBeat;
+import dev.handoff.beacon.loop.peer.PeerWatch;
 import dev.handoff.events.Beat;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Plan;

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.service.FailureTracker;
+import dev.handoff.beacon.loop.service.RestartBackoff;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;

@@ -4,6 +4,8 @@ import static dev.handoff.beacon.Plans.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Monitor;

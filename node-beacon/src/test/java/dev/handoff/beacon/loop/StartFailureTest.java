@@ -3,6 +3,8 @@ package dev.handoff.beacon.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterOption;

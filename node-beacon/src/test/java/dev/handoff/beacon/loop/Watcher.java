@@ -1,5 +1,8 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;

@@ -4,6 +4,9 @@ import static dev.handoff.beacon.Plans.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;

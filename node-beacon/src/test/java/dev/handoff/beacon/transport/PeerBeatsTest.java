@@ -3,7 +3,7 @@ package dev.handoff.beacon.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
 import org.junit.jupiter.api.Test;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;

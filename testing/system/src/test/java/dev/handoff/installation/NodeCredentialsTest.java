@@ -9,7 +9,7 @@ import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;

@@ -3,9 +3,9 @@ package dev.handoff.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.ExitCode;
 import dev.handoff.commands.Handoff;
 import dev.handoff.commands.Subcommands;
+import dev.handoff.ui.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;

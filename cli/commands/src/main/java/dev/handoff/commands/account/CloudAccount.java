@@ -1,10 +1,10 @@
 package dev.handoff.commands.account;
 
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.InvalidInputException;
+import dev.handoff.commands.pool.PoolSetup;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.commands.pool.PoolSetup;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

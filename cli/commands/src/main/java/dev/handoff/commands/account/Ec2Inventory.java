@@ -3,8 +3,8 @@ package dev.handoff.commands.account;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.handoff.aws.client.CallLimits;
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.commands.pool.PoolSetup;
+import dev.handoff.events.spec.NodeSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

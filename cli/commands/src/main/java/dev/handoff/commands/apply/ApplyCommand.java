@@ -1,11 +1,5 @@
 package dev.handoff.commands.apply;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.operator.OperatorVerbs;
-import dev.handoff.ui.text.JsonLine;
-import dev.handoff.ui.text.Timestamps;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.controller.operation.ApplyPreview;
@@ -14,8 +8,14 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.client.LabClient;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.operator.OperatorVerbs;
+import dev.handoff.ui.text.JsonLine;
+import dev.handoff.ui.text.Timestamps;
 import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;

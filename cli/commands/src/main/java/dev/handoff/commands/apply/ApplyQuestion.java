@@ -1,7 +1,7 @@
 package dev.handoff.commands.apply;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.ui.InvalidInputException;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

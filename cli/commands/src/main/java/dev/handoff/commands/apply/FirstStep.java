@@ -1,11 +1,11 @@
 package dev.handoff.commands.apply;
 
-import dev.handoff.ui.ProgressReporter;
 import dev.handoff.controller.change.DropBeforeAdd;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.ProgressReporter;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import java.io.PrintWriter;

@@ -1,10 +1,10 @@
 package dev.handoff.commands.apply;
 
-import dev.handoff.ui.text.RelativeTime;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.text.RelativeTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.handoff.commands.apply;
 
-import dev.handoff.ui.ProgressReporter;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
@@ -9,12 +8,13 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.ProgressReporter;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import dev.handoff.ui.status.GroupState;
-import dev.handoff.ui.client.ClusterClient;
-import dev.handoff.ui.client.ClusterClientException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

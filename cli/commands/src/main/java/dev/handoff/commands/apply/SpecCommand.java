@@ -1,16 +1,16 @@
 package dev.handoff.commands.apply;
 
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.commands.connection.TargetOptions;
-import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.text.PlainText;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import java.util.Optional;
-import dev.handoff.events.spec.ClusterSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -1,9 +1,9 @@
 package dev.handoff.commands.completion;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import java.util.List;

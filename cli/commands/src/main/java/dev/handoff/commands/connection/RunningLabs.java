@@ -1,8 +1,8 @@
 package dev.handoff.commands.connection;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.lab.client.LabFile;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,9 +1,5 @@
 package dev.handoff.commands.connection;
 
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.help.OptionSection;
 import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.commands.installation.Deployment;
@@ -18,7 +14,11 @@ import dev.handoff.commands.installation.OciInstallation;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.client.LabClient;
 import dev.handoff.lab.client.LabFile;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.help.OptionSection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

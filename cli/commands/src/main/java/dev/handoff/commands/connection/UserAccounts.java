@@ -1,14 +1,14 @@
 package dev.handoff.commands.connection;
 
 import com.oracle.bmc.auth.RegionProvider;
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.commands.installation.AwsAccess;
-import dev.handoff.commands.installation.NoCredentialsException;
-import dev.handoff.commands.installation.OciAccess;
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.account.Ec2Inventory;
 import dev.handoff.commands.account.OciInventory;
+import dev.handoff.commands.installation.AwsAccess;
+import dev.handoff.commands.installation.NoCredentialsException;
+import dev.handoff.commands.installation.OciAccess;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

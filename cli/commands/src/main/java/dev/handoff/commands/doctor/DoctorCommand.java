@@ -1,15 +1,15 @@
 package dev.handoff.commands.doctor;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.text.JsonLine;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.commands.installation.Installation;
 import dev.handoff.commands.installation.OciInstallation;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.text.JsonLine;
 import java.util.EnumMap;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -1,9 +1,5 @@
 package dev.handoff.commands.drill;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.operator.OperatorVerbs;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.commands.drill.Drill.Exercise;
@@ -14,8 +10,12 @@ import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.net.ProbeClient;
 import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.operator.OperatorVerbs;
 import dev.handoff.ui.report.HandoverReport;
 import dev.handoff.ui.report.ReportPage;
 import java.io.IOException;

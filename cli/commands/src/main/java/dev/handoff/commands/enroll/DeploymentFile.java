@@ -2,10 +2,10 @@ package dev.handoff.commands.enroll;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
+import dev.handoff.commands.pool.MemberNeeds;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.commands.pool.MemberNeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

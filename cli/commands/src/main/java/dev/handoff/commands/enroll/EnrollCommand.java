@@ -1,17 +1,17 @@
 package dev.handoff.commands.enroll;
 
-import dev.handoff.ui.Artifacts;
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
+import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.commands.pool.PoolSetup.Member;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
-import dev.handoff.commands.account.CloudAccount;
-import dev.handoff.commands.pool.PoolSetup.Member;
+import dev.handoff.ui.Artifacts;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

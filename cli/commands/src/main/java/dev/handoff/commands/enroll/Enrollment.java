@@ -1,7 +1,7 @@
 package dev.handoff.commands.enroll;
 
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.events.spec.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

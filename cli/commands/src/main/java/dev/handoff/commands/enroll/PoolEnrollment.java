@@ -1,10 +1,10 @@
 package dev.handoff.commands.enroll;
 
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.pool.PoolSetup;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.PoolSpec;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.InvalidInputException;
+import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.commands.account.CloudResource;
+import dev.handoff.commands.account.PrimaryInterface;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.events.text.PlainText;
-import dev.handoff.commands.account.CloudAccount;
-import dev.handoff.commands.account.CloudResource;
-import dev.handoff.commands.account.PrimaryInterface;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

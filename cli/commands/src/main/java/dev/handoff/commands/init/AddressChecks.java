@@ -1,9 +1,9 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.commands.account.CloudResource;
 import dev.handoff.commands.account.PrimaryInterface;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;

@@ -1,10 +1,10 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.InvalidInputException;
 import java.util.List;
 import java.util.stream.Stream;
 

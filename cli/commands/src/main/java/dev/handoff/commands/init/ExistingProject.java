@@ -1,8 +1,8 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.config.Formats;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.config.Formats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Kind;
@@ -11,6 +9,8 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.importer.Importer;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.TargetCloud;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.ui.Artifacts;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.events.spec.PoolSpec;
-import dev.handoff.commands.account.CloudAccount;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;

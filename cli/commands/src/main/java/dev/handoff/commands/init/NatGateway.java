@@ -1,8 +1,8 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.ui.CloudName;
 import java.util.List;
 import java.util.stream.Collectors;
 

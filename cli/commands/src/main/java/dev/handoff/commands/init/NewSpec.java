@@ -1,11 +1,11 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.config.Formats;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
+import dev.handoff.ui.CloudName;
+import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.ui.CloudName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

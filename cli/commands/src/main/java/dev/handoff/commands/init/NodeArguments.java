@@ -1,7 +1,7 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.config.Formats;
+import dev.handoff.ui.InvalidInputException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

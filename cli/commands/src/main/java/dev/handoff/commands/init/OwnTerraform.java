@@ -1,8 +1,8 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.CloudName;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

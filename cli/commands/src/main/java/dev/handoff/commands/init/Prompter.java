@@ -1,8 +1,8 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.config.Formats;
 import dev.handoff.commands.account.CloudResource;
+import dev.handoff.config.Formats;
+import dev.handoff.ui.InvalidInputException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;

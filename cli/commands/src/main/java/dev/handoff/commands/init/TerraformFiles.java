@@ -1,7 +1,7 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.CloudName;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.CloudName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.ui.Artifacts;
 import dev.handoff.commands.enroll.BeaconPackages;
+import dev.handoff.ui.Artifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

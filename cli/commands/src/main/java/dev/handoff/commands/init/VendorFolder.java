@@ -1,11 +1,11 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.commands.enroll.NodeScript;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.ui.Artifacts;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.config.SpecReader;
-import dev.handoff.config.SpecResult;
-import dev.handoff.commands.enroll.NodeScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.handoff.commands.status;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.dashboard.DashboardServer;
 import java.io.IOException;

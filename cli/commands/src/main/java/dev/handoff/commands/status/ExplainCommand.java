@@ -1,16 +1,16 @@
 package dev.handoff.commands.status;
 
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.controller.explain.Answer;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.TerminalOptions;
-import dev.handoff.ui.text.JsonLine;
-import dev.handoff.commands.connection.TargetOptions;
-import dev.handoff.commands.connection.TargetOptions.NoControllerException;
-import dev.handoff.controller.explain.Answer;
-import dev.handoff.ui.status.ExplanationText;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.status.ExplanationText;
+import dev.handoff.ui.text.JsonLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

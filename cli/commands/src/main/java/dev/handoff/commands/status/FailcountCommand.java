@@ -1,19 +1,19 @@
 package dev.handoff.commands.status;
 
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.config.Suggestion;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.text.JsonLine;
-import dev.handoff.config.Suggestion;
-import dev.handoff.commands.connection.TargetOptions;
-import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import dev.handoff.ui.status.FailcountText;
-import dev.handoff.ui.client.ClusterClient;
-import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.text.JsonLine;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package dev.handoff.commands.status;
 
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.commands.connection.TargetOptions;
-import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.report.HandoverReport;

@@ -1,14 +1,14 @@
 package dev.handoff.commands.validate;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.Variables;
-import dev.handoff.ui.operator.Placeholders;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.scenario.ScenarioReader;
 import dev.handoff.lab.scenario.ScenarioResult;
 import dev.handoff.lab.scenario.SpecFile;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.Variables;
+import dev.handoff.ui.operator.Placeholders;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.ui.InvalidInputException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

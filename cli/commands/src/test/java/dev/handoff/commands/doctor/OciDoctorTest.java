@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.config.SpecReader;
-import dev.handoff.config.SpecResult;
 import dev.handoff.commands.doctor.Check.Outcome;
 import dev.handoff.commands.installation.Deployments;
 import dev.handoff.commands.installation.OciInstallation;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.dispatch.DoctorReport;

@@ -3,7 +3,7 @@ package dev.handoff.commands.example;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.handoff.events.testing.Golden;
+import dev.handoff.testing.Golden;
 import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;

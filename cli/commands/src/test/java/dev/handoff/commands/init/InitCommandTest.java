@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.Address;
@@ -17,6 +16,7 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Service;
+import dev.handoff.ui.InvalidInputException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
- * Tests without an account. The console tests the account readers, and testing/system the Terraform.
+ * Tests without an account. The console tests the account readers, and testing/system the
+ * Terraform.
  */
 final class InitCommandTest {
 

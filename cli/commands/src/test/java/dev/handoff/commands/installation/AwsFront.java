@@ -2,7 +2,7 @@ package dev.handoff.commands.installation;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.events.requests.AwsRequestRecorder;
+import dev.handoff.testing.requests.AwsRequestRecorder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

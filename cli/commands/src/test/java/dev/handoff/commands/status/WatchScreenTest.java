@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.lab.screen.PanelText;
 import dev.handoff.lab.screen.TerminalScreen;
 import dev.handoff.ui.status.StatusText;
 import dev.handoff.ui.status.Views;
+import dev.handoff.ui.text.AnsiColors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

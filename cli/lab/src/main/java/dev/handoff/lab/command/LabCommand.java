@@ -1,10 +1,5 @@
 package dev.handoff.lab.command;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.Variables;
-import dev.handoff.ui.operator.OperatorVerbs.DurationWithUnit;
-import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.config.SpecResult;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.OperatorCommand;
@@ -24,6 +19,11 @@ import dev.handoff.lab.scenario.StoryReporter;
 import dev.handoff.lab.scenario.TextReporter;
 import dev.handoff.lab.screen.LineMode;
 import dev.handoff.lab.screen.TerminalScreen;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.Variables;
+import dev.handoff.ui.operator.OperatorVerbs.DurationWithUnit;
+import dev.handoff.ui.text.AnsiColors;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,11 +1,11 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.ui.text.JsonLine;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.text.JsonLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.ui.Variables;
 import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
 import dev.handoff.config.Place;
@@ -10,6 +9,7 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.config.YamlText;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.Variables;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.ui.Variables;
 import dev.handoff.config.Problems;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.config.YamlText;
 import dev.handoff.controller.operation.Admission;
+import dev.handoff.ui.Variables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

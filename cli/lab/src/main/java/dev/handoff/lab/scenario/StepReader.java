@@ -1,7 +1,5 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.operator.OperatorLine;
 import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
 import dev.handoff.config.Place;
@@ -9,6 +7,8 @@ import dev.handoff.config.Problems;
 import dev.handoff.config.Suggestion;
 import dev.handoff.lab.cloud.CloudApi;
 import dev.handoff.lab.net.LabLink;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.OperatorLine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.ui.text.AnsiColors;
-import dev.handoff.ui.text.LineWrapper;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.JournalMessages;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.LineWrapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

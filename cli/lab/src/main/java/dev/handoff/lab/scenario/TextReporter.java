@@ -1,7 +1,5 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.ui.text.AnsiColors;
-import dev.handoff.ui.text.LineWrapper;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.Address;
@@ -9,6 +7,8 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.JournalMessages;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.LineWrapper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.handoff.lab.screen;
 
-import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -12,6 +11,7 @@ import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
+import dev.handoff.ui.text.AnsiColors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,8 +1,5 @@
 package dev.handoff.lab.screen;
 
-import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.operator.OperatorLine;
-import dev.handoff.ui.text.Timestamps;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -14,9 +11,12 @@ import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.scenario.ScenarioTarget.ActionFailedException;
 import dev.handoff.lab.screen.FaultCommandParser.NotUnderstoodException;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.OperatorLine;
 import dev.handoff.ui.status.ExplanationText;
 import dev.handoff.ui.status.JournalMessages;
 import dev.handoff.ui.status.StatusText;
+import dev.handoff.ui.text.Timestamps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.handoff.lab.screen;
 
-import dev.handoff.ui.text.AnsiColors;
-import dev.handoff.ui.text.LineWrapper;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.lab.Lab;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.LineWrapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.Variables;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.cloud.CloudApi;
 import dev.handoff.lab.net.LabLink;
+import dev.handoff.ui.Variables;
 import dev.handoff.ui.status.GroupState;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package dev.handoff.ui.dashboard;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.BeatSnapshot.NodePulse;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.GroupState;
-import dev.handoff.ui.client.ClusterClient;
-import dev.handoff.ui.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

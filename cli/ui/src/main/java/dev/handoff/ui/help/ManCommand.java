@@ -1,9 +1,9 @@
 package dev.handoff.ui.help;
 
+import dev.handoff.config.Suggestion;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.config.Suggestion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.handoff.ui.operator;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.InvalidInputException;
 import java.nio.file.Path;
 
 /** A parsed operator command. */

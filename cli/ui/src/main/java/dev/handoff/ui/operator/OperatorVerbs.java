@@ -1,12 +1,12 @@
 package dev.handoff.ui.operator;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.text.Durations;
+import dev.handoff.ui.InvalidInputException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.handoff.ui.report;
 
-import dev.handoff.ui.text.Timestamps;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Alert;
@@ -10,6 +9,7 @@ import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.ExplanationText;
 import dev.handoff.ui.status.JournalMessages;
 import dev.handoff.ui.status.StatusText;
+import dev.handoff.ui.text.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

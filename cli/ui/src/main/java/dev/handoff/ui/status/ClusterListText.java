@@ -1,10 +1,10 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.ui.text.AnsiColors;
-import dev.handoff.ui.text.Row;
 import dev.handoff.ui.status.ClusterHealth.Level;
 import dev.handoff.ui.status.ClusterHealth.Problem;
 import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

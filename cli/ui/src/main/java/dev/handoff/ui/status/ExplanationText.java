@@ -1,9 +1,9 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.ui.text.AnsiColors;
-import dev.handoff.ui.text.LineWrapper;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Answer.NodeLine;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.LineWrapper;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.handoff.ui.status;
 
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.RelativeTime;
 import dev.handoff.ui.text.Row;
 import dev.handoff.ui.text.Row.Mark;
 import dev.handoff.ui.text.Timestamps;
-import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.JournalEntry;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.ui.text.Timestamps;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -8,6 +7,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.text.TimeText;
+import dev.handoff.ui.text.Timestamps;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

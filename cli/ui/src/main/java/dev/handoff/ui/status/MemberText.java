@@ -1,11 +1,11 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.ui.text.Row.Mark;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
+import dev.handoff.ui.text.Row.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

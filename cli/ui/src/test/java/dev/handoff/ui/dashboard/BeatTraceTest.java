@@ -4,10 +4,10 @@ import static dev.handoff.ui.dashboard.SampleViews.NOON;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.status.BeatSnapshot.NodePulse;
-import dev.handoff.ui.status.NodeState;
 import dev.handoff.ui.dashboard.BeatTrace.Kind;
 import dev.handoff.ui.dashboard.BeatTrace.Tick;
+import dev.handoff.ui.status.BeatSnapshot.NodePulse;
+import dev.handoff.ui.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.GroupState;
 import dev.handoff.ui.status.NodeState;
-import dev.handoff.ui.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

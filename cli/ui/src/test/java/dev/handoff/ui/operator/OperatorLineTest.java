@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
+import dev.handoff.ui.InvalidInputException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -23,6 +22,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.text.AnsiColors;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,13 +3,13 @@ package dev.handoff.ui.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.ui.text.AnsiColors;
-import dev.handoff.ui.text.RelativeTime;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.testing.Golden;
+import dev.handoff.testing.Golden;
+import dev.handoff.ui.text.AnsiColors;
+import dev.handoff.ui.text.RelativeTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

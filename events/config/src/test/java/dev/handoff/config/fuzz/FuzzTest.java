@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
-import dev.handoff.events.fuzz.Fuzz;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.JsonSamples;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.testing.Sampled;
+import dev.handoff.testing.fuzz.Fuzz;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

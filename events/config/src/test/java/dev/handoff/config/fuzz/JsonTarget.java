@@ -6,11 +6,11 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
-import dev.handoff.events.fuzz.Fuzz;
-import dev.handoff.events.fuzz.Nasty;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.fuzz.Fuzz;
+import dev.handoff.testing.fuzz.Nasty;
 import java.util.List;
 
 /** JSON of any message type must survive a round trip, or give one short plain error line. */

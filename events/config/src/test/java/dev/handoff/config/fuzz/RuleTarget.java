@@ -1,8 +1,8 @@
 package dev.handoff.config.fuzz;
 
-import dev.handoff.events.fuzz.Fuzz;
-import dev.handoff.events.fuzz.Nasty;
 import dev.handoff.events.rule.RuleText;
+import dev.handoff.testing.fuzz.Fuzz;
+import dev.handoff.testing.fuzz.Nasty;
 
 /** A location rule must survive a round trip, or be refused with a position. */
 public final class RuleTarget implements Fuzz.Target {

@@ -3,10 +3,10 @@ package dev.handoff.config.fuzz;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
-import dev.handoff.events.fuzz.Fuzz;
-import dev.handoff.events.fuzz.Nasty;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.fuzz.Fuzz;
+import dev.handoff.testing.fuzz.Nasty;
 import java.util.List;
 
 /** A cluster spec must survive a round trip, or give a bounded list of plain error lines. */

@@ -2,7 +2,7 @@ package dev.handoff.aws.bench;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.events.requests.AwsRecordingFront;
+import dev.handoff.testing.requests.AwsRecordingFront;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;

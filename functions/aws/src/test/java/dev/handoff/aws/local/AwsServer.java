@@ -1,6 +1,6 @@
 package dev.handoff.aws.local;
 
-import dev.handoff.events.requests.AwsRecordingFront;
+import dev.handoff.testing.requests.AwsRecordingFront;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.utility.DockerImageName;

@@ -5,7 +5,7 @@ import com.amazonaws.services.dynamodbv2.local.server.LocalDynamoDBServerHandler
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.Tables;
-import dev.handoff.events.requests.AwsRequestRecorder;
+import dev.handoff.testing.requests.AwsRequestRecorder;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

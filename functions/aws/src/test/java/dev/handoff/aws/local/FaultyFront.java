@@ -1,7 +1,7 @@
 package dev.handoff.aws.local;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.handoff.events.requests.AwsRecordingFront;
+import dev.handoff.testing.requests.AwsRecordingFront;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

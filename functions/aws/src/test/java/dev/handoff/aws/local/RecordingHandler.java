@@ -1,6 +1,6 @@
 package dev.handoff.aws.local;
 
-import dev.handoff.events.requests.AwsRequestRecorder;
+import dev.handoff.testing.requests.AwsRequestRecorder;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.io.Content;

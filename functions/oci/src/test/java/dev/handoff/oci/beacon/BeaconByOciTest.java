@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;

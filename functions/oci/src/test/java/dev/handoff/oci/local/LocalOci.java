@@ -2,9 +2,9 @@ package dev.handoff.oci.local;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.events.requests.OciRequestRecorder;
 import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.client.OciSettings;
+import dev.handoff.testing.requests.OciRequestRecorder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

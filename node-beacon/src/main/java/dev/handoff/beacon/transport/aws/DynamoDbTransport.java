@@ -2,7 +2,7 @@ package dev.handoff.beacon.transport.aws;
 
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.PeerBeats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.StoredPlan;

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.transport.aws;
 
-import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.Notice;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.handoff.beacon.transport.oci;
 
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.OciConfig;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;

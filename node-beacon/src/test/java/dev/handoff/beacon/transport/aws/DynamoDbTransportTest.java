@@ -9,7 +9,7 @@ import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.from
 
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
@@ -19,7 +19,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.requests.AwsRequestRecorder;
+import dev.handoff.testing.requests.AwsRequestRecorder;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

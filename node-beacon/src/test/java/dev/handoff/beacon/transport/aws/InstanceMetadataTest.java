@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.events.Notice;
 import java.io.IOException;
 import java.net.InetAddress;

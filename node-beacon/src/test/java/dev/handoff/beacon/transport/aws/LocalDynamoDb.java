@@ -3,7 +3,7 @@ package dev.handoff.beacon.transport.aws;
 import com.amazonaws.services.dynamodbv2.local.server.DynamoDBProxyServer;
 import com.amazonaws.services.dynamodbv2.local.server.LocalDynamoDBRequestHandler;
 import com.amazonaws.services.dynamodbv2.local.server.LocalDynamoDBServerHandler;
-import dev.handoff.events.requests.AwsRecordingFront;
+import dev.handoff.testing.requests.AwsRecordingFront;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

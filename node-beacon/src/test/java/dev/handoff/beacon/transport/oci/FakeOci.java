@@ -9,7 +9,7 @@ import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.requests.OciRequestRecorder;
+import dev.handoff.testing.requests.OciRequestRecorder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

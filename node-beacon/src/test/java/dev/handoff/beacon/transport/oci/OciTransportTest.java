@@ -9,7 +9,7 @@ import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.log.RecordedLog;
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.oci.FakeOci.Reply;

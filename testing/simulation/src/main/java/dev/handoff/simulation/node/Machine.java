@@ -1,11 +1,11 @@
 package dev.handoff.simulation.node;
 
-import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.BeaconLoop;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.FailureRecord;
-import dev.handoff.beacon.loop.Identity;
-import dev.handoff.beacon.loop.SavedLease;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.beacon.loop.message.Identity;
+import dev.handoff.beacon.loop.message.SavedLease;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Plan;

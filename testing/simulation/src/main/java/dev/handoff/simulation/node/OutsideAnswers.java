@@ -1,8 +1,8 @@
 package dev.handoff.simulation.node;
 
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Monitor;

@@ -1,8 +1,8 @@
 package dev.handoff.simulation.node;
 
 import dev.handoff.beacon.link.DatagramCodec;
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.simulation.fault.FaultKind;

@@ -1,10 +1,10 @@
 package dev.handoff.simulation.node;
 
-import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.InspectionResult;
-import dev.handoff.beacon.loop.Measurement;
-import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;

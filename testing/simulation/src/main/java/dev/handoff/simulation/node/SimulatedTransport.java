@@ -1,6 +1,6 @@
 package dev.handoff.simulation.node;
 
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;

@@ -1,6 +1,6 @@
 package dev.handoff.simulation.port;
 
-import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;

@@ -33,10 +33,10 @@ import java.util.function.Consumer;
 /**
  * Measures in virtual time what one move costs the clients of an exclusive service.
  *
- * <p>{@code testing/simulation/benchmarks/gaps} runs this source file against the classes of each build. So
- * it uses only what is public in the simulation, and none of the tests' own classes. It prints a
- * line for each case: its title, the mean gap in seconds, and the share of the runs in which the
- * address left a service that had not begun to stop, with tabs between them.
+ * <p>{@code testing/simulation/benchmarks/gaps} runs this source file against the classes of each
+ * build. So it uses only what is public in the simulation, and none of the tests' own classes. It
+ * prints a line for each case: its title, the mean gap in seconds, and the share of the runs in
+ * which the address left a service that had not begun to stop, with tabs between them.
  */
 final class GapBenchmark {
 

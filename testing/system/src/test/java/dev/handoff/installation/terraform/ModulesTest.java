@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.TerraformMirror;
+import dev.handoff.commands.init.InitCommand;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
-import dev.handoff.commands.init.InitCommand;
 import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;
 import dev.handoff.installation.Program.Result;

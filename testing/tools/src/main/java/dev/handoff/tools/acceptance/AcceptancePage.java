@@ -1,8 +1,8 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.ui.text.Timestamps;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.report.Html;
+import dev.handoff.ui.text.Timestamps;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,8 +6,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.tools.acceptance.Testbed.Client;
+import dev.handoff.ui.client.ClusterClientException;
 import java.time.Duration;
 
 /**

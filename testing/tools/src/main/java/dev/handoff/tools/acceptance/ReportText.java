@@ -1,9 +1,9 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.ui.text.Timestamps;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.tools.acceptance.Failover.Arrival;
+import dev.handoff.ui.text.Timestamps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

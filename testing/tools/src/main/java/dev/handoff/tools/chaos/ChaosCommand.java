@@ -1,9 +1,5 @@
 package dev.handoff.tools.chaos;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.ProgressReporter;
-import dev.handoff.ui.text.JsonLine;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.simulation.chaos.Chaos;
 import dev.handoff.simulation.chaos.ChaosScenario;
@@ -18,6 +14,10 @@ import dev.handoff.simulation.invariant.Excuse;
 import dev.handoff.simulation.invariant.LostTime;
 import dev.handoff.simulation.invariant.OutageCause;
 import dev.handoff.simulation.invariant.Violation;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.ProgressReporter;
+import dev.handoff.ui.text.JsonLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

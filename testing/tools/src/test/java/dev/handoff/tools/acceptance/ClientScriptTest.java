@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.handoff.dispatch.SystemTime;
-import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.ui.client.ClusterClientException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.handoff.tools.docs;
 
-import dev.handoff.events.testing.Golden;
+import dev.handoff.testing.Golden;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

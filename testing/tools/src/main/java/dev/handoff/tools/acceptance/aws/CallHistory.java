@@ -1,8 +1,8 @@
 package dev.handoff.tools.acceptance.aws;
 
 import dev.handoff.events.spec.Address;
-import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.tools.acceptance.Failover.AcceptedCalls;
+import dev.handoff.ui.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.handoff.tools.acceptance.oci;
 
 import dev.handoff.controller.port.Time;
-import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.tools.acceptance.NodeClock;
 import dev.handoff.tools.acceptance.Poller;
 import dev.handoff.tools.acceptance.Poller.PollResult;
+import dev.handoff.ui.client.ClusterClientException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,0 +1,57 @@
+package dev.handoff.importer.pacemaker;
+
+import dev.handoff.importer.model.Entry;
+import dev.handoff.importer.model.Entry.Primitive;
+import dev.handoff.importer.model.Settings;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the depth of an OCF agent's check. Pacemaker has one per monitor, a spec one per service.
+ */
+final class CheckLevels {
+  static final String PARAMETER = "OCF_CHECK_LEVEL";
+
+  private CheckLevels() {}
+
+  /** Returns the deepest level of an active monitor that the agent's parameters support. */
+  static int deepest(Primitive primitive) {
+    return primitive.operations().stream()
+        .filter(CheckLevels::isRecurringMonitor)
+        .mapToInt(op -> of(primitive, op))
+        .filter(level -> isSupported(primitive, level))
+        .max()
+        .orElse(0);
+  }
+
+  static int of(Primitive primitive, Entry.Operation monitor) {
+    String level = monitor.settings().value(PARAMETER, "0");
+    return primitive.agent().standard().equals("ocf") && level.matches("[0-9]{1,3}")
+        ? Integer.parseInt(level)
+        : 0;
+  }
+
+  private static boolean isRecurringMonitor(Entry.Operation operation) {
+    Settings settings = operation.settings();
+    return operation.name().equals("monitor")
+        && !settings.value("interval", "0").matches("0[a-z]*")
+        && settings.value("role", "Started").equalsIgnoreCase("Started")
+        && (settings.get("enabled") == null || settings.isTrue("enabled"));
+  }
+
+  /**
+   * These agents of resource-agents 4.12 fail a deep check unless a parameter says what to test.
+   */
+  private static boolean isSupported(Primitive primitive, int level) {
+    String type = primitive.agent().type();
+    if (type.equals("nginx") && level >= 20) {
+      return level >= 30
+          ? hasAny(primitive, "external_monitor30_cmd")
+          : hasAny(primitive, "test20url", "test20conffile");
+    }
+    return !type.equals("apache") || level < 10 || hasAny(primitive, "testurl", "testconffile");
+  }
+
+  private static boolean hasAny(Primitive primitive, String... parameters) {
+    return Stream.of(parameters).anyMatch(primitive.parameters().byName()::containsKey);
+  }
+}

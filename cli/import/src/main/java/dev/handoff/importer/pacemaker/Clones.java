@@ -1,0 +1,160 @@
+package dev.handoff.importer.pacemaker;
+
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.model.Configuration;
+import dev.handoff.importer.model.ConfiguredConstraint;
+import dev.handoff.importer.model.ConfiguredConstraint.Location;
+import dev.handoff.importer.model.ConfiguredConstraint.Order;
+import dev.handoff.importer.model.ConfiguredConstraint.Where;
+import dev.handoff.importer.model.Entry;
+import dev.handoff.importer.model.Entry.Clone;
+import dev.handoff.importer.model.Entry.Primitive;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.model.Settings;
+import dev.handoff.importer.model.Settings.Setting;
+import dev.handoff.importer.model.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Removes resources that are not placed on a single node from a layout. Pings become probes, fence
+ * devices become {@code fence: stop}, and plain clones become services with {@code runs:
+ * everywhere}.
+ */
+final class Clones {
+  /** Agents that need Corosync's membership. */
+  private static final Set<String> LOCK_MANAGERS =
+      Set.of("controld", "o2cb", "lvmlockd", "clvm", "clvmd");
+
+  private final Configuration from;
+  private final Remarks remarks;
+  private final Layout layout;
+  private final Probes probes;
+
+  Clones(Conversion conversion, Layout layout, Probes probes) {
+    this.from = conversion.from();
+    this.remarks = conversion.findings();
+    this.layout = layout;
+    this.probes = probes;
+  }
+
+  void convert() throws MalformedConfigurationException {
+    List<Clone> plain = new ArrayList<>();
+    for (Entry entry : List.copyOf(layout.entries())) {
+      remarks.about(entry.id());
+      List<String> unsupportedReasons =
+          entry instanceof Clone clone ? unsupportedReasons(clone) : List.of();
+      if (entry.primitives().allMatch(p -> p.agent().standard().equals("stonith"))) {
+        replace(entry, "the controller fences through the cloud, without a device");
+      } else if (!unsupportedReasons.isEmpty()) {
+        layout.entries().remove(entry);
+        String agents =
+            entry.primitives().map(p -> p.id() + " " + p.agent()).collect(Collectors.joining(", "));
+        remarks.leftOut(
+            entry.line(),
+            "clone %s (%s)".formatted(entry.id(), agents),
+            String.join("; ", unsupportedReasons));
+      } else if (entry.primitives().allMatch(Probes::isProbe)) {
+        addProbes(entry);
+        reportOptIn(entry);
+        Probes.dismissMeta(entry, remarks);
+        replace(entry, "a probe runs on every node");
+      } else if (entry instanceof Clone clone) {
+        addProbes(clone);
+        reportOptIn(clone);
+        plain.add(clone);
+      }
+    }
+    for (Clone clone : plain) {
+      new EverywhereServices(from, layout, remarks).add(clone);
+    }
+  }
+
+  private void addProbes(Entry entry) throws MalformedConfigurationException {
+    for (Primitive ping : entry.primitives().filter(Probes::isProbe).toList()) {
+      probes.add(ping);
+      layout.replaced().add(ping.id());
+    }
+  }
+
+  private void replace(Entry entry, String why) throws MalformedConfigurationException {
+    Set<String> ids = Layout.ids(entry);
+    layout.entries().remove(entry);
+    layout.replaced().addAll(ids);
+    remarks.changed(entry.line(), entry.id(), why);
+    for (ConfiguredConstraint constraint : layout.takeConstraints(ids)) {
+      boolean own = ids.contains(constraint.ends().getFirst());
+      boolean redundant =
+          own
+              ? !entry.primitives().allMatch(Probes::isProbe) || constraint.score().value() >= 0
+              : constraint instanceof Order
+                  || (entry instanceof Clone && Layout.isMandatory(constraint));
+      remarks.about(constraint.ends().getFirst());
+      if (redundant) {
+        remarks.notNeeded(constraint, why);
+      } else {
+        remarks.leftOut(constraint, why);
+      }
+    }
+  }
+
+  /** Returns all reasons why a clone cannot be a plain service on every node. */
+  private List<String> unsupportedReasons(Clone clone) throws MalformedConfigurationException {
+    List<String> reasons = new ArrayList<>();
+    Settings meta = clone.meta();
+    Setting max = meta.get("clone-max");
+    if (clone.promotable()) {
+      reasons.add("it is promotable, and a spec has no roles");
+    }
+    if (meta.isTrue("globally-unique")) {
+      reasons.add("its instances differ (globally-unique)");
+    }
+    if (meta.isTrue("notify")
+        && clone
+            .primitives()
+            .anyMatch(p -> p.agent().standard().equals("ocf") && !Probes.isProbe(p))) {
+      reasons.add("its agent expects notifications");
+    }
+    if (max != null
+        && Values.score(clone.id() + ": clone-max", max).value()
+            < (from.nodes().isEmpty() ? 2 : from.nodes().size())) {
+      reasons.add("it runs on only some nodes (clone-max)");
+    }
+    if (clone.primitives().anyMatch(ImportedAddresses::isAddress)) {
+      reasons.add("a cloud routes an address to one node only");
+    }
+    if (clone.primitives().anyMatch(p -> LOCK_MANAGERS.contains(p.agent().type()))) {
+      reasons.add("it needs Corosync");
+    }
+    if (clone
+        .primitives()
+        .anyMatch(p ->
+            EverywhereServices.inherited(p, clone)
+                .orElse(from.defaults().meta())
+                .value("target-role", "")
+                .equalsIgnoreCase("Stopped"))) {
+      reasons.add("it is stopped");
+    }
+    return reasons;
+  }
+
+  /** In an opt-in cluster, a clone runs on every node only if each node has a location. */
+  private void reportOptIn(Entry entry) throws MalformedConfigurationException {
+    List<String> missing = new ArrayList<>(from.nodes().stream().map(Entry.Node::name).toList());
+    for (ConfiguredConstraint constraint : layout.constraints()) {
+      if (constraint instanceof Location l
+          && Layout.ids(entry).contains(l.resource())
+          && l.where() instanceof Where.On(String node)) {
+        missing.remove(node);
+      }
+    }
+    if (layout.isOptIn() && !missing.isEmpty()) {
+      remarks.leftOut(
+          entry.line(),
+          entry.id() + " has no location that names " + String.join(", ", missing),
+          "it runs on every node, despite symmetric-cluster=false");
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package dev.handoff.importer.pacemaker;
+
+import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.draft.TargetCloud;
+import dev.handoff.importer.model.Configuration;
+
+/**
+ * Shared state of one conversion.
+ *
+ * @param from the configuration that is converted
+ */
+record Conversion(Configuration from, TargetCloud cloud, ImportedNames names, Remarks findings) {
+
+  Conversion(Configuration from, TargetCloud cloud, Remarks findings) {
+    this(from, cloud, new ImportedNames(findings), findings);
+  }
+
+  /** Reports the operation defaults that no operation inherits. */
+  void reportOperationDefaults() {
+    ConsumableSettings remaining =
+        new ConsumableSettings("op_defaults", from.defaults().operations());
+    remaining.take("timeout");
+    remaining.take("on-fail");
+    remaining
+        .takeAll("record-pending"::equals)
+        .dismissRest(findings, "the status always shows pending operations");
+    remaining.reportRest(findings, name -> "operations have a timeout and on-fail");
+  }
+
+  /** Notes that order matters: groups of equal priority are placed in definition order. */
+  void noteGroupOrder() {
+    if (from.source() != Configuration.Format.CIB) {
+      findings.note(
+          0,
+          "the order of the groups",
+          "crm and pcs sort them; list them in the order in which they should be placed");
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package dev.handoff.importer.pacemaker;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Detects cycles between groups, which a spec does not allow. */
+final class CycleDetector {
+
+  private final Map<String, List<String>> edges = new HashMap<>();
+
+  /** Returns whether an edge would close a cycle. Adds it if not. */
+  boolean closes(String from, String to) {
+    Set<String> seen = new HashSet<>(Set.of(to));
+    Deque<String> open = new ArrayDeque<>(List.of(to));
+    while (!open.isEmpty()) {
+      String at = open.pop();
+      if (at.equals(from)) {
+        return true;
+      }
+      for (String next : edges.getOrDefault(at, List.of())) {
+        if (seen.add(next)) {
+          open.push(next);
+        }
+      }
+    }
+    edges.computeIfAbsent(from, f -> new ArrayList<>()).add(to);
+    return false;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.handoff.importer.pacemaker;
+
+import dev.handoff.config.Formats;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.model.ConfiguredConstraint;
+import dev.handoff.importer.model.ConfiguredConstraint.Location;
+import dev.handoff.importer.model.Entry.Node;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.model.Settings;
+import dev.handoff.importer.model.Settings.Setting;
+import dev.handoff.importer.model.Values;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Converts the nodes. The operator must fill in their machines. */
+final class Nodes {
+
+  private final Conversion conversion;
+  private final Remarks remarks;
+
+  Nodes(Conversion conversion) {
+    this.conversion = conversion;
+    this.remarks = conversion.findings();
+  }
+
+  /**
+   * Returns the fields of each node by name.
+   *
+   * @param published attributes that probes publish
+   */
+  Map<String, List<Field>> byName(Set<String> published) throws MalformedConfigurationException {
+    Map<String, List<Field>> byName = new LinkedHashMap<>();
+    for (Node node : nodes()) {
+      String name = conversion.names().declareNode(node.name(), node.line());
+      List<Field> fields = new ArrayList<>(conversion.cloud().placeholders(name));
+      List<Field> attributes = attributes(node, published);
+      if (!attributes.isEmpty()) {
+        fields.add(Field.of("attributes", attributes));
+      }
+      byName.put(name, fields);
+    }
+    return byName;
+  }
+
+  /** Falls back to the nodes named in locations, because a spec needs at least one. */
+  private List<Node> nodes() {
+    if (!conversion.from().nodes().isEmpty()) {
+      return conversion.from().nodes();
+    }
+    Map<String, Node> named = new LinkedHashMap<>();
+    for (ConfiguredConstraint constraint : conversion.from().constraints()) {
+      if (constraint instanceof Location location) {
+        Locations.nodes(location)
+            .forEach(
+                name -> named.putIfAbsent(name, new Node(name, location.line(), Settings.NONE)));
+      }
+    }
+    for (int i = 1; named.size() < 2; i++) {
+      named.putIfAbsent("node" + i, new Node("node" + i, 0, Settings.NONE));
+    }
+    remarks.note(0, "no node is listed", "the spec has " + String.join(" and ", named.keySet()));
+    return List.copyOf(named.values());
+  }
+
+  private List<Field> attributes(Node node, Set<String> published)
+      throws MalformedConfigurationException {
+    List<Field> attributes = new ArrayList<>();
+    for (Map.Entry<String, Setting> entry : node.attributes().byName().entrySet()) {
+      String name = entry.getKey();
+      Setting setting = entry.getValue();
+      String what =
+          "node %s: %s=%s".formatted(node.name(), name, Quoting.redacted(name, setting.value()));
+      if (name.equals("standby") || name.equals("maintenance")) {
+        state(node, name, what, setting);
+      } else if (published.contains(name)) {
+        remarks.leftOut(setting.line(), what, "a probe publishes this attribute");
+      } else if (!Formats.ATTRIBUTE.matches(name)) {
+        remarks.leftOut(setting.line(), what, "an attribute " + Formats.ATTRIBUTE.allowed());
+      } else {
+        attributes.add(Field.of(name, Quoting.yaml(setting.value())));
+      }
+    }
+    attributes.sort(java.util.Comparator.comparing(Field::key));
+    return attributes;
+  }
+
+  private void state(Node node, String name, String what, Setting setting)
+      throws MalformedConfigurationException {
+    if (Values.bool("node " + node.name() + ": " + name, setting)) {
+      remarks.leftOut(
+          setting.line(),
+          what,
+          name.equals("standby")
+              ? "a state, not a setting: after 'handoff apply', handoff standby " + node.name()
+              : "there is no per-node maintenance: use standby, or cluster-wide maintenance");
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package dev.handoff.importer.pacemaker;
+
+import dev.handoff.config.Formats;
+import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.Quoting;
+import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.draft.TargetCloud;
+import dev.handoff.importer.model.Agent;
+import dev.handoff.importer.model.Entry.Operation;
+import dev.handoff.importer.model.Entry.Primitive;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.model.Settings.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Turns primitives that run something into services. */
+final class Services {
+
+  /** Agents that Handoff replaces with another mechanism or does not support. */
+  private static final Map<String, String> UNSUPPORTED =
+      Map.ofEntries(
+          Map.entry("vipcheck", "a guard against two owners: the controller alone names the owner"),
+          Map.entry("mailto", "notifications are sent to the topic in 'alerts'"),
+          Map.entry("clustermon", "notifications are sent to the topic in 'alerts'"),
+          Map.entry("ipv6addr", "only IPv4 addresses are imported: add a private-ip by hand"),
+          Map.entry("ipsrcaddr", "the source address of a node is not managed"),
+          Map.entry("portblock", "ports are not blocked during a move"),
+          Map.entry("aws-vpc-route53", "Handoff moves addresses, not DNS names: use an elastic-ip"),
+          Map.entry("remote", "every node of a cluster runs a beacon of its own"),
+          Map.entry("sysinfo", "only ping publishes node attributes"),
+          Map.entry("ethmonitor", "only ping publishes node attributes"),
+          Map.entry("healthcpu", "only ping publishes node attributes"),
+          Map.entry("healthsmart", "only ping publishes node attributes"));
+
+  private final Conversion conversion;
+  private final Remarks remarks;
+  private final Monitors monitors;
+
+  Services(Conversion conversion) {
+    this.conversion = conversion;
+    this.remarks = conversion.findings();
+    this.monitors = new Monitors(conversion);
+  }
+
+  /** Returns the fields of a service; empty if it is not supported. */
+  List<Field> fields(Primitive primitive) throws MalformedConfigurationException {
+    String cloud = TargetCloud.unsupported(primitive.agent().type());
+    if (cloud != null && primitive.agent().standard().matches("ocf|stonith")) {
+      return List.of();
+    }
+    String lost = unsupportedReason(primitive.agent());
+    if (lost != null) {
+      remarks.leftOut(primitive.line(), primitive.id() + " (" + primitive.agent() + ")", lost);
+      return List.of();
+    }
+    List<Field> fields = new ArrayList<>();
+    ConsumableSettings parameters = new ConsumableSettings(primitive.id(), primitive.parameters());
+    kind(primitive, parameters, fields);
+    fields.addAll(monitors.fields(primitive));
+    actions(primitive, fields);
+    return fields;
+  }
+
+  private static @Nullable String unsupportedReason(Agent agent) {
+    return switch (agent.standard().toLowerCase(Locale.ROOT)) {
+      case "ocf" -> {
+        String why = UNSUPPORTED.get(agent.type().toLowerCase(Locale.ROOT));
+        boolean wellFormed = Formats.AGENT.matches(agent.provider() + ":" + agent.type());
+        yield why != null || wellFormed ? why : "invalid agent name";
+      }
+      case "systemd", "service" -> Formats.UNIT.matches(agent.type()) ? null : "invalid unit name";
+      case "lsb" -> agent.type().matches("[A-Za-z0-9@._-]+") ? null : "invalid script name";
+      case "stonith" -> "the controller powers nodes off by itself: fence: stop";
+      default -> "agents of this class are not known: write it as a service of type command";
+    };
+  }
+
+  private void kind(Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
+    Agent agent = primitive.agent();
+    switch (agent.standard().toLowerCase(Locale.ROOT)) {
+      case "ocf" -> {
+        fields.add(Field.of("type", "ocf"));
+        fields.add(Field.of("agent", Quoting.yaml(agent.provider() + ":" + agent.type())));
+        List<Field> passed = agentParameters(primitive, parameters);
+        if (!passed.isEmpty()) {
+          fields.add(Field.of("parameters", passed));
+        }
+      }
+      case "lsb" -> {
+        String script = "/etc/init.d/" + agent.type();
+        fields.add(Field.of("type", "command"));
+        fields.add(Field.of("start", "[" + script + ", start]"));
+        fields.add(Field.of("stop", "[" + script + ", stop]"));
+      }
+      default -> {
+        fields.add(Field.of("type", "systemd"));
+        fields.add(Field.of("unit", Quoting.yaml(agent.type())));
+        if (!agent.standard().equals("systemd")) {
+          remarks.changed(
+              primitive.line(),
+              primitive.id() + " (" + agent + ")",
+              "it is run as the systemd unit of that name");
+        }
+      }
+    }
+    parameters.reportRest(remarks, name -> "such a service has no parameters");
+  }
+
+  private void actions(Primitive primitive, List<Field> fields)
+      throws MalformedConfigurationException {
+    for (String action : List.of("start", "stop")) {
+      Setting general = conversion.from().defaults().operations().get("timeout");
+      for (Operation operation : primitive.operations()) {
+        if (operation.name().equals(action)) {
+          ConsumableSettings remaining =
+              new ConsumableSettings(primitive.id() + ": " + action, operation.settings());
+          Setting own = remaining.take("timeout");
+          general = own == null ? general : own;
+          actionRest(action, remaining);
+        }
+      }
+      if (general != null) {
+        String what = primitive.id() + ": " + action + " timeout";
+        fields.add(Field.of(action + "-timeout", SettingValues.timeout(what, general, remarks)));
+      }
+    }
+    for (Operation operation : primitive.operations()) {
+      if (!List.of("start", "stop", "monitor").contains(operation.name())) {
+        remarks.operationNotNeeded(primitive.id(), operation.name());
+      }
+    }
+  }
+
+  private void actionRest(String action, ConsumableSettings remaining) {
+    remaining.takeIf("interval", "0");
+    remaining.takeIf("interval", "0s");
+    remaining.takeIf("on-fail", action.equals("start") ? "restart" : "block");
+    remaining.reportRest(
+        remarks,
+        name -> {
+          if (!name.equals("on-fail")) {
+            return "an action has a timeout only";
+          }
+          return action.equals("start")
+              ? "a failed start bans the node for the group until 'cleanup'; another is tried"
+              : "'fence' and 'isolation' decide what follows a failed stop";
+        });
+  }
+
+  private static List<Field> agentParameters(Primitive primitive, ConsumableSettings parameters) {
+    List<Field> passed = new ArrayList<>();
+    primitive
+        .parameters()
+        .byName()
+        .forEach((name, setting) -> {
+          if (Formats.PARAMETER.matches(name)) {
+            parameters.take(name);
+            passed.add(Field.of(name, Quoting.yaml(setting.value())));
+          }
+        });
+    int level = CheckLevels.deepest(primitive);
+    if (level > 0) {
+      passed.removeIf(field -> field.key().equals(CheckLevels.PARAMETER));
+      passed.add(Field.of(CheckLevels.PARAMETER, Integer.toString(level)));
+    }
+    passed.sort(java.util.Comparator.comparing(Field::key));
+    return passed;
+  }
+}

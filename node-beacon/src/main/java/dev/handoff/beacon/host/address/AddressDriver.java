@@ -1,0 +1,297 @@
+package dev.handoff.beacon.host.address;
+
+import dev.handoff.beacon.host.driver.ServiceDriver;
+import dev.handoff.beacon.host.exec.CommandRun;
+import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.beacon.host.exec.Programs;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.transport.LocalAddresses;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds and removes interface addresses with {@code ip}. Changes only the address in the spec, and
+ * never removes the last IPv4 address of an interface.
+ */
+public final class AddressDriver implements ServiceDriver {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** The metadata service is skipped after this many failures. */
+  private static final int MAX_METADATA_FAILURES = 3;
+
+  /**
+   * How long a start waits for a DHCP lease. Shorter than the loop's timeout for restoring an
+   * address.
+   */
+  private static final Duration LEASE_LIMIT = Duration.ofSeconds(6);
+
+  private static final String LOOPBACK = "lo";
+  private static final Path CONF = Path.of("/proc/sys/net/ipv4/conf");
+
+  private final @Nullable String configured;
+  private final @Nullable LocalAddresses cloud;
+  private final AddressWatch watch;
+
+  /**
+   * @param configured the interface for addresses; null: the one in their network
+   * @param cloud lists the addresses assigned to an interface; null: not available
+   * @param removed called when another program removes an address, with the task that added or
+   *     found it
+   */
+  public AddressDriver(
+      @Nullable String configured, @Nullable LocalAddresses cloud, LongConsumer removed) {
+    this.configured = configured;
+    this.cloud = cloud;
+    this.watch = new AddressWatch(removed);
+  }
+
+  @Override
+  public InspectionResult inspect(Service service, Task task) {
+    try {
+      if (findInterface(service).isEmpty()) {
+        return new InspectionResult.IsStopped();
+      }
+      watch.begin(address(kind(service)), task.number());
+      return new InspectionResult.Runs();
+    } catch (IOException e) {
+      return new InspectionResult.Unclear("the interfaces cannot be read: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public TaskResult start(Service service, Task task) throws InterruptedException {
+    Kind.InterfaceAddress kind = kind(service);
+    try {
+      Nic nic = kind.loopback() ? null : awaitTarget(service, task);
+      if (nic == null && !kind.loopback()) {
+        return new TaskResult.Failed(
+            "no interface of this machine is in the network of %s: name one as 'interface' in beacon.yaml"
+                .formatted(kind.address()));
+      }
+      if (nic != null && !awaitAssignment(nic.mac(), kind.address(), task)) {
+        return new TaskResult.Failed(
+            "the cloud has not assigned %s to %s yet".formatted(kind.address(), nic.name()));
+      }
+      String name = nic == null ? LOOPBACK : nic.name();
+      TaskResult outcome = put(kind, name, task);
+      if (outcome instanceof TaskResult.Ok) {
+        watch.begin(address(kind), task.number());
+        if (nic != null) {
+          announce(kind, name);
+        }
+      }
+      return outcome;
+    } catch (IOException e) {
+      return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
+    InetAddress address = address(kind(service));
+    watch.end(address);
+    Nic.CHANGES.lockInterruptibly();
+    try {
+      TaskResult outcome = TaskResult.OK;
+      Optional<Nic> nic = findInterface(service);
+      // A tool of the machine may have added it a second time, with another prefix.
+      for (int i = 0; i < 2 && nic.isPresent(); i++) {
+        outcome = remove(address, nic.get(), task);
+        nic = findInterface(service);
+      }
+      return nic.isEmpty() ? TaskResult.OK : outcome;
+    } catch (IOException e) {
+      return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
+    } finally {
+      Nic.CHANGES.unlock();
+    }
+  }
+
+  private static TaskResult remove(InetAddress address, Nic nic, Task task)
+      throws InterruptedException {
+    String refused = removalBlocker(nic, address);
+    if (refused != null) {
+      return new TaskResult.Failed(refused);
+    }
+    String network = address.getHostAddress() + "/" + nic.prefix(address);
+    return failure(CommandRun.run(List.of("ip", "addr", "del", network, "dev", nic.name()), task));
+  }
+
+  @Override
+  public TaskResult check(Service service, Task task) {
+    String address = kind(service).address();
+    try {
+      return findInterface(service)
+          .<TaskResult>map(
+              nic -> nic.up() ? TaskResult.OK : new TaskResult.Failed(nic.name() + " is down"))
+          .orElse(new TaskResult.Failed(address + " is on no interface", true));
+    } catch (IOException e) {
+      return new TaskResult.Unknown("the interfaces cannot be read: " + e.getMessage());
+    }
+  }
+
+  /** Returns the interface that has the address. */
+  private static Optional<Nic> findInterface(Service service) throws IOException {
+    InetAddress address = address(kind(service));
+    return Nic.all().stream().filter(nic -> nic.has(address)).findFirst();
+  }
+
+  /** An interface that is being reconfigured has no address and no route for a moment. */
+  private @Nullable Nic awaitTarget(Service service, Task task)
+      throws IOException, InterruptedException {
+    long endNanos =
+        System.nanoTime() + Math.min(LEASE_LIMIT.toNanos(), service.startTimeout().toNanos() / 2);
+    Nic nic = target(kind(service));
+    while (nic == null && System.nanoTime() < endNanos && !task.isKilled()) {
+      Thread.sleep(POLL_INTERVAL);
+      nic = target(kind(service));
+    }
+    return task.isKilled() ? null : nic;
+  }
+
+  private @Nullable Nic target(Kind.InterfaceAddress kind) throws IOException {
+    List<Nic> nics = Nic.all();
+    if (configured == null) {
+      Optional<Nic> near = Nic.forAddress(address(kind), nics);
+      if (near.isPresent()) {
+        return near.get();
+      }
+    }
+    String name = configured == null ? Nic.ofDefaultRoute() : configured;
+    return nics.stream().filter(nic -> nic.name().equals(name)).findFirst().orElse(null);
+  }
+
+  /**
+   * Waits until the cloud assigns the address to this interface. Before that, a service on it is
+   * unreachable. An unreachable metadata service does not block the start.
+   */
+  boolean awaitAssignment(@Nullable String mac, String address, Task task)
+      throws InterruptedException {
+    if (cloud == null || mac == null) {
+      return true;
+    }
+    InetAddress wanted = InetAddress.ofLiteral(address);
+    for (int failures = 0; failures < MAX_METADATA_FAILURES && !task.isKilled(); ) {
+      try {
+        if (cloud.of(mac, wanted instanceof Inet6Address).stream()
+            .anyMatch(each -> is(each, wanted))) {
+          return !task.isKilled(); // The start may have been cancelled during the request.
+        }
+      } catch (IOException _) {
+        failures++; // The call has its own timeout. Beats reveal missing credentials.
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+    return !task.isKilled();
+  }
+
+  /** An IPv6 address has many spellings. */
+  private static boolean is(String text, InetAddress address) {
+    try {
+      return InetAddress.ofLiteral(text).equals(address);
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  private static TaskResult put(Kind.InterfaceAddress kind, String nic, Task task)
+      throws IOException, InterruptedException {
+    InetAddress address = address(kind);
+    if (Nic.all().stream().anyMatch(each -> each.has(address))) {
+      return TaskResult.OK;
+    }
+    List<String> command =
+        new ArrayList<>(
+            List.of("ip", "addr", "add", kind.address() + "/" + kind.prefix(), "dev", nic));
+    if (address instanceof Inet6Address) {
+      command.add("nodad"); // The previous owner has released it, and any delay is downtime.
+      // Linux would take the newest address as the source of the node's own connections, and they
+      // would break at the next move. It avoids a deprecated one, on which services work as usual.
+      command.addAll(List.of("preferred_lft", "0"));
+    }
+    Result result = CommandRun.run(command, task);
+    return Nic.all().stream().anyMatch(each -> each.has(address)) ? TaskResult.OK : failure(result);
+  }
+
+  /** Updates the neighbours' ARP caches, for networks outside a cloud. Best effort. */
+  private static void announce(Kind.InterfaceAddress kind, String nic) {
+    if (address(kind) instanceof Inet6Address || Programs.find("arping", null).isEmpty()) {
+      return;
+    }
+    List<String> command = List.of("arping", "-U", "-c", "2", "-I", nic, kind.address());
+    Task.inBackground(() -> CommandRun.run(command, new Task(0)));
+  }
+
+  /** Returns why the address must not be removed, or null. */
+  static @Nullable String removalBlocker(Nic nic, InetAddress address) {
+    // A node often has no IPv6 address but the one that moves, and Linux removes each by itself.
+    if (nic.loopback() || address instanceof Inet6Address) {
+      return null;
+    }
+    return nic.otherAddresses(address).isEmpty()
+        ? ("refusing to remove %s, the only address of %s: check that it is the "
+                + "address that moves")
+            .formatted(address.getHostAddress(), nic.name())
+        : protectSecondaries(nic, address);
+  }
+
+  /**
+   * Linux removes all addresses of a network with the primary one, unless {@code
+   * promote_secondaries} is set (see the kernel's ip-sysctl).
+   */
+  private static @Nullable String protectSecondaries(Nic nic, InetAddress address) {
+    boolean shared =
+        nic.addresses().stream()
+            .filter(network -> network.address().equals(address))
+            .anyMatch(own ->
+                nic.otherAddresses(address).stream().anyMatch(o -> own.contains(o.address())));
+    if (!shared || promotes("all") || promotes(nic.name())) {
+      return null;
+    }
+    try {
+      Files.writeString(CONF.resolve(nic.name()).resolve("promote_secondaries"), "1");
+      return null;
+    } catch (IOException e) {
+      return "other addresses of %1$s could go with it: set sysctl net.ipv4.conf.%1$s.promote_secondaries=1"
+          .formatted(nic.name());
+    }
+  }
+
+  private static boolean promotes(String nic) {
+    try {
+      Path setting = CONF.resolve(nic).resolve("promote_secondaries");
+      return Files.readString(setting).strip().equals("1");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static TaskResult failure(Result result) {
+    return switch (result) {
+      case Result.Exited r -> new TaskResult.Failed("ip " + r.describe());
+      case Result.NotRun r -> new TaskResult.Failed("ip cannot be run: " + r.why());
+    };
+  }
+
+  private static InetAddress address(Kind.InterfaceAddress kind) {
+    return InetAddress.ofLiteral(kind.address());
+  }
+
+  private static Kind.InterfaceAddress kind(Service service) {
+    return (Kind.InterfaceAddress) service.kind();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.handoff.beacon.host.address;
+
+import dev.handoff.beacon.linux.Rtnetlink;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.events.spec.Kind;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+
+/**
+ * Sets address lifetimes in the kernel. Updates run in order on a dedicated, lazily started thread,
+ * because the kernel can block the caller while it changes an interface.
+ */
+public final class AddressLifetimes {
+
+  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final Rtnetlink kernel = new Rtnetlink();
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().name("address-lifetimes").daemon().factory());
+  private final LongSupplier clock;
+  private final Logger log;
+  private String lastError = "";
+
+  /**
+   * Does not call the kernel yet.
+   *
+   * @param clock the loop's clock; called from any thread
+   * @param log receives each error once, on another thread
+   */
+  public AddressLifetimes(LongSupplier clock, Logger log) {
+    this.clock = clock;
+    this.log = log;
+  }
+
+  /** Queues a lease renewal. Renewals run in order. */
+  public void renewLease(Action.RenewLease action) {
+    thread.execute(() -> setAndLog(action));
+  }
+
+  private void setAndLog(Action.RenewLease action) {
+    String why = "";
+    try {
+      set(action);
+    } catch (IOException e) {
+      why = "cannot renew an address lease: " + e.getMessage();
+    }
+    if (!why.isEmpty() && !why.equals(lastError)) {
+      log.warn(why);
+    }
+    lastError = why;
+  }
+
+  /**
+   * Sets the lifetime. Skips a missing address: only a start restores it, after checking with the
+   * cloud. Also skips a lease that is about to expire.
+   *
+   * @throws IOException if the kernel refuses, or if expiry would remove other addresses too
+   */
+  void set(Action.RenewLease action) throws IOException {
+    Nic.CHANGES.lock();
+    try {
+      setIfPresent(action);
+    } finally {
+      Nic.CHANGES.unlock();
+    }
+  }
+
+  private void setIfPresent(Action.RenewLease action) throws IOException {
+    Kind.InterfaceAddress kind = (Kind.InterfaceAddress) action.service().kind();
+    InetAddress address = InetAddress.ofLiteral(kind.address());
+    Optional<Nic> nic = Nic.all().stream().filter(each -> each.has(address)).findFirst();
+    if (nic.isEmpty()) {
+      return;
+    }
+    if (!action.isPermanent()) {
+      String refused = AddressDriver.removalBlocker(nic.get(), address);
+      if (refused != null) {
+        throw new IOException(refused);
+      }
+    }
+    NetworkInterface own = NetworkInterface.getByName(nic.get().name());
+    if (own == null) {
+      return; // The interface was removed meanwhile, with its addresses.
+    }
+    long leftSeconds =
+        action.isPermanent()
+            ? Rtnetlink.FOREVER
+            : (action.untilNanos() - clock.getAsLong()) / SECOND_NANOS;
+    if (leftSeconds >= 1) {
+      kernel.setLifetime(own.getIndex(), address, nic.get().prefix(address), leftSeconds);
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package dev.handoff.beacon.host.address;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of a local network interface.
+ *
+ * @param mac in the format of the cloud's metadata; null: none
+ */
+record Nic(
+    String name, boolean loopback, boolean up, @Nullable String mac, List<Network> addresses) {
+
+  /**
+   * Guards removals and lifetime updates. Setting the lifetime of a removed address would add it
+   * again.
+   */
+  static final Lock CHANGES = new ReentrantLock();
+
+  private static final Path ROUTES = Path.of("/proc/net/route");
+
+  /** Columns of {@link #ROUTES}. The default route has a zero destination and mask. */
+  private static final int DESTINATION = 1;
+
+  private static final int MASK = 7;
+
+  Nic {
+    addresses = List.copyOf(addresses);
+  }
+
+  /** An address with the length of its network's prefix. */
+  record Network(InetAddress address, int prefix) {
+
+    /** Whether the other address is in this one's network. */
+    boolean contains(InetAddress other) {
+      byte[] here = address.getAddress();
+      byte[] there = other.getAddress();
+      int rest = here.length * Byte.SIZE - prefix;
+      return here.length == there.length
+          && new BigInteger(1, here)
+              .shiftRight(rest)
+              .equals(new BigInteger(1, there).shiftRight(rest));
+    }
+  }
+
+  /** All interfaces of this machine. */
+  static List<Nic> all() throws IOException {
+    return of(Collections.list(NetworkInterface.getNetworkInterfaces()));
+  }
+
+  /** Skips interfaces that no longer exist. Those of containers can disappear at any time. */
+  static List<Nic> of(List<NetworkInterface> listed) throws IOException {
+    List<Nic> nics = new ArrayList<>();
+    for (NetworkInterface nic : listed) {
+      try {
+        nics.add(of(nic));
+      } catch (SocketException e) {
+        if (NetworkInterface.getByName(nic.getName()) != null) {
+          throw e;
+        }
+      }
+    }
+    return nics;
+  }
+
+  private static Nic of(NetworkInterface nic) throws SocketException {
+    byte[] mac = nic.getHardwareAddress();
+    return new Nic(
+        nic.getName(),
+        nic.isLoopback(),
+        nic.isUp(),
+        mac == null ? null : HexFormat.ofDelimiter(":").formatHex(mac),
+        nic.getInterfaceAddresses().stream().map(Nic::network).toList());
+  }
+
+  private static Network network(InterfaceAddress address) {
+    return new Network(address.getAddress(), address.getNetworkPrefixLength());
+  }
+
+  /** Returns the interface of the IPv4 default route, or null. */
+  static @Nullable String ofDefaultRoute() throws IOException {
+    try {
+      return Files.readAllLines(ROUTES).stream()
+          .map(line -> line.split("\\s+"))
+          .filter(line -> line.length > MASK && isZero(line[DESTINATION]) && isZero(line[MASK]))
+          .map(line -> line[0])
+          .findFirst()
+          .orElse(null);
+    } catch (NoSuchFileException e) {
+      return null;
+    }
+  }
+
+  private static boolean isZero(String hex) {
+    return !hex.isEmpty() && hex.chars().allMatch(digit -> digit == '0');
+  }
+
+  /** Whether it has this address. */
+  boolean has(InetAddress address) {
+    return addresses.stream().anyMatch(network -> network.address().equals(address));
+  }
+
+  /**
+   * Returns the prefix length of an address that it {@linkplain #has has}. If the address exists
+   * with two prefixes, Java reports the first for both.
+   */
+  int prefix(InetAddress address) {
+    return addresses.stream()
+        .filter(network -> network.address().equals(address))
+        .mapToInt(Network::prefix)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Returns the other addresses of the same family, except link-local ones. */
+  List<Network> otherAddresses(InetAddress address) {
+    return addresses.stream()
+        .filter(network -> !network.address().equals(address))
+        .filter(network -> !network.address().isLinkLocalAddress())
+        .filter(network -> isV6(network.address()) == isV6(address))
+        .toList();
+  }
+
+  private static boolean isV6(InetAddress address) {
+    return address instanceof Inet6Address;
+  }
+
+  /** Returns the interface with the smallest network that contains the address. */
+  static Optional<Nic> forAddress(InetAddress address, List<Nic> nics) {
+    return nics.stream()
+        .filter(nic -> !nic.loopback())
+        .filter(nic -> nic.longestPrefix(address) > 0)
+        .max(Comparator.comparingInt(nic -> nic.longestPrefix(address)));
+  }
+
+  private int longestPrefix(InetAddress address) {
+    return otherAddresses(address).stream()
+        .filter(network -> network.contains(address))
+        .mapToInt(Network::prefix)
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.handoff.beacon.host.driver;
+
+import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import org.jspecify.annotations.Nullable;
+
+/** Services that the operator's own commands start, stop and check. */
+public final class CommandDriver implements ServiceDriver {
+
+  private final StateDirectory state;
+  private final AllowedCommands commands;
+
+  public CommandDriver(StateDirectory state, AllowedCommands commands) {
+    this.state = state;
+    this.commands = commands;
+  }
+
+  @Override
+  public InspectionResult inspect(Service service, Task task) throws InterruptedException {
+    return switch (check(service, task)) {
+      case TaskResult.Ok _ -> new InspectionResult.Runs();
+      // "Not running" is 7, but many scripts say 1: a start decides in both cases.
+      case TaskResult.Failed _ -> new InspectionResult.IsStopped();
+      case TaskResult.Unknown o -> new InspectionResult.Unclear(o.detail());
+    };
+  }
+
+  @Override
+  public TaskResult start(Service service, Task task) throws InterruptedException {
+    // A service whose stop command is refused could never be handed over.
+    String refused = refusal(service);
+    return outcome(
+        refused == null
+            ? commands.runLogged(kind(service).start(), state.log(service.name()), task)
+            : new Result.NotRun(refused));
+  }
+
+  /** If the stop command fails or is killed, the service's own check decides. */
+  @Override
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
+    Result result = commands.run(kind(service).stop(), task);
+    TaskResult outcome = outcome(result);
+    if (outcome instanceof TaskResult.Ok) {
+      return outcome;
+    }
+    return check(service, new Task(0)) instanceof TaskResult.Failed ? TaskResult.OK : outcome;
+  }
+
+  @Override
+  public TaskResult check(Service service, Task task) throws InterruptedException {
+    return switch (commands.run(kind(service).monitor(), task)) {
+      case Result.Exited r ->
+          r.code() == 0
+              ? new TaskResult.Ok(r.warning())
+              : new TaskResult.Failed("monitor " + r.describe());
+      case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.why());
+    };
+  }
+
+  @Override
+  public @Nullable String refusal(Service service) {
+    String start = commands.refusal(kind(service).start(), null);
+    return start == null ? commands.refusal(kind(service).stop(), null) : start;
+  }
+
+  private static TaskResult outcome(Result result) {
+    return switch (result) {
+      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : new TaskResult.Failed(r.describe());
+      case Result.NotRun r -> new TaskResult.Failed("cannot be run: " + r.why());
+    };
+  }
+
+  private static Kind.Command kind(Service service) {
+    return (Kind.Command) service.kind();
+  }
+}

@@ -1,0 +1,51 @@
+package dev.handoff.beacon.host.driver;
+
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Inspects, starts and stops services of one kind. Every call blocks, and returns soon after its
+ * task is killed.
+ */
+public interface ServiceDriver {
+
+  /** Finds out whether the service runs, without changing anything. */
+  InspectionResult inspect(Service service, Task task) throws InterruptedException;
+
+  /** Checks whether a stopped service was started externally. */
+  default InspectionResult recheck(Service service, Task task) throws InterruptedException {
+    return inspect(service, task);
+  }
+
+  /** Examines the service's setup, without starting or stopping anything. */
+  default List<Advice> advice(Service service, Task task) throws InterruptedException {
+    return List.of();
+  }
+
+  /** Returns what is certainly not installed for a start. What a group may mount does not count. */
+  default Optional<String> missing(Service service, Task task) throws InterruptedException {
+    return Optional.empty();
+  }
+
+  /** Starts the service. Its monitors decide whether it is healthy. */
+  TaskResult start(Service service, Task task) throws InterruptedException;
+
+  /**
+   * Stops the service; {@link TaskResult.Ok} means that nothing of it is left. Killing the task
+   * kills the service.
+   */
+  TaskResult stop(Service service, Task task) throws InterruptedException;
+
+  /** Runs the built-in check of this kind. */
+  TaskResult check(Service service, Task task) throws InterruptedException;
+
+  /** Returns why this machine does not allow the service to start, or null. */
+  default @Nullable String refusal(Service service) {
+    return null;
+  }
+}

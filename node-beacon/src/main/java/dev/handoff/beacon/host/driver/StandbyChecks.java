@@ -1,0 +1,94 @@
+package dev.handoff.beacon.host.driver;
+
+import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.exec.CommandRun;
+import dev.handoff.beacon.host.exec.Programs;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whether a stopped service could be started, before a failover depends on it. */
+public final class StandbyChecks {
+
+  /** How long a success is cached. A failure is checked again at every inspection. */
+  private static final Duration VALID_FOR = Duration.ofMinutes(1);
+
+  /** Half of the shortest inspection timeout. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private record Passed(Service definition, long atNanos, String warning) {}
+
+  private final Map<String, Passed> passed = new ConcurrentHashMap<>();
+  private final AllowedCommands commands;
+
+  public StandbyChecks(AllowedCommands commands) {
+    this.commands = commands;
+  }
+
+  /**
+   * Returns why the service could not be started; null: no reason is known.
+   *
+   * @param nowNanos monotonic nanoseconds
+   */
+  public @Nullable String obstacle(Service service, ServiceDriver driver, long nowNanos)
+      throws InterruptedException {
+    Passed last = passed.get(service.name());
+    if (last != null
+        && last.definition().equals(service)
+        && nowNanos - last.atNanos() < VALID_FOR.toNanos()) {
+      return null;
+    }
+    passed.remove(service.name());
+    TaskResult result =
+        Task.within(
+            TIMEOUT,
+            task -> {
+              Optional<String> missing = driver.missing(service, task);
+              if (missing.isPresent()) {
+                return new TaskResult.Failed(missing.get());
+              }
+              return service.standbyCheck().isEmpty() || unchecked(service) != null
+                  ? TaskResult.OK
+                  : run(service, task);
+            });
+    if (result instanceof TaskResult.Ok(String warning)) {
+      passed.put(service.name(), new Passed(service, nowNanos, warning));
+      return null;
+    }
+    return result.detail();
+  }
+
+  /** Returns the warning that the standby check printed when it last ran and passed, or null. */
+  public @Nullable String warning(Service service) {
+    Passed last = passed.get(service.name());
+    return last == null || last.warning().isEmpty() ? null : last.warning();
+  }
+
+  /**
+   * Returns why this machine does not allow the service's standby check; null: it does, or there is
+   * none. That says nothing about the service. A program that is missing does, and is an obstacle.
+   */
+  public @Nullable String unchecked(Service service) {
+    List<String> command = service.standbyCheck();
+    return command.isEmpty() || Programs.find(command.getFirst(), null).isEmpty()
+        ? null
+        : commands.refusal(command, null);
+  }
+
+  private TaskResult run(Service service, Task task) throws InterruptedException {
+    return switch (commands.run(service.standbyCheck(), task)) {
+      case CommandRun.Result.Exited r when r.code() == 0 -> new TaskResult.Ok(r.warning());
+      case CommandRun.Result.Exited _ when task.isKilled() ->
+          new TaskResult.Failed("standby-check took longer than " + TIMEOUT.toSeconds() + " s");
+      case CommandRun.Result.Exited r -> new TaskResult.Failed("standby-check " + r.describe());
+      case CommandRun.Result.NotRun r ->
+          new TaskResult.Failed("standby-check cannot be run: " + r.why());
+    };
+  }
+}

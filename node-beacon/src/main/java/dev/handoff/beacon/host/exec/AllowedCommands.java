@@ -1,0 +1,82 @@
+package dev.handoff.beacon.host.exec;
+
+import dev.handoff.beacon.config.Allowed;
+import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor.Check;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs commands that come from a spec, if this machine allows their program. */
+public final class AllowedCommands {
+
+  private final Allowed allowed;
+
+  public AllowedCommands(Allowed allowed) {
+    this.allowed = allowed;
+  }
+
+  /** As {@link CommandRun#run(List, Task)}. */
+  public Result run(List<String> command, Task task) throws InterruptedException {
+    String refused = refusal(command, null);
+    return refused == null ? CommandRun.run(command, task) : new Result.NotRun(refused);
+  }
+
+  /** As {@link CommandRun#runLogged(List, Path, Task)}. */
+  public Result runLogged(List<String> command, Path log, Task task) throws InterruptedException {
+    String refused = refusal(command, null);
+    return refused == null ? CommandRun.runLogged(command, log, task) : new Result.NotRun(refused);
+  }
+
+  /** Returns why a check must not run, or null if its program and its files are allowed. */
+  public @Nullable String refusal(Check check) {
+    if (check instanceof Check.Command(List<String> command)) {
+      return refusal(command, null);
+    }
+    if (check instanceof Check.Http http && http.tls() != null) {
+      for (String file : http.tls().files()) {
+        if (!allowed.file(Path.of(file))) {
+          return "the beacon.yaml of this machine does not allow %s: add it to 'files' of 'allow'"
+              .formatted(file);
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns why a process must not start, or null if it is installed, allowed and safe. */
+  public @Nullable String refusal(String service, Kind.Supervised process) {
+    for (Map.Entry<String, String> variable : process.environment().entrySet()) {
+      String name = variable.getKey();
+      if (!allowed.variable(name, variable.getValue())) {
+        return "the beacon.yaml of this machine does not let %s set %s: add %s to 'environment' of 'allow'"
+            .formatted(service, name, name);
+      }
+    }
+    return refusal(process.command(), process.directory());
+  }
+
+  /**
+   * Returns why a command must not run, or null if it is installed, allowed and safe.
+   *
+   * @param directory base of a relative path; null: the root
+   */
+  public @Nullable String refusal(List<String> command, @Nullable String directory) {
+    String program = command.getFirst();
+    Optional<Path> found = Programs.find(program, directory);
+    if (found.isEmpty()) {
+      return "there is no program " + program;
+    }
+    Path path = found.get();
+    if (allowed.command(path)) {
+      return Programs.refusal(path, directory);
+    }
+    return Allowed.hasParentReference(path)
+        ? "the beacon.yaml of this machine does not allow '..' in the path of a program: " + path
+        : "the beacon.yaml of this machine does not allow %s: add it to 'commands' of 'allow'"
+            .formatted(path.normalize());
+  }
+}

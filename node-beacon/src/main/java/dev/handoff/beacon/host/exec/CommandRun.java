@@ -1,0 +1,135 @@
+package dev.handoff.beacon.host.exec;
+
+import dev.handoff.beacon.threads.Background;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs a command without a shell and keeps the tail of its output.
+ *
+ * <p>Waits for the exit rather than the end of the output, because a daemon may keep the output
+ * open.
+ */
+public final class CommandRun {
+
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(100);
+  private static final int TAIL_BYTES = 2048;
+  private static final int QUERY_BYTES = 64 * 1024;
+
+  /** Result of a command. */
+  public sealed interface Result {
+
+    /** The command ended. If it was killed, the code is 128 plus the signal number. */
+    record Exited(int code, String output) implements Result {
+      public String lastLines() {
+        return Tail.lastLines(output);
+      }
+
+      /** Returns the text of the first line that begins with "warning: "; empty if none does. */
+      public String warning() {
+        String label = "warning: ";
+        return output
+            .lines()
+            .filter(line -> line.startsWith(label))
+            .findFirst()
+            .map(line -> Tail.lastLines(line.substring(label.length())))
+            .orElse("");
+      }
+
+      public String describe() {
+        return ExitStatusText.of(code) + (output.isEmpty() ? "" : ": " + Reason.of(output));
+      }
+    }
+
+    /** It could not be run at all. */
+    record NotRun(String why) implements Result {}
+  }
+
+  private CommandRun() {}
+
+  /** Runs a command and captures its output. */
+  public static Result run(List<String> command, Task task) throws InterruptedException {
+    return run(command, Map.of(), task);
+  }
+
+  /** Runs a command with extra environment variables. */
+  public static Result run(List<String> command, Map<String, String> environment, Task task)
+      throws InterruptedException {
+    return capture(command, environment, task, new Tail(TAIL_BYTES), DRAIN_TIMEOUT);
+  }
+
+  /** Runs a command whose whole output is the answer, and that leaves no daemon behind. */
+  public static Result query(List<String> command, Map<String, String> environment, Task task)
+      throws InterruptedException {
+    return capture(command, environment, task, new Tail(QUERY_BYTES), Duration.ofSeconds(5));
+  }
+
+  private static Result capture(
+      List<String> command, Map<String, String> environment, Task task, Tail tail, Duration drain)
+      throws InterruptedException {
+    Process process;
+    try {
+      process = prepared(command, environment).start();
+    } catch (IOException e) {
+      return new Result.NotRun(String.valueOf(e.getMessage()));
+    }
+    ProcessTree tree = new ProcessTree(SupervisedPid.of(process.pid()));
+    task.onKill(tree::kill);
+    CountDownLatch drained = new CountDownLatch(1);
+    Background.run(() -> {
+      drain(process.getInputStream(), tail);
+      drained.countDown();
+    });
+    int code = process.waitFor();
+    drained.await(drain.toNanos(), TimeUnit.NANOSECONDS);
+    return new Result.Exited(code, tail.text());
+  }
+
+  /** Runs a command that may leave a daemon behind: its output goes to a log. */
+  static Result runLogged(List<String> command, Path log, Task task) throws InterruptedException {
+    return runLogged(command, Map.of(), log, task);
+  }
+
+  /** Runs a logged command with extra environment variables. */
+  public static Result runLogged(
+      List<String> command, Map<String, String> environment, Path log, Task task)
+      throws InterruptedException {
+    Process process;
+    ProcessBuilder.Redirect output = ServiceLog.open(log);
+    long before = log.toFile().length();
+    try {
+      process = prepared(command, environment).redirectOutput(output).start();
+    } catch (IOException e) {
+      return new Result.NotRun(String.valueOf(e.getMessage()));
+    }
+    SupervisedPid action = SupervisedPid.of(process.pid());
+    task.onKill(new ProcessTree(action)::kill);
+    task.launched(action);
+    int code = process.waitFor();
+    return new Result.Exited(code, code == 0 ? "" : ServiceLog.since(log, before));
+  }
+
+  private static ProcessBuilder prepared(List<String> command, Map<String, String> environment)
+      throws IOException {
+    ProcessBuilder builder = CleanProcess.leader(Programs.resolve(command, null));
+    builder.environment().putAll(environment);
+    return builder;
+  }
+
+  private static void drain(InputStream in, Tail tail) {
+    byte[] buffer = new byte[4096];
+    try (in) {
+      for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+        tail.add(buffer, n);
+      }
+    } catch (IOException _) {
+      // The process was killed while writing. Keep the output so far.
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package dev.handoff.beacon.host.exec;
+
+import java.util.Map;
+
+/** Formats exit codes. */
+public final class ExitStatusText {
+
+  private static final Map<Integer, String> SIGNALS =
+      Map.of(
+          1, "SIGHUP", 2, "SIGINT", 6, "SIGABRT", 9, "SIGKILL", 11, "SIGSEGV", 13, "SIGPIPE", 15,
+          "SIGTERM");
+
+  private ExitStatusText() {}
+
+  /** For example {@code exited with 1} or {@code killed by SIGKILL}. */
+  public static String of(int code) {
+    if (code <= 128) {
+      return "exited with " + code;
+    }
+    return "killed by " + SIGNALS.getOrDefault(code - 128, "signal " + (code - 128));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.handoff.beacon.host.exec;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * A number that all processes of a service inherit, so that they can be found without a pid file
+ * and after they have left their process group.
+ *
+ * <p>It is their soft {@code RLIMIT_LOCKS}, which Linux has not enforced since 2.4.25 (see
+ * getrlimit(2)). A variable would not do, because nginx and Redis overwrite their environment, and
+ * a control group needs privileges. Without {@code prlimit} of util-linux nothing is marked.
+ */
+public record ProcessMark(long number) {
+
+  private static final String PRLIMIT = "/usr/bin/prlimit";
+  private static final String LIMIT = "Max file locks";
+
+  public static ProcessMark of(String name) {
+    UUID hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    return new ProcessMark(hash.getLeastSignificantBits() >>> 2);
+  }
+
+  /** Wraps a command so that it runs with the mark, under the same pid. */
+  public List<String> apply(List<String> command) {
+    if (!Files.isExecutable(Path.of(PRLIMIT))
+        || !limit(ProcessHandle.current().pid()).matches(".* unlimited +locks *")) {
+      return command;
+    }
+    return Stream.concat(Stream.of(PRLIMIT, "--locks=" + number + ":", "--"), command.stream())
+        .toList();
+  }
+
+  public boolean isOn(long pid) {
+    return limit(pid).contains(" " + number + " ");
+  }
+
+  /** Returns the live processes with this mark. */
+  public List<ProcessHandle> processes() {
+    return ProcessHandle.allProcesses()
+        .filter(process -> isOn(process.pid()))
+        .filter(process -> !ProcessStat.isDead(process.pid()))
+        .toList();
+  }
+
+  /** Returns the oldest marked process: the main process, if that is alive. */
+  public Optional<SupervisedPid> leader() {
+    return processes().stream()
+        .map(ProcessHandle::pid)
+        .map(SupervisedPid::of)
+        .min(
+            Comparator.comparingLong(SupervisedPid::started).thenComparingLong(SupervisedPid::pid));
+  }
+
+  private static String limit(long pid) {
+    try {
+      String limits = Files.readString(Path.of("/proc/" + pid + "/limits"));
+      return limits.lines().filter(line -> line.startsWith(LIMIT)).findFirst().orElse("");
+    } catch (IOException _) {
+      return "";
+    }
+  }
+}

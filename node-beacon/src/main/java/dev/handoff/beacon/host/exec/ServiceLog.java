@@ -1,0 +1,67 @@
+package dev.handoff.beacon.host.exec;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * A service's log. The service writes to the file directly, so it survives the beacon. Above the
+ * size limit, the beacon copies the file to {@code .1} and truncates it. Services append, so they
+ * continue at the new end.
+ */
+public final class ServiceLog {
+
+  public static final long MAX_BYTES = 1 << 20;
+
+  private static final int TAIL_BYTES = 2048;
+
+  private ServiceLog() {}
+
+  /** Returns the output redirect. Output is discarded if the log cannot be written. */
+  public static ProcessBuilder.Redirect open(Path log) {
+    try {
+      trim(log);
+      Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
+      return ProcessBuilder.Redirect.appendTo(log.toFile());
+    } catch (IOException _) {
+      return ProcessBuilder.Redirect.DISCARD;
+    }
+  }
+
+  /** Keeps the log within its limit. It is emptied even if the disk has no room for the copy. */
+  public static synchronized void trim(Path log) throws IOException {
+    if (Files.exists(log) && Files.size(log) > MAX_BYTES) {
+      Path former = log.resolveSibling(log.getFileName() + ".1");
+      try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
+        try {
+          Files.copy(log, former, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+          file.setLength(0);
+        }
+      }
+    }
+  }
+
+  /** Returns the last lines; empty if there are none or the log is unreadable. */
+  public static String lastLines(Path log) {
+    return Tail.lastLines(since(log, 0));
+  }
+
+  /** Returns the tail of the log after this offset; empty if it is unreadable. */
+  public static String since(Path log, long offset) {
+    try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
+      long length = file.length();
+      long from = offset > length ? 0 : offset; // The log may have been trimmed meanwhile.
+      byte[] end = new byte[Math.clamp(length - from, 0, TAIL_BYTES)];
+      file.seek(length - end.length);
+      file.readFully(end);
+      return new String(end, StandardCharsets.UTF_8).strip();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package dev.handoff.beacon.host.exec;
+
+import dev.handoff.beacon.threads.Background;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** A unit of work that can be killed. */
+public final class Task {
+
+  private final long number;
+  private final List<Runnable> killHandlers = new ArrayList<>();
+  private boolean killed;
+  private Consumer<SupervisedPid> launches = _ -> {};
+
+  /**
+   * @param number the task's id in the loop; zero for a subtask
+   */
+  public Task(long number) {
+    this.number = number;
+  }
+
+  /** Runs a subtask and kills it after the timeout. */
+  public static <T> T within(Duration limit, Work<T> work) throws InterruptedException {
+    Task task = new Task(0);
+    Runnable cancelTimer = after(limit, task::kill);
+    try {
+      return work.run(task);
+    } finally {
+      cancelTimer.run();
+    }
+  }
+
+  /** Work that ends soon after its task is killed. */
+  public interface Work<T> {
+    T run(Task task) throws InterruptedException;
+  }
+
+  /** Work without a result. */
+  public interface Step {
+    void run() throws InterruptedException;
+  }
+
+  /**
+   * Runs a step in the background after a delay.
+   *
+   * @return cancels the step, unless it has begun
+   */
+  public static Runnable after(Duration delay, Step step) {
+    CountDownLatch cancelled = new CountDownLatch(1);
+    inBackground(() -> {
+      if (!cancelled.await(delay.toNanos(), TimeUnit.NANOSECONDS)) {
+        step.run();
+      }
+    });
+    return cancelled::countDown;
+  }
+
+  /** Runs a step in the background. */
+  public static void inBackground(Step step) {
+    Background.run(() -> {
+      try {
+        step.run();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    });
+  }
+
+  public long number() {
+    return number;
+  }
+
+  /** Runs all kill handlers, including those registered later. */
+  public void kill() {
+    List<Runnable> now;
+    synchronized (this) {
+      if (killed) {
+        return;
+      }
+      killed = true;
+      now = List.copyOf(killHandlers);
+    }
+    now.forEach(Runnable::run);
+  }
+
+  public synchronized boolean isKilled() {
+    return killed;
+  }
+
+  /** Sets the listener for an action that may outlast the beacon. Call it before the work. */
+  public void onLaunch(Consumer<SupervisedPid> listener) {
+    launches = listener;
+  }
+
+  void launched(SupervisedPid action) {
+    launches.accept(action);
+  }
+
+  /** Registers a kill handler. Runs it immediately if the task is already killed. */
+  public void onKill(Runnable handler) {
+    synchronized (this) {
+      killHandlers.add(handler);
+      if (!killed) {
+        return;
+      }
+    }
+    handler.run();
+  }
+}

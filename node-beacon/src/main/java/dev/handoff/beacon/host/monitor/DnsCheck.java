@@ -1,0 +1,108 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Monitor.Check;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
+import org.xbill.DNS.WireParseException;
+
+/**
+ * Asks one name server for a record. dnsjava writes and parses the messages. Its resolvers are not
+ * used, because they keep a thread of their own and cannot be stopped with the task.
+ */
+final class DnsCheck {
+
+  private final Check.Dns check;
+  private final Task task;
+
+  DnsCheck(Check.Dns check, Task task) {
+    this.check = check;
+    this.task = task;
+  }
+
+  TaskResult run(Duration timeout) {
+    int type = Type.value(check.recordType());
+    Message query;
+    Record expected;
+    try {
+      Name name = Name.fromString(check.name(), Name.root);
+      query = Message.newQuery(Record.newRecord(name, type, DClass.IN));
+      expected =
+          check.answer() == null
+              ? null
+              : Record.fromString(name, type, DClass.IN, 0, check.answer(), Name.root);
+    } catch (IOException | IllegalArgumentException e) {
+      return new TaskResult.Unknown(
+          "the name or the answer of the check is invalid: " + e.getMessage());
+    }
+    return NameLookup.SYSTEM.tryEach(
+        check.host(),
+        timeout,
+        (address, share) -> {
+          try {
+            Message response = ask(new InetSocketAddress(address, check.port()), query, share);
+            return judge(query, response, expected);
+          } catch (WireParseException _) {
+            return new TaskResult.Failed("sent an invalid DNS response");
+          }
+        });
+  }
+
+  private Message ask(InetSocketAddress server, Message query, Duration timeout)
+      throws IOException {
+    byte[] wire = query.toWire();
+    Message response = new Message(MonitorRun.ask(server, wire, timeout, task));
+    if (!response.getHeader().getFlag(Flags.TC)) {
+      return response;
+    }
+    // The answer does not fit a datagram. Over TCP each message follows its length (RFC 1035).
+    try (Socket socket = new Socket()) {
+      task.onKill(() -> MonitorRun.close(socket));
+      socket.connect(server, MonitorRun.millis(timeout));
+      socket.setSoTimeout(MonitorRun.millis(timeout));
+      ByteBuffer framed = ByteBuffer.allocate(Short.BYTES + wire.length);
+      socket.getOutputStream().write(framed.putShort((short) wire.length).put(wire).array());
+      DataInputStream in = new DataInputStream(socket.getInputStream());
+      return new Message(in.readNBytes(in.readUnsignedShort()));
+    }
+  }
+
+  private TaskResult judge(Message query, Message response, @Nullable Record expected) {
+    if (!response.getHeader().getFlag(Flags.QR)
+        || response.getHeader().getID() != query.getHeader().getID()) {
+      return new TaskResult.Failed("sent an invalid DNS response");
+    }
+    if (response.getRcode() != Rcode.NOERROR) {
+      return new TaskResult.Failed(
+          "answered " + Rcode.string(response.getRcode()) + " for " + check.name());
+    }
+    // Behind a CNAME the records have another name, so only their type and data are compared.
+    List<Record> records =
+        response.getSection(Section.ANSWER).stream()
+            .filter(each -> each.getType() == query.getQuestion().getType())
+            .toList();
+    String wanted = check.recordType() + " record for " + check.name();
+    if (records.isEmpty()) {
+      return new TaskResult.Failed("has no " + wanted);
+    }
+    return expected == null
+            || records.stream().anyMatch(each -> expected.equals(each.withName(expected.getName())))
+        ? TaskResult.OK
+        : new TaskResult.Failed("has no " + wanted + " with " + check.answer());
+  }
+}

@@ -1,0 +1,169 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Monitor.Check;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends one GET on a new connection and evaluates the response.
+ *
+ * <p>An invalid certificate counts as unknown, not as a failure. It expires on all nodes at once,
+ * so no restart or move can fix it. Operators are notified.
+ */
+final class HttpCheck {
+
+  /** How much of a body is searched. */
+  static final int MAX_BODY_BYTES = 64 * 1024;
+
+  private final Check.Http check;
+  private final Duration timeout;
+  private final Task task;
+  private final long beganNanos = System.nanoTime();
+
+  HttpCheck(Check.Http check, Duration timeout, Task task) {
+    this.check = check;
+    this.timeout = timeout;
+    this.task = task;
+  }
+
+  /** Runs the check with the machine's resolver and its default trust store. */
+  TaskResult run() {
+    return run(NameLookup.SYSTEM, NamedTls::defaultTrust);
+  }
+
+  /**
+   * Runs the check.
+   *
+   * @param trust supplies what verifies certificates; called only if needed, because it loads the
+   *     whole trust store
+   */
+  TaskResult run(NameLookup names, Supplier<TrustManager[]> trust) {
+    URL url;
+    try {
+      url = URI.create(check.url()).toURL();
+    } catch (MalformedURLException | IllegalArgumentException e) {
+      return new TaskResult.Unknown("not a URL: " + e.getMessage());
+    }
+    if (!List.of("http", "https").contains(url.getProtocol())) {
+      return new TaskResult.Unknown(check.url() + " is not an http or https address");
+    }
+    SSLSocketFactory tls;
+    try {
+      tls = url.getProtocol().equals("https") ? NamedTls.of(check, url.getHost(), trust) : null;
+    } catch (IOException e) {
+      return new TaskResult.Unknown(MonitorRun.describe(e));
+    }
+    return names.tryEach(
+        url.getHost(),
+        timeout,
+        (address, connectTimeout) -> ask(url, address, connectTimeout, tls));
+  }
+
+  /** Throws only if it cannot connect. Once an address has accepted, its answer counts. */
+  private TaskResult ask(
+      URL url, InetAddress address, Duration connectTimeout, @Nullable SSLSocketFactory tls)
+      throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) at(address, url).openConnection();
+    task.onKill(connection::disconnect);
+    try {
+      connection.setConnectTimeout(MonitorRun.millis(connectTimeout));
+      if (!prepare(connection, url, tls)) {
+        return hostRefused();
+      }
+      connection.connect();
+      try {
+        return request(connection);
+      } catch (IOException e) {
+        return MonitorRun.classify(e, timeout);
+      }
+    } finally {
+      connection.disconnect();
+    }
+  }
+
+  /** Returns the URL with an address as its host. For a name, the JDK tries only the first. */
+  private static URL at(InetAddress address, URL url) throws MalformedURLException {
+    String literal = address.getHostAddress();
+    String host = address instanceof Inet6Address ? "[" + literal + "]" : literal;
+    return URI.create(url.getProtocol() + "://" + host + port(url) + url.getFile()).toURL();
+  }
+
+  private static String port(URL url) {
+    return url.getPort() < 0 || url.getPort() == url.getDefaultPort() ? "" : ":" + url.getPort();
+  }
+
+  /** Returns whether the request could be configured. */
+  private boolean prepare(HttpURLConnection connection, URL url, @Nullable SSLSocketFactory tls) {
+    connection.setReadTimeout(MonitorRun.millis(timeout));
+    connection.setInstanceFollowRedirects(false);
+    connection.setUseCaches(false);
+    connection.setRequestProperty("Connection", "close");
+    if (tls != null && connection instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(tls);
+    }
+    if (check.host() == null && url.getHost().equals(connection.getURL().getHost())) {
+      return true;
+    }
+    String host = Objects.requireNonNullElse(check.host(), url.getHost() + port(url));
+    connection.setRequestProperty("Host", host);
+    return host.equals(connection.getRequestProperty("Host"));
+  }
+
+  /** {@link HostHeader} was applied too late or not at all. */
+  private static TaskResult hostRefused() {
+    return new TaskResult.Unknown(
+        "this JVM does not let a check set the Host header; start it with -D"
+            + HostHeader.PROPERTY
+            + "=true");
+  }
+
+  private TaskResult request(HttpURLConnection connection) throws IOException {
+    int status = connection.getResponseCode();
+    if (status < 0) {
+      return new TaskResult.Failed("sent an invalid HTTP response");
+    }
+    if (!check.accepts(status)) {
+      return new TaskResult.Failed("answered status " + status);
+    }
+    return check.body() == null ? TaskResult.OK : search(check.body(), status, body(connection));
+  }
+
+  private static String body(HttpURLConnection connection) throws IOException {
+    boolean isError = connection.getResponseCode() >= 400;
+    try (InputStream in = isError ? connection.getErrorStream() : connection.getInputStream()) {
+      return in == null ? "" : new String(in.readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
+  private TaskResult search(String pattern, int status, String body) {
+    long leftNanos = timeout.toNanos() - (System.nanoTime() - beganNanos);
+    return switch (BodySearch.find(
+        pattern, body, Duration.ofNanos(Math.max(0, leftNanos / 2)), task)) {
+      case FOUND -> TaskResult.OK;
+      case NOT_FOUND ->
+          new TaskResult.Failed(
+              "answered status " + status + ", but its body has nothing that matches " + pattern);
+      case GIVEN_UP ->
+          new TaskResult.Unknown("the search for " + pattern + " in its body took too long");
+      case UNUSABLE -> new TaskResult.Unknown(pattern + " cannot be searched for in its body");
+    };
+  }
+}

@@ -1,0 +1,185 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.beacon.host.exec.CommandRun;
+import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Monitor.Check;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.Arrays;
+
+/**
+ * Runs checks that do not depend on the service's kind. Errors of the service are failures. Local
+ * errors (missing command, unresolved name, no file descriptors) count as unknown.
+ */
+public final class MonitorRun {
+
+  /** The rest of a longer datagram is dropped. */
+  private static final int MAX_REPLY_BYTES = 4096;
+
+  private MonitorRun() {}
+
+  /** A TCP connection must be accepted. */
+  static TaskResult tcp(Check.Tcp check, Duration timeout, Task task) {
+    return tcp(check, timeout, task, NameLookup.SYSTEM);
+  }
+
+  static TaskResult tcp(Check.Tcp check, Duration timeout, Task task, NameLookup names) {
+    return names.tryEach(
+        check.host(),
+        timeout,
+        (address, connectTimeout) -> {
+          try (Socket socket = new Socket()) {
+            task.onKill(() -> close(socket));
+            socket.connect(new InetSocketAddress(address, check.port()), millis(connectTimeout));
+            return TaskResult.OK;
+          }
+        });
+  }
+
+  /** A datagram must get the expected reply. */
+  static TaskResult udp(Check.Udp check, Duration timeout, Task task) {
+    byte[] payload = check.send().getBytes(StandardCharsets.ISO_8859_1);
+    String expect = check.expect();
+    return NameLookup.SYSTEM.tryEach(
+        check.host(),
+        timeout,
+        (address, share) -> {
+          byte[] reply = ask(new InetSocketAddress(address, check.port()), payload, share, task);
+          if (expect == null) {
+            return TaskResult.OK;
+          }
+          // In binary data, '.' must also match the bytes that end a line.
+          String text = new String(reply, StandardCharsets.ISO_8859_1);
+          return switch (BodySearch.find("(?s)" + expect, text, share.dividedBy(2), task)) {
+            case FOUND -> TaskResult.OK;
+            case NOT_FOUND -> new TaskResult.Failed("sent a reply that does not match " + expect);
+            case GIVEN_UP, UNUSABLE ->
+                new TaskResult.Unknown(expect + " cannot be searched for in its reply");
+          };
+        });
+  }
+
+  /** Sends one datagram, and returns the first that comes back from the same address and port. */
+  static byte[] ask(InetSocketAddress server, byte[] payload, Duration timeout, Task task)
+      throws IOException {
+    try (DatagramSocket socket = new DatagramSocket()) {
+      task.onKill(socket::close);
+      socket.connect(server);
+      socket.setSoTimeout(millis(timeout));
+      socket.send(new DatagramPacket(payload, payload.length));
+      DatagramPacket reply = new DatagramPacket(new byte[MAX_REPLY_BYTES], MAX_REPLY_BYTES);
+      socket.receive(reply);
+      return Arrays.copyOf(reply.getData(), reply.getLength());
+    } catch (PortUnreachableException e) {
+      throw new IOException("nothing listens", e); // It has no message of its own.
+    } catch (UncheckedIOException e) {
+      throw e.getCause(); // So connect reports that there is no route.
+    }
+  }
+
+  /** A command must exit with 0. */
+  static TaskResult command(Check.Command check, Task task) throws InterruptedException {
+    return switch (CommandRun.run(check.command(), task)) {
+      case Result.Exited r ->
+          r.code() == 0 ? new TaskResult.Ok(r.warning()) : new TaskResult.Failed(r.describe());
+      case Result.NotRun r -> new TaskResult.Unknown("cannot be run: " + r.why());
+    };
+  }
+
+  /** Classifies a connection error. */
+  static TaskResult classify(IOException e, Duration timeout) {
+    if (e instanceof SocketTimeoutException) {
+      return new TaskResult.Failed("no answer within " + timeout.toMillis() + "ms");
+    }
+    if (e instanceof ConnectException) {
+      return new TaskResult.Failed(describe(e));
+    }
+    boolean localError =
+        hasCause(e, CertificateException.class)
+            || mentions(e, "Too many open files")
+            || mentions(e, "Operation not permitted");
+    return localError ? new TaskResult.Unknown(describe(e)) : new TaskResult.Failed(describe(e));
+  }
+
+  private static boolean hasCause(Throwable thrown, Class<? extends Throwable> type) {
+    for (Throwable t = thrown; t != null; t = t.getCause()) {
+      if (type.isInstance(t)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean mentions(IOException e, String error) {
+    String message = e.getMessage();
+    return message != null && message.contains(error);
+  }
+
+  static String describe(IOException e) {
+    String message = e.getMessage();
+    return message == null ? e.getClass().getSimpleName() : message;
+  }
+
+  /** Returns at least 1, because 0 means no timeout. */
+  static int millis(Duration timeout) {
+    return Math.toIntExact(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
+  }
+
+  static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // The socket's own timeout will end the wait.
+    }
+  }
+
+  /** Runs a check of any kind. The driver runs the service's own check. */
+  public static TaskResult run(Monitor monitor, OwnCheck own, Task task)
+      throws InterruptedException {
+    return switch (monitor.check()) {
+      case Check.Http check -> new HttpCheck(check, monitor.timeout(), task).run();
+      case Check.Tcp check -> tcp(check, monitor.timeout(), task);
+      case Check.AnyOf check -> anyOf(check, monitor, own, task);
+      case Check.Udp check -> udp(check, monitor.timeout(), task);
+      case Check.Dns check -> new DnsCheck(check, task).run(monitor.timeout());
+      case Check.Command check -> command(check, task);
+      case Check.PidFile check -> ProcessCheck.pidFile(check);
+      case Check.Processes check -> ProcessCheck.processes(check);
+      case Check.Own _ -> own.check(task);
+    };
+  }
+
+  /** Fails only if all targets have failed. One that could not be asked might have answered. */
+  private static TaskResult anyOf(Check.AnyOf any, Monitor monitor, OwnCheck own, Task task)
+      throws InterruptedException {
+    Duration share = monitor.timeout().dividedBy(any.checks().size());
+    TaskResult result = new TaskResult.Failed("no target");
+    for (Check check : any.checks()) {
+      TaskResult one =
+          run(new Monitor(check, monitor.interval(), share, monitor.onFail()), own, task);
+      if (one instanceof TaskResult.Ok) {
+        return one;
+      }
+      result = result instanceof TaskResult.Unknown ? result : one;
+    }
+    return result;
+  }
+
+  /** The service kind's own check. */
+  public interface OwnCheck {
+    TaskResult check(Task task) throws InterruptedException;
+  }
+}

@@ -1,0 +1,110 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.threads.Background;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Resolves the names that checks use. The system's resolver has no timeout and cannot be
+ * interrupted, so it runs on a thread of its own. Thread-safe.
+ */
+final class NameLookup {
+  static final NameLookup SYSTEM = new NameLookup(InetAddress::getAllByName);
+
+  /** Returns the addresses of a name, and may block for long. */
+  interface Resolver {
+    InetAddress[] resolve(String name) throws UnknownHostException;
+  }
+
+  /** Checks one address. */
+  interface Attempt {
+    /**
+     * Returns the result of the check.
+     *
+     * @param connectTimeout this address's share of the timeout
+     * @throws IOException if no connection was made, so that another address may work
+     */
+    TaskResult run(InetAddress address, Duration connectTimeout) throws IOException;
+  }
+
+  private final Resolver resolver;
+
+  /** Checks of one name share its look-up. Otherwise a silent server would pile up threads. */
+  private final Map<String, CompletableFuture<List<InetAddress>>> running =
+      new ConcurrentHashMap<>();
+
+  NameLookup(Resolver resolver) {
+    this.resolver = resolver;
+  }
+
+  /**
+   * Tries the addresses of a host in the resolver's order, until one accepts a connection.
+   *
+   * @param host a name or a literal address
+   * @param timeout of the whole check. The look-up may use half of it
+   * @return unknown if the name was not resolved; if no address connects, the first one's error
+   */
+  TaskResult tryEach(String host, Duration timeout, Attempt attempt) {
+
+    List<InetAddress> addresses;
+    try {
+      addresses = lookUp(host).get(timeout.toNanos() / 2, TimeUnit.NANOSECONDS);
+    } catch (ExecutionException _) {
+      return new TaskResult.Unknown("the name " + host + " cannot be resolved");
+    } catch (TimeoutException _) {
+      // The name server is the same for all nodes, and a restart of the service cannot help it.
+      return new TaskResult.Unknown(
+          "the name " + host + " cannot be resolved: the name server does not answer in time");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return new TaskResult.Unknown("interrupted");
+    }
+    List<IOException> errors = new ArrayList<>();
+    for (InetAddress address : addresses) {
+
+      try {
+        return attempt.run(address, timeout.dividedBy(addresses.size()));
+      } catch (IOException e) {
+        errors.add(e);
+      }
+    }
+    // The first address is refused, and the second has an expired certificate: the service is up.
+    return errors.stream()
+        .map(error -> MonitorRun.classify(error, timeout))
+        .filter(TaskResult.Unknown.class::isInstance)
+        .findFirst()
+        .orElseGet(() -> MonitorRun.classify(errors.getFirst(), timeout));
+  }
+
+  private CompletableFuture<List<InetAddress>> lookUp(String host) {
+    try {
+      return CompletableFuture.completedFuture(List.of(InetAddress.ofLiteral(host)));
+    } catch (IllegalArgumentException _) {
+      return running.compute(
+          host, (_, before) -> before == null || before.isDone() ? begin(host) : before);
+    }
+  }
+
+  private CompletableFuture<List<InetAddress>> begin(String name) {
+    CompletableFuture<List<InetAddress>> answer = new CompletableFuture<>();
+    Background.run(() -> {
+      try {
+        answer.complete(List.of(resolver.resolve(name)));
+      } catch (UnknownHostException | RuntimeException e) {
+        answer.completeExceptionally(e);
+      }
+    });
+    return answer;
+  }
+}

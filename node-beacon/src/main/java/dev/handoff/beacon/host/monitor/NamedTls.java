@@ -1,0 +1,179 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.events.spec.Monitor.Tls;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * TLS with a server name that may differ from the URL's host, for example to check a local site
+ * over loopback.
+ */
+final class NamedTls extends SSLSocketFactory {
+
+  /** Matches IP addresses, which are not sent as SNI. */
+  private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+
+  private static final Pattern PORT = Pattern.compile(":[0-9]+$");
+
+  private static @Nullable TrustManagerFactory defaultTrust;
+
+  private final SSLSocketFactory tls;
+  private final String name;
+
+  private NamedTls(SSLSocketFactory tls, String name) {
+    this.tls = tls;
+    this.name = name;
+  }
+
+  /**
+   * Returns the socket factory for a check.
+   *
+   * @param urlHost the host of the URL
+   * @param trust supplies what verifies certificates, unless the check has a CA of its own
+   * @throws IOException if a file of the check is unusable
+   */
+  static SSLSocketFactory of(Check.Http check, String urlHost, Supplier<TrustManager[]> trust)
+      throws IOException {
+    Tls tls = Objects.requireNonNullElse(check.tls(), new Tls(true, null));
+    String certificate = tls.certificate();
+    try {
+      // A context of its own has no session to resume. A resumed session shows no certificate, so
+      // the check would pass long after that has expired.
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          certificate == null
+              ? null
+              : PemFiles.identity(certificate, Objects.requireNonNullElse(tls.key(), certificate)),
+          trust(tls, trust),
+          null);
+      return new NamedTls(context.getSocketFactory(), name(check.host(), tls, urlHost));
+    } catch (GeneralSecurityException e) {
+      throw new IOException("TLS cannot be set up: " + e.getClass().getSimpleName(), e);
+    }
+  }
+
+  private static TrustManager[] trust(Tls tls, Supplier<TrustManager[]> usual)
+      throws IOException, GeneralSecurityException {
+    if (!tls.verify()) {
+      return new TrustManager[] {new TrustAllCertificates()};
+    }
+    return tls.ca() == null ? usual.get() : PemFiles.trust(tls.ca());
+  }
+
+  /** Returns what verifies certificates by the JVM's trust store, which is read only once. */
+  static synchronized TrustManager[] defaultTrust() {
+    try {
+      if (defaultTrust == null) {
+        TrustManagerFactory factory =
+            TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init((KeyStore) null);
+        defaultTrust = factory;
+      }
+      return defaultTrust.getTrustManagers();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the trust store cannot be read", e);
+    }
+  }
+
+  private static String name(@Nullable String host, Tls tls, String urlHost) {
+    if (tls.serverName() != null) {
+      return tls.serverName();
+    }
+    return host == null ? urlHost : PORT.matcher(host).replaceFirst("");
+  }
+
+  /** The JDK's connections call this overload. */
+  @Override
+  public Socket createSocket(Socket socket, String host, int port, boolean autoClose)
+      throws IOException {
+    SSLSocket secured = (SSLSocket) tls.createSocket(socket, name, port, autoClose);
+    SSLParameters parameters = secured.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    if (!ADDRESS.matcher(name).matches()) {
+      try {
+        parameters.setServerNames(List.of(new SNIHostName(name)));
+      } catch (IllegalArgumentException e) {
+        throw new IOException(name + " cannot be the name of a server: " + e.getMessage(), e);
+      }
+    }
+    secured.setSSLParameters(parameters);
+    return secured;
+  }
+
+  @Override
+  public Socket createSocket(String host, int port) throws IOException {
+    return createSocket(new Socket(host, port), host, port, true);
+  }
+
+  @Override
+  public Socket createSocket(String host, int port, InetAddress from, int fromPort)
+      throws IOException {
+    return createSocket(new Socket(host, port, from, fromPort), host, port, true);
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port) throws IOException {
+    return createSocket(new Socket(host, port), host.getHostAddress(), port, true);
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port, InetAddress from, int fromPort)
+      throws IOException {
+    return createSocket(new Socket(host, port, from, fromPort), host.getHostAddress(), port, true);
+  }
+
+  @Override
+  public String[] getDefaultCipherSuites() {
+    return tls.getDefaultCipherSuites();
+  }
+
+  @Override
+  public String[] getSupportedCipherSuites() {
+    return tls.getSupportedCipherSuites();
+  }
+
+  /** Accepts any certificate. */
+  private static final class TrustAllCertificates extends X509ExtendedTrustManager {
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package dev.handoff.beacon.host.monitor;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * Reads the certificates and keys of https checks. Each check reads them again, so a renewed file
+ * needs no restart. An error names the file and never quotes it, because errors leave the node.
+ */
+final class PemFiles {
+
+  private static final long MAX_BYTES = 1 << 20;
+  private static final char[] NO_PASSWORD = {};
+
+  private PemFiles() {}
+
+  /** Returns what trusts the certificates of a file, and no others. */
+  static TrustManager[] trust(String ca) throws IOException, GeneralSecurityException {
+    KeyStore store = emptyStore();
+    for (X509Certificate certificate : certificates(ca)) {
+      store.setCertificateEntry("ca-" + store.size(), certificate);
+    }
+    TrustManagerFactory factory =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    factory.init(store);
+    return factory.getTrustManagers();
+  }
+
+  /** Returns what shows a client certificate. Both paths may name the same file. */
+  static KeyManager[] identity(String certificate, String key)
+      throws IOException, GeneralSecurityException {
+    List<X509Certificate> chain = certificates(certificate);
+    try {
+      chain.getFirst().checkValidity();
+    } catch (CertificateException e) {
+      // The server would refuse it on every node, and that would count as its failure.
+      throw new IOException("the certificate in " + certificate + " is not valid at this time", e);
+    }
+    KeyStore store = emptyStore();
+    store.setKeyEntry(
+        "client",
+        key(key, chain.getFirst().getPublicKey().getAlgorithm()),
+        NO_PASSWORD,
+        chain.toArray(X509Certificate[]::new));
+    KeyManagerFactory factory =
+        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    factory.init(store, NO_PASSWORD);
+    return factory.getKeyManagers();
+  }
+
+  private static List<X509Certificate> certificates(String file) throws IOException {
+    List<X509Certificate> certificates = new ArrayList<>();
+    try {
+      CertificateFactory factory = CertificateFactory.getInstance("X.509");
+      for (byte[] block : blocks(file, "CERTIFICATE")) {
+        certificates.add(
+            (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block)));
+      }
+    } catch (CertificateException e) {
+      throw new IOException(file + " has a damaged certificate", e);
+    }
+    if (certificates.isEmpty()) {
+      throw new IOException(file + " has no certificate in PEM format");
+    }
+    return certificates;
+  }
+
+  private static PrivateKey key(String file, String algorithm)
+      throws IOException, GeneralSecurityException {
+    List<byte[]> keys = blocks(file, "PRIVATE KEY");
+    if (keys.isEmpty()) {
+      throw new IOException(
+          file + " has no unencrypted key in PKCS #8 format: convert it with openssl pkey");
+    }
+    try {
+      return KeyFactory.getInstance(algorithm)
+          .generatePrivate(new PKCS8EncodedKeySpec(keys.getFirst()));
+    } catch (InvalidKeySpecException e) {
+      throw new IOException(file + " has no " + algorithm + " key, as its certificate needs", e);
+    }
+  }
+
+  private static List<byte[]> blocks(String file, String label) throws IOException {
+    Path path = Path.of(file);
+    // Reading a pipe or a device might never end.
+    if (!Files.isRegularFile(path) || !Files.isReadable(path) || Files.size(path) > MAX_BYTES) {
+      throw new IOException(file + " is not a readable file of at most 1 MB");
+    }
+    try {
+      return Pattern.compile("-----BEGIN " + label + "-----([^-]*)-----END")
+          .matcher(Files.readString(path, StandardCharsets.ISO_8859_1))
+          .results()
+          .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
+          .toList();
+    } catch (IllegalArgumentException e) {
+      throw new IOException(file + " is not in PEM format", e);
+    }
+  }
+
+  /** PKCS #12 would spend thousands of rounds at each check to protect a key in memory. */
+  private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    return store;
+  }
+}

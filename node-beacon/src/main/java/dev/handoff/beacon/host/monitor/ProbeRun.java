@@ -1,0 +1,134 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.beacon.host.exec.CommandRun;
+import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.Measurement;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.threads.Background;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Probe;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+
+/**
+ * Runs probes. An unreachable target counts as zero. A local error (unresolved name, missing
+ * permission or command) makes the whole result unknown.
+ */
+public final class ProbeRun {
+
+  /** Valid node attribute values. They are sent with every beat. */
+  private static final Pattern WORD = Pattern.compile("\\S{1,64}");
+
+  /** Whether a missing reply proves that a host is unreachable. */
+  private final boolean mayPing;
+
+  private final Echo echo;
+  private final DiskSpace disks = new DiskSpace();
+
+  /** Pings a host once. */
+  interface Echo {
+    boolean isReachable(InetAddress from, int millis) throws IOException;
+  }
+
+  /**
+   * @param mayPing whether this process may send ICMP
+   */
+  public ProbeRun(boolean mayPing) {
+    this(mayPing, InetAddress::isReachable);
+  }
+
+  /** Uses a custom ping implementation. */
+  ProbeRun(boolean mayPing, Echo echo) {
+    this.mayPing = mayPing;
+    this.echo = echo;
+  }
+
+  /** Runs a probe once. */
+  public Measurement run(Probe probe, Task task) throws InterruptedException {
+    Duration timeout = probe.timing().timeout();
+    return switch (probe) {
+      case Probe.Ping ping ->
+          countReachable(
+              ping.hosts().stream()
+                  .<Callable<TaskResult>>map(host -> () -> ping(host, ping.tries(), timeout))
+                  .toList(),
+              ping.multiplier());
+      case Probe.Tcp tcp ->
+          countReachable(
+              tcp.endpoints().stream()
+                  .map(endpoint -> new Monitor.Check.Tcp(endpoint.host(), endpoint.port()))
+                  .<Callable<TaskResult>>map(check -> () -> MonitorRun.tcp(check, timeout, task))
+                  .toList(),
+              tcp.multiplier());
+      case Probe.Command command -> runCommand(command, task);
+      case Probe.Disk disk -> disks.measure(disk.path(), task);
+      case Probe.Load load -> LoadAverage.measure(load);
+    };
+  }
+
+  /** Checks all targets in parallel, so that timeouts do not add up. */
+  private static Measurement countReachable(List<Callable<TaskResult>> checks, int multiplier)
+      throws InterruptedException {
+    List<TaskResult> outcomes = new ArrayList<>();
+    try {
+      for (Future<TaskResult> answer : checks.stream().map(Background::submit).toList()) {
+        outcomes.add(answer.get());
+      }
+    } catch (ExecutionException e) {
+      return new Measurement.Unknown(String.valueOf(e.getCause()));
+    }
+    for (TaskResult outcome : outcomes) {
+      if (outcome instanceof TaskResult.Unknown unknown) {
+        return new Measurement.Unknown(unknown.detail());
+      }
+    }
+    long answered = outcomes.stream().filter(TaskResult.Ok.class::isInstance).count();
+    return new Measurement.Value(Long.toString(answered * multiplier));
+  }
+
+  /** Splits the timeout across the attempts, so that the probe finishes on time. */
+  private TaskResult ping(String host, int attempts, Duration timeout) {
+    return NameLookup.SYSTEM.tryEach(
+        host,
+        timeout,
+        (address, share) -> {
+          int millis = MonitorRun.millis(share.dividedBy(attempts));
+          for (int attempt = 0; attempt < attempts; attempt++) {
+            if (echo.isReachable(address, millis)) {
+              return TaskResult.OK;
+            }
+          }
+          if (mayPing) {
+            throw new ConnectException("no answer from " + host);
+          }
+          // Without the permission Java asks by TCP instead, which many hosts do not answer.
+          return new TaskResult.Unknown(
+              "this beacon may not ping (run it as root, or with CAP_NET_RAW), and "
+                  + host
+                  + " does not answer TCP port 7 either");
+        });
+  }
+
+  private static Measurement runCommand(Probe.Command probe, Task task)
+      throws InterruptedException {
+    return switch (CommandRun.run(probe.command(), task)) {
+      case Result.Exited r when Probe.Command.publishesExitCode(probe) ->
+          new Measurement.Value(r.code() == 0 ? "1" : "0");
+      case Result.Exited r when r.code() != 0 -> new Measurement.Unknown(r.describe());
+      case Result.Exited r when WORD.matcher(r.lastLines()).matches() ->
+          new Measurement.Value(r.lastLines());
+      case Result.Exited r ->
+          new Measurement.Unknown("one number or word was expected, not: " + r.lastLines());
+      case Result.NotRun r -> new Measurement.Unknown("cannot be run: " + r.why());
+    };
+  }
+}

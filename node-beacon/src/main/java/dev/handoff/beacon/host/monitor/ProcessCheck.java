@@ -1,0 +1,158 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.beacon.host.exec.ProcessStat;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Monitor.Check;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Checks processes by reading {@code /proc} only. */
+final class ProcessCheck {
+
+  private static final Path PROC = Path.of("/proc");
+
+  /** Allowed clock skew between a file's timestamp and the process start. */
+  private static final Duration TOLERANCE = Duration.ofMinutes(1);
+
+  /** Some pid files have more lines than the one with the number. */
+  private static final int MAX_BYTES = 64;
+
+  private static final Pattern PID = Pattern.compile("\\s*([1-9][0-9]{0,9})(?:\\s.*|)");
+
+  /** The kernel truncates process names to this length. */
+  private static final int MAX_NAME_LENGTH = 15;
+
+  private static final String DELETED = " (deleted)";
+
+  private ProcessCheck() {}
+
+  /**
+   * Checks that the process in a pid file is alive and that its pid was not reused.
+   *
+   * <p>The result quotes nothing of the file, not even a number. A spec can name any file that root
+   * can read, a service's user can replace its pid file with a link, and all nodes read the result.
+   */
+  static TaskResult pidFile(Check.PidFile check) {
+    String file = check.file();
+    String head;
+    Instant written;
+    try {
+      Path path = Path.of(file);
+      BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+      if (!attributes.isRegularFile()) {
+        return new TaskResult.Unknown(file + " is not a regular file");
+      }
+      written = attributes.lastModifiedTime().toInstant();
+      try (InputStream in = Files.newInputStream(path)) {
+        head = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII);
+      }
+    } catch (NoSuchFileException e) {
+      return new TaskResult.Failed("there is no " + file);
+    } catch (IOException | InvalidPathException e) {
+      return new TaskResult.Unknown(file + " cannot be read: " + e);
+    }
+    Matcher pid = PID.matcher(head.lines().findFirst().orElse(""));
+    return pid.matches()
+        ? checkPid(check, Long.parseLong(pid.group(1)), written)
+        : new TaskResult.Failed(file + " names no process in its first line");
+  }
+
+  private static TaskResult checkPid(Check.PidFile check, long pid, Instant written) {
+    String which = "the process of " + check.file();
+    Optional<ProcessStat> found = ProcessStat.of(pid);
+    if (found.isEmpty()) {
+      return seesOthers()
+          ? new TaskResult.Failed(which + " is gone: the file is stale")
+          : new TaskResult.Unknown(
+              which + " is not visible: /proc hides the processes of other users");
+    }
+    ProcessStat stat = found.get();
+    if (stat.isDead()) {
+      return new TaskResult.Failed(which + " has died, and its parent has not noticed (a zombie)");
+    }
+    if (check.name() != null) {
+      return hasName(check.name(), pid, stat)
+          ? TaskResult.OK
+          : new TaskResult.Failed(
+              which + " is another one: it is called " + stat.name() + ", not " + check.name());
+    }
+    return BootTime.earliestStart(stat.startedTicks()).minus(TOLERANCE).isAfter(written)
+        ? new TaskResult.Failed(
+            which
+                + " is another one ("
+                + stat.name()
+                + "), which started after the file was written")
+        : TaskResult.OK;
+  }
+
+  /** Checks that enough processes with a name are alive, not counting the beacon. */
+  static TaskResult processes(Check.Processes check) {
+    int alive = 0;
+    int dead = 0;
+    try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
+      for (Path number : numbers) {
+        long pid = Long.parseLong(number.getFileName().toString());
+        Optional<ProcessStat> found = ProcessStat.of(pid);
+        if (found.isPresent()
+            && pid != ProcessHandle.current().pid()
+            && hasName(check.name(), pid, found.get())) {
+          alive += found.get().isDead() ? 0 : 1;
+          dead += found.get().isDead() ? 1 : 0;
+        }
+      }
+    } catch (IOException e) {
+      return new TaskResult.Unknown("the processes cannot be listed: " + e.getMessage());
+    }
+    if (alive >= check.atLeast()) {
+      return TaskResult.OK;
+    }
+    if (!seesOthers()) {
+      return new TaskResult.Unknown("/proc hides the processes of other users");
+    }
+    return new TaskResult.Failed(missing(check, alive, dead));
+  }
+
+  private static String missing(Check.Processes check, int alive, int dead) {
+    String zombies = dead == 0 ? "" : " (and " + dead + " that died: zombies)";
+    String wanted = check.atLeast() == 1 ? "" : ", at least " + check.atLeast() + " should be";
+    return switch (alive) {
+      case 0 -> "no process is called " + check.name() + zombies + wanted;
+      case 1 -> "1 process is called " + check.name() + zombies + wanted;
+      default -> alive + " processes are called " + check.name() + zombies + wanted;
+    };
+  }
+
+  private static boolean hasName(String name, long pid, ProcessStat stat) {
+    String kept = name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) : name;
+    return stat.name().equals(kept) || name.equals(program(pid));
+  }
+
+  /** Returns the executable's file name; empty if unknown. */
+  private static String program(long pid) {
+    try {
+      Path file = Files.readSymbolicLink(PROC.resolve(pid + "/exe")).getFileName();
+      String name = file == null ? "" : file.toString();
+      // After an upgrade the old program goes on running.
+      return name.endsWith(DELETED) ? name.substring(0, name.length() - DELETED.length()) : name;
+    } catch (IOException | UnsupportedOperationException e) {
+      return ""; // a thread of the kernel, gone by now, or another user's
+    }
+  }
+
+  /** A mount option may hide the processes of others. */
+  private static boolean seesOthers() {
+    return Files.isReadable(PROC.resolve("1/stat"));
+  }
+}

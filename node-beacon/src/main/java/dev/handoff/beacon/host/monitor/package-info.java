@@ -1,0 +1,8 @@
+/**
+ * The checks that monitors and probes run: HTTP, TCP, UDP, DNS, commands, processes, disk space and
+ * load.
+ */
+@NullMarked
+package dev.handoff.beacon.host.monitor;
+
+import org.jspecify.annotations.NullMarked;

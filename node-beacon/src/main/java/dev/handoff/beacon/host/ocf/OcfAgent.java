@@ -1,0 +1,88 @@
+package dev.handoff.beacon.host.ocf;
+
+import dev.handoff.beacon.host.exec.ConfinedPaths;
+import dev.handoff.beacon.host.exec.Reason;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * An OCF resource agent: a program below {@code resource.d}. It takes the action as its argument
+ * and everything else from its environment.
+ *
+ * @param name for example {@code heartbeat:apache}
+ */
+public record OcfAgent(String name, Path root) {
+
+  private static final String STANDARD = "ocf:";
+
+  static OcfAgent of(Service service, Path root) {
+    return new OcfAgent(name(((Kind.Ocf) service.kind()).agent()), root);
+  }
+
+  /** Strips the optional {@code ocf:} prefix. */
+  public static String name(String agent) {
+    return agent.startsWith(STANDARD) ? agent.substring(STANDARD.length()) : agent;
+  }
+
+  List<String> command(String action) {
+    return List.of(program().toString(), action);
+  }
+
+  Path program() {
+    return ConfinedPaths.in(ConfinedPaths.in(root.resolve("resource.d"), provider()), type());
+  }
+
+  /**
+   * Returns the agent's additional environment variables.
+   *
+   * @param interval the monitor interval; zero for a one-off monitor or another action
+   */
+  Map<String, String> environment(Service service, Duration interval, Duration timeout) {
+    Map<String, String> environment = new TreeMap<>();
+    ((Kind.Ocf) service.kind())
+        .parameters()
+        .forEach((name, value) -> environment.put(variable(name), value));
+    environment.put("OCF_ROOT", root.toString());
+    environment.put("OCF_RA_VERSION_MAJOR", "1");
+    environment.put("OCF_RA_VERSION_MINOR", "1");
+    environment.put("OCF_RESOURCE_INSTANCE", service.name());
+    environment.put("OCF_RESOURCE_PROVIDER", provider());
+    environment.put("OCF_RESOURCE_TYPE", type());
+    environment.put("OCF_EXIT_REASON_PREFIX", Reason.PREFIX);
+    environment.put("OCF_RESKEY_CRM_meta_interval", Long.toString(interval.toMillis()));
+    environment.put("OCF_RESKEY_CRM_meta_timeout", Long.toString(timeout.toMillis()));
+    return environment;
+  }
+
+  /** As in Pacemaker, the check level is not a service parameter. */
+  private static String variable(String parameter) {
+    return parameter.equals("OCF_CHECK_LEVEL") ? parameter : "OCF_RESKEY_" + parameter;
+  }
+
+  /** Returns the monitor that calls the agent, or a one-off monitor with the start timeout. */
+  static Monitor monitor(Service service) {
+    return service.monitors().stream()
+        .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)
+        .findFirst()
+        .orElse(
+            new Monitor(
+                new Monitor.Check.Own(),
+                Duration.ZERO,
+                service.startTimeout(),
+                Monitor.OnFail.RESTART));
+  }
+
+  private String provider() {
+    return name.substring(0, name.indexOf(':'));
+  }
+
+  private String type() {
+    return name.substring(name.indexOf(':') + 1);
+  }
+}

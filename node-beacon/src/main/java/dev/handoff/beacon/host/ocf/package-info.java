@@ -1,0 +1,5 @@
+/** Services that an OCF resource agent manages. */
+@NullMarked
+package dev.handoff.beacon.host.ocf;
+
+import org.jspecify.annotations.NullMarked;

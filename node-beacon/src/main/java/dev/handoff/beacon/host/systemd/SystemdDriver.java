@@ -1,0 +1,343 @@
+package dev.handoff.beacon.host.systemd;
+
+import dev.handoff.beacon.host.driver.Advice;
+import dev.handoff.beacon.host.driver.ServiceDriver;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.threads.Background;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Systemd units, through {@code systemctl}. */
+public final class SystemdDriver implements ServiceDriver {
+
+  private static final TaskResult RESTARTING =
+      new TaskResult.Unknown("is being restarted outside the cluster");
+
+  /** State of a running unit. */
+  private record Run(String unit, UnitWatch watch, PlannedRestart restart) {}
+
+  private final Systemctl systemctl;
+  private final ClusterUnits units;
+  private final LongConsumer down;
+  private final Map<String, Run> runs = new ConcurrentHashMap<>();
+
+  /** Services that were found neither running nor stopped: "inactive" does not settle that. */
+  private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Creates a driver that watches running units.
+   *
+   * @param systemctl the executable
+   * @param units marks the managed units
+   * @param down called when a unit stops unexpectedly, with the task that started or found it
+   */
+  public SystemdDriver(String systemctl, ClusterUnits units, LongConsumer down) {
+    this.systemctl = new Systemctl(systemctl);
+    this.units = units;
+    this.down = down;
+  }
+
+  /** Updates drop-ins and returns whether anything changed. */
+  private interface DropInUpdate {
+    boolean change() throws IOException;
+  }
+
+  /**
+   * Manages exactly these units from now on.
+   *
+   * @return the error, or null on success
+   */
+  public @Nullable String manageUnits(Map<String, ClusterUnits.Use> uses)
+      throws InterruptedException {
+    String failure = applyAndReload(() -> units.mark(uses));
+    try {
+      units.keepForNextBoot(uses);
+    } catch (IOException e) {
+      return "the list for the next boot cannot be written: " + e.getMessage();
+    }
+    return failure;
+  }
+
+  /** Begins the shutdown. Each unit is released to systemd before it is stopped. */
+  public void leave() {
+    units.leave();
+  }
+
+  /** Releases all remaining units. */
+  public @Nullable String releaseUnits() throws InterruptedException {
+    return applyAndReload(units::releaseAll);
+  }
+
+  private @Nullable String applyAndReload(DropInUpdate update) throws InterruptedException {
+    try {
+      if (!update.change()) {
+        return null;
+      }
+    } catch (IOException e) {
+      return e.toString();
+    }
+    TaskResult reloaded =
+        Systemctl.outcome(systemctl.call(new Task(0), List.of(), "daemon-reload"));
+    return reloaded instanceof TaskResult.Ok
+        ? null
+        : "systemctl daemon-reload " + reloaded.detail();
+  }
+
+  /** In the background, because a reload can take longer than a monitor may. */
+  private void restoreDropIns() {
+    Task.inBackground(() -> applyAndReload(units::restore));
+  }
+
+  @Override
+  public InspectionResult inspect(Service service, Task task) throws InterruptedException {
+    Systemctl.ShowResult shown = systemctl.show(unit(service), task);
+    if (shown.error() != null) {
+      return new InspectionResult.Unclear(shown.error());
+    }
+    if (shown.unit().isActive()) {
+      units.flags().allow(unit(service));
+      watch(service, task);
+      return new InspectionResult.Runs();
+    }
+    if (shown.unit().isDown() && !hasLeftovers(service, shown.unit())) {
+      return stopped(service);
+    }
+    unsettled.add(service.name());
+    return new InspectionResult.InTransition();
+  }
+
+  @Override
+  public InspectionResult recheck(Service service, Task task) throws InterruptedException {
+    restoreDropIns();
+    return !unsettled.contains(service.name()) && systemctl.isDown(unit(service), task)
+        ? stopped(service)
+        : inspect(service, task);
+  }
+
+  @Override
+  public Optional<String> missing(Service service, Task task) throws InterruptedException {
+    return switch (systemctl.show(unit(service), task).unit().text("LoadState")) {
+      case "not-found" -> Optional.of("unit " + unit(service) + " is not installed");
+      case "masked" -> Optional.of("unit " + unit(service) + " is masked");
+      case "bad-setting" -> Optional.of("unit " + unit(service) + " has a bad setting");
+      default -> Optional.empty();
+    };
+  }
+
+  private InspectionResult stopped(Service service) {
+    unsettled.remove(service.name());
+    units.flags().foundStopped(unit(service));
+    return new InspectionResult.IsStopped();
+  }
+
+  @Override
+  public TaskResult start(Service service, Task task) throws InterruptedException {
+    String unit = unit(service);
+    units.flags().allow(unit);
+    restoreTriggers(unit, task);
+    TaskResult started = systemctl.run(task, unit, "start");
+    if (started instanceof TaskResult.Ok) {
+      watch(service, task);
+      return started;
+    }
+    String reason = Systemctl.loggedReason(systemctl.show(unit, task).unit());
+    return reason.isEmpty() ? started : new TaskResult.Failed("did not start: " + reason);
+  }
+
+  /** A socket fails when it cannot start its unit, as on a standby. The owner needs it again. */
+  private void restoreTriggers(String unit, Task task) throws InterruptedException {
+    for (String trigger : systemctl.show(unit, task).unit().triggers()) {
+      if (systemctl.run(task, trigger, "is-failed") instanceof TaskResult.Ok) {
+        systemctl.call(task, List.of(unit, trigger), "reset-failed");
+        systemctl.run(task, trigger, "start");
+      }
+    }
+  }
+
+  @Override
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
+    String unit = unit(service);
+    endWatch(runs.remove(service.name()));
+    units.flags().block(unit);
+    String releaseError = applyAndReload(() -> units.release(unit));
+    if (releaseError != null) {
+      return new TaskResult.Failed("cannot be given back to systemd: " + releaseError);
+    }
+    // Killing the unit ends the job that systemctl waits for.
+    task.onKill(() -> Task.inBackground(() -> kill(unit)));
+    Runnable cancelTimer =
+        Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
+    TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
+    cancelTimer.run();
+    return stopped instanceof TaskResult.Ok || systemctl.isDown(unit, new Task(0))
+        ? awaitParts(service, task)
+        : stopped;
+  }
+
+  /**
+   * A target, or {@code postgresql.service} on Debian, has its processes in units with {@code
+   * PartOf=}. It is down at once, while they still stop. The next owner would start beside them.
+   */
+  private TaskResult awaitParts(Service service, Task task) throws InterruptedException {
+    UnitProperties whole = systemctl.show(unit(service), new Task(0)).unit();
+    for (String part : whole.parts()) {
+      task.onKill(() -> Task.inBackground(() -> kill(part)));
+      TaskResult stopped = systemctl.run(new Task(0), part, "stop");
+      if (!(stopped instanceof TaskResult.Ok) && !systemctl.isDown(part, new Task(0))) {
+        return stopped;
+      }
+      awaitLeftovers(service, systemctl.show(part, new Task(0)).unit());
+    }
+    awaitLeftovers(service, whole);
+    return TaskResult.OK;
+  }
+
+  /**
+   * With {@code KillMode=process}, as in Debian's cron.service, a unit is inactive while its jobs
+   * run on. They may finish until the stop times out, which kills the task and so the unit. Until
+   * then the service is stopping, so no other node starts it and the kill timer still covers it.
+   */
+  private static void awaitLeftovers(Service service, UnitProperties unit)
+      throws InterruptedException {
+    while (hasLeftovers(service, unit)) {
+      Thread.sleep(UnitWatch.POLL);
+    }
+  }
+
+  /** What a service that runs everywhere leaves behind is in no other node's way. */
+  private static boolean hasLeftovers(Service service, UnitProperties unit) {
+    return service.runs() != Service.Runs.EVERYWHERE && unit.hasProcesses();
+  }
+
+  private void kill(String unit) throws InterruptedException {
+    systemctl.run(new Task(0), unit, "kill", "--signal=SIGKILL");
+  }
+
+  /** In a shutdown, the stop of a mount unit waits for the beacon, which waits for that stop. */
+  private void stopOutOfOrder(String unit) throws InterruptedException {
+    if (units.isLeaving()) {
+      systemctl.run(new Task(0), unit, "stop", "--no-block", "--job-mode=ignore-dependencies");
+    }
+  }
+
+  @Override
+  public TaskResult check(Service service, Task task) throws InterruptedException {
+    Systemctl.ShowResult shown = systemctl.show(unit(service), task);
+    if (shown.error() != null) {
+      return new TaskResult.Unknown(shown.error());
+    }
+    UnitProperties unit = shown.unit();
+    boolean planned = isPlannedRestart(service, unit);
+    if (!unit.isDown() && unit.restartsByItself() && units.flags().takeFailure(unit(service))) {
+      String by = unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggers());
+      return new TaskResult.Failed("unit crashed, and " + by + " starts it again");
+    }
+    if (unit.isActive()) {
+      return new TaskResult.Ok(UnitAdvice.whileRunning(service, unit));
+    }
+    if (planned) {
+      return RESTARTING;
+    }
+    String reason = Systemctl.loggedReason(unit);
+    return new TaskResult.Failed(
+        "unit is "
+            + unit.text("ActiveState")
+            + (reason.isEmpty() ? "" : ": " + reason)
+            + unit.lastRun());
+  }
+
+  /** Adjusts a monitor's result: a failure during a planned restart does not count. */
+  public TaskResult review(Service service, Monitor monitor, TaskResult outcome, Task task)
+      throws InterruptedException {
+    restoreDropIns();
+    boolean expected =
+        outcome instanceof TaskResult.Failed
+            && !(monitor.check() instanceof Monitor.Check.Own)
+            && isPlannedRestart(service, systemctl.show(unit(service), task).unit());
+    if (expected) {
+      return RESTARTING;
+    }
+    return outcome instanceof TaskResult.Failed && runs.size() > 1
+        ? unlessBoundToAFailure(service, outcome, task)
+        : outcome;
+  }
+
+  /** With {@code BindsTo=}, systemd stops a unit when another one fails. Only that one counts. */
+  private TaskResult unlessBoundToAFailure(Service service, TaskResult failure, Task task)
+      throws InterruptedException {
+    UnitProperties unit = systemctl.show(unit(service), task).unit();
+    Run own = runs.get(service.name());
+    // The limit matters where the other unit's failure restarts nothing.
+    boolean justStopped =
+        unit.text("Result").equals("success")
+            && own != null
+            && own.restart().hasJustStopped(service, System.nanoTime());
+    String bindsTo = justStopped ? unit.text("BindsTo") : "";
+    for (Run run : bindsTo.isEmpty() ? List.<Run>of() : runs.values()) {
+      UnitProperties other = systemctl.show(run.unit(), task).unit();
+      if (!other.isActive() && List.of(bindsTo.split(" ", -1)).contains(other.text("Id"))) {
+        return new TaskResult.Unknown("was stopped together with " + run.unit());
+      }
+    }
+    return failure;
+  }
+
+  @Override
+  public List<Advice> advice(Service service, Task task) throws InterruptedException {
+    return UnitAdvice.of(service, unit(service), systemctl.show(unit(service), task).unit());
+  }
+
+  private boolean isPlannedRestart(Service service, UnitProperties unit) {
+    Run run = runs.get(service.name());
+    return run != null
+        && run.restart().observe(service, unit, System.nanoTime())
+        && !hidesCrash(service, unit);
+  }
+
+  private boolean hidesCrash(Service service, UnitProperties unit) {
+    return unit.restartsByItself() && units.flags().hasFailed(unit(service));
+  }
+
+  private void watch(Service service, Task task) {
+    Runnable alarm = () -> down.accept(task.number());
+    UnitWatch watch = new UnitWatch(() -> watched(service, alarm), alarm);
+    PlannedRestart restart = new PlannedRestart(System.nanoTime(), PackageManager::isRunning);
+    endWatch(runs.put(service.name(), new Run(unit(service), watch, restart)));
+    Background.run(watch);
+  }
+
+  private static void endWatch(@Nullable Run run) {
+    if (run != null) {
+      run.watch().end();
+    }
+  }
+
+  /** Returns the state for a {@link UnitWatch}; null: retry. */
+  private @Nullable UnitProperties watched(Service service, Runnable alarm) {
+    try {
+      UnitProperties unit = systemctl.show(unit(service), new Task(0)).unit();
+      if (!unit.isDown() && hidesCrash(service, unit)) {
+        alarm.run();
+      }
+      return isPlannedRestart(service, unit) && unit.isDown() ? null : unit;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return null;
+    }
+  }
+
+  private static String unit(Service service) {
+    return ((Kind.Systemd) service.kind()).unit();
+  }
+}

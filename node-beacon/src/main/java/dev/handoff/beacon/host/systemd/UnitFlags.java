@@ -1,0 +1,83 @@
+package dev.handoff.beacon.host.systemd;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Files through which the beacon and the drop-ins of {@link ClusterUnits} talk without a reload:
+ *
+ * <ul>
+ *   <li>{@code standby/UNIT}: while it exists, systemd skips every start of the unit;
+ *   <li>{@code failed/UNIT}: systemd creates it when a run of the unit ends with a failure.
+ * </ul>
+ *
+ * <p>A flag that cannot be written never keeps a service from running.
+ */
+public final class UnitFlags {
+
+  public static final String STANDBY = "standby";
+
+  private final Path folder;
+  private final boolean enabled;
+
+  /** Units between a start and a stop: the late answer of an inspection must not block them. */
+  private final Set<String> running = new HashSet<>();
+
+  UnitFlags(Path folder, boolean enabled) {
+    this.folder = folder;
+    this.enabled = enabled;
+  }
+
+  Path standby(String unit) {
+    return folder.resolve(STANDBY, fileName(unit));
+  }
+
+  Path failed(String unit) {
+    return folder.resolve("failed", fileName(unit));
+  }
+
+  /** Without the characters that systemd or a shell would interpret. */
+  public static String fileName(String unit) {
+    return ClusterUnits.fullName(unit).replaceAll("[^A-Za-z0-9@.:-]", "_");
+  }
+
+  /** The unit is about to be started, or was found running. */
+  synchronized void allow(String unit) {
+    running.add(unit);
+    remove(standby(unit));
+    remove(failed(unit));
+  }
+
+  /** The unit is about to be stopped. */
+  synchronized void block(String unit) {
+    running.remove(unit);
+    foundStopped(unit);
+  }
+
+  synchronized void foundStopped(String unit) {
+    if (enabled && !running.contains(unit) && !Files.exists(standby(unit))) {
+      try {
+        Files.createDirectories(folder.resolve(STANDBY));
+        Files.createFile(standby(unit));
+      } catch (IOException _) {
+        // Others can start the unit then. The next recheck stops it, and tries this again.
+      }
+    }
+  }
+
+  boolean hasFailed(String unit) {
+    return enabled && Files.exists(failed(unit));
+  }
+
+  /** Whether a run has failed since this was last called. */
+  boolean takeFailure(String unit) {
+    return remove(failed(unit));
+  }
+
+  private boolean remove(Path flag) {
+    return enabled && flag.toFile().delete();
+  }
+}

@@ -1,0 +1,127 @@
+package dev.handoff.beacon.host.systemd;
+
+import dev.handoff.beacon.host.exec.ExitStatusText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Output of {@code systemctl show} for a unit.
+ *
+ * @param values the requested properties, by their systemd names
+ */
+record UnitProperties(Map<String, String> values) {
+
+  /** Requests all properties used here and in {@link UnitAdvice}. */
+  static final String ALL =
+      "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
+          + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
+          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
+          + "BindsTo,Id,ControlGroup,KillMode";
+
+  UnitProperties {
+    values = Map.copyOf(values);
+  }
+
+  /** Parses {@code Key=value} pairs separated by newlines or bars. */
+  static UnitProperties parse(String lines) {
+    Map<String, String> values = new TreeMap<>();
+    for (String line : lines.split("\\R|\\|", -1)) {
+      int sign = line.indexOf('=');
+      if (sign > 0) {
+        values.put(line.substring(0, sign).strip(), line.substring(sign + 1).strip());
+      }
+    }
+    return new UnitProperties(values);
+  }
+
+  /** Returns whether the unit is stopped and not in transition. */
+  boolean isDown() {
+    return text("ActiveState").equals("inactive") || text("ActiveState").equals("failed");
+  }
+
+  /** Asks the kernel whether the unit's control group, or one below it, has a process. */
+  boolean hasProcesses() {
+    String group = text("ControlGroup");
+    // The second is the place of the unified hierarchy on a system that also has the old ones.
+    for (String root : List.of("/sys/fs/cgroup", "/sys/fs/cgroup/unified")) {
+      try {
+        return !group.isEmpty()
+            && Files.readString(Path.of(root, group, "cgroup.events")).contains("populated 1");
+      } catch (IOException _) {
+        // The group is gone, or is in the other place.
+      }
+    }
+    // With only the old hierarchies, a group can be removed only if it is empty.
+    return Files.exists(Path.of("/sys/fs/cgroup/systemd", group, "cgroup.procs"));
+  }
+
+  boolean isActive() {
+    return text("ActiveState").equals("active")
+        || text("ActiveState").equals("reloading")
+        || text("ActiveState").equals("refreshing");
+  }
+
+  /** Whether a start, a stop or a restart is queued or running. */
+  boolean hasJob() {
+    return number("Job") != 0;
+  }
+
+  /** The sockets, timers and paths that start it. */
+  List<String> triggers() {
+    return units("TriggeredBy");
+  }
+
+  /** The units that stop with it, by their {@code PartOf=}. */
+  List<String> parts() {
+    return units("ConsistsOf");
+  }
+
+  private List<String> units(String name) {
+    return text(name).isEmpty() ? List.of() : List.of(text(name).split(" ", -1));
+  }
+
+  /** Whether systemd can start it again after a crash, before a monitor has seen that. */
+  boolean restartsByItself() {
+    return !triggers().isEmpty() || hasRestartPolicy();
+  }
+
+  boolean hasRestartPolicy() {
+    return !text("Restart").isEmpty() && !text("Restart").equals("no");
+  }
+
+  /** When it last became active, on the clock of {@link System#nanoTime} (CLOCK_MONOTONIC). */
+  long activeSince() {
+    return number("ActiveEnterTimestampMonotonic") * 1000;
+  }
+
+  /** The process id of its main process; zero: it has none. */
+  long mainPid() {
+    return number("MainPID");
+  }
+
+  /** Describes how the last run ended, as a suffix for the state. May be empty. */
+  String lastRun() {
+    String result = text("Result");
+    String suffix = result.isEmpty() || result.equals("success") ? "" : ", result " + result;
+    int status = (int) number("ExecMainStatus");
+    return switch ((int) number("ExecMainCode")) {
+      case 1 -> suffix + ", its main process " + ExitStatusText.of(status);
+      case 2 -> suffix + ", its main process was " + ExitStatusText.of(128 + status);
+      case 3 ->
+          suffix + ", its main process was " + ExitStatusText.of(128 + status) + " and dumped core";
+      default -> suffix; // no main process
+    };
+  }
+
+  String text(String name) {
+    return values.getOrDefault(name, "");
+  }
+
+  private long number(String name) {
+    return text(name).matches("[0-9]{1,15}") ? Long.parseLong(text(name)) : 0;
+  }
+}

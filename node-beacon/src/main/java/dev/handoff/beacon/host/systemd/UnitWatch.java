@@ -1,0 +1,93 @@
+package dev.handoff.beacon.host.systemd;
+
+import dev.handoff.beacon.host.exec.ProcessStat;
+import dev.handoff.beacon.host.exec.SupervisedPid;
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects immediately when a unit goes down. Polls the main process, which costs one small file
+ * read, and queries systemd only after it exits. Transitions are not reported, because a restart
+ * may be in progress. The unit's monitors detect a lasting failure.
+ *
+ * <p>D-Bus signals would be 100 ms faster, but need another connection and parser, or a helper
+ * process.
+ */
+final class UnitWatch implements Runnable {
+
+  static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
+
+  private final Supplier<@Nullable UnitProperties> unit;
+  private final Runnable down;
+  private volatile boolean ended;
+
+  /**
+   * Creates a watch without starting it.
+   *
+   * @param unit queries systemd; returns null on failure
+   * @param down called once if the unit goes down
+   */
+  UnitWatch(Supplier<@Nullable UnitProperties> unit, Runnable down) {
+    this.unit = unit;
+    this.down = down;
+  }
+
+  /** Stops watching. */
+  void end() {
+    ended = true;
+  }
+
+  @Override
+  public void run() {
+    try {
+      watch();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void watch() throws InterruptedException {
+    Duration pause = INITIAL_BACKOFF;
+    while (!ended) {
+      UnitProperties state = unit.get();
+      if (state != null && state.isDown()) {
+        if (!ended) {
+          down.run();
+        }
+        return;
+      }
+      if (state != null && state.isActive() && state.mainPid() == 0) {
+        return; // There is no process that could be watched.
+      }
+      if (state != null && state.mainPid() != 0 && awaitExit(SupervisedPid.of(state.mainPid()))) {
+        pause = INITIAL_BACKOFF;
+      }
+      Thread.sleep(pause);
+      pause = longer(pause);
+    }
+  }
+
+  /** Waits for a process to exit. Returns whether it was ever alive. */
+  private boolean awaitExit(SupervisedPid process) throws InterruptedException {
+    boolean wasAlive = false;
+    while (!ended && process.started() != 0 && isAlive(process)) {
+      wasAlive = true;
+      Thread.sleep(POLL);
+    }
+    return wasAlive;
+  }
+
+  private static boolean isAlive(SupervisedPid process) {
+    return ProcessStat.of(process.pid())
+        .filter(stat -> stat.startedTicks() == process.started() && !stat.isDead())
+        .isPresent();
+  }
+
+  private static Duration longer(Duration pause) {
+    Duration twice = pause.multipliedBy(2);
+    return twice.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : twice;
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * Services that are systemd units, and the drop-ins that put them under the control of the cluster.
+ */
+@NullMarked
+package dev.handoff.beacon.host.systemd;
+
+import org.jspecify.annotations.NullMarked;

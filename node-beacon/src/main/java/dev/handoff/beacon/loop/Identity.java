@@ -1,8 +1,0 @@
-package dev.handoff.beacon.loop;
-
-/**
- * Identifies this beacon's node.
- *
- * @param boot id of the machine's boot; the loop never outlives it
- */
-public record Identity(String cluster, String node, String boot) {}

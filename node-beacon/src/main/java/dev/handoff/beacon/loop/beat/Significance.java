@@ -1,0 +1,158 @@
+package dev.handoff.beacon.loop.beat;
+
+import dev.handoff.beacon.loop.message.Status;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.MissedBeat;
+import dev.handoff.events.OutsideReport;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.SortedCopy;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a status that the controller may need to act on. A change since the last acknowledged
+ * beat makes a beat urgent.
+ *
+ * @param planVersion a change of the spec goes on when the nodes have its plan
+ * @param settled groups that are neither starting nor stopping
+ * @param failures counters by resource. A dropped service leaves it once it has stopped, and the
+ *     second step of a rename waits for that
+ * @param ready services that run everywhere and are up, and others that were inspected and could
+ *     start; a move to this node may be waiting for that
+ * @param silences unreachable peers, by node
+ */
+public record Significance(
+    String planVersion,
+    Map<String, GroupReport> settled,
+    Map<String, Long> failures,
+    Set<String> ready,
+    Map<String, String> attributes,
+    Map<String, Silence> silences,
+    @Nullable LinkReport link) {
+
+  private static final Set<Progress> FAILURES =
+      Set.of(Progress.FAILED, Progress.RETRYING, Progress.STOP_FAILED);
+
+  /** The state before the first report. */
+  static final Significance NOTHING =
+      new Significance("", Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), null);
+
+  /**
+   * An unreachable peer. It causes an urgent beat when first seen, and again after each further
+   * timeout.
+   */
+  record Silence(String boot, long sequence, long timeouts) {
+    boolean isOfSameBeat(@Nullable Silence other) {
+      return other != null && boot.equals(other.boot) && sequence == other.sequence;
+    }
+  }
+
+  public Significance {
+    settled = SortedCopy.of(settled);
+    failures = SortedCopy.of(failures);
+    ready = Set.copyOf(ready);
+    attributes = SortedCopy.of(attributes);
+    silences = SortedCopy.of(silences);
+  }
+
+  static Significance of(Status status, Set<String> ready, Duration timeout) {
+
+    return new Significance(
+        status.planVersion(),
+        status.groups().stream()
+            .filter(report -> isSettled(report.progress()))
+            .collect(Collectors.toMap(GroupReport::group, Function.identity())),
+        status.resources().stream()
+            .collect(Collectors.toMap(ResourceReport::resource, ResourceReport::failures)),
+        ready,
+        status.attributes(),
+        status.missed().stream()
+            .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))),
+        status.link());
+  }
+
+  /** Returns whether the controller may need to act on a change. */
+  boolean isUrgentAfter(Significance reported) {
+    if (equals(reported)) {
+      return false; // The common case: no change since the last beat.
+    }
+    return hasNewFailureAfter(reported)
+        || !planVersion.equals(reported.planVersion)
+        || !failures.keySet().containsAll(reported.failures.keySet())
+        || hasMore(settled, reported.settled)
+        || hasMore(silences, reported.silences)
+        || !reported.ready.containsAll(ready)
+        || !Objects.equals(link, reported.link)
+        || !attributes.equals(reported.attributes);
+  }
+
+  /** Whether orders are likely to follow. The repeated report of a silence brings none. */
+  public boolean expectsOrdersAfter(Significance reported) {
+    return !equals(reported)
+        && (hasNewFailureAfter(reported)
+            || needsPlacementAfter(reported)
+            || !Objects.equals(link, reported.link));
+  }
+
+  /** Whether a group or a probe has changed. A restart in place changes neither. */
+  public boolean needsPlacementAfter(Significance reported) {
+    return hasMore(settled, reported.settled)
+        || !(attributes.equals(reported.attributes)
+            || aboutItself().equals(reported.aboutItself()));
+  }
+
+  /**
+   * A node in failsafe must not give up its groups because of what a check says about a peer, or a
+   * spec.
+   */
+  private Map<String, String> aboutItself() {
+    Map<String, String> own = new TreeMap<>(attributes);
+    own.remove(Beat.PROVING);
+    own.keySet()
+        .removeIf(
+            name -> name.startsWith(OutsideReport.PREFIX) || name.startsWith(Beat.NEVER_PASSED));
+    return own;
+  }
+
+  /** Returns whether something has failed or become unreachable, so orders are likely. */
+  boolean hasNewFailureAfter(Significance reported) {
+    if (equals(reported)) {
+      return false;
+    }
+    return failures.entrySet().stream()
+            .anyMatch(e -> e.getValue() > reported.failures.getOrDefault(e.getKey(), 0L))
+        || hasMore(failedGroups(settled), reported.settled)
+        || silences.entrySet().stream()
+            .anyMatch(e -> !e.getValue().isOfSameBeat(reported.silences.get(e.getKey())));
+  }
+
+  private static Map<String, GroupReport> failedGroups(Map<String, GroupReport> groups) {
+    Map<String, GroupReport> failed = new TreeMap<>(groups);
+    failed.values().removeIf(g -> !FAILURES.contains(g.progress()));
+    return failed;
+  }
+
+  private static <V> boolean hasMore(Map<String, V> now, Map<String, V> before) {
+    return now.entrySet().stream().anyMatch(e -> !e.getValue().equals(before.get(e.getKey())));
+  }
+
+  private static boolean isSettled(Progress progress) {
+    return switch (progress) {
+      case STANDBY, ACTIVE, FAILED, RETRYING, STOP_FAILED, UNMANAGED -> true;
+      case STARTING, STOPPING -> false;
+    };
+  }
+
+  private static Silence silence(MissedBeat missed, Duration timeout) {
+    return new Silence(missed.boot(), missed.sequence(), missed.silentFor().dividedBy(timeout));
+  }
+}

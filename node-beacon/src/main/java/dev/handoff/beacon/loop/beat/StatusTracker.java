@@ -1,0 +1,117 @@
+package dev.handoff.beacon.loop.beat;
+
+import dev.handoff.beacon.loop.lease.IsolationGuard;
+import dev.handoff.beacon.loop.message.Status;
+import dev.handoff.beacon.loop.orders.AcceptedOrders;
+import dev.handoff.beacon.loop.orders.PlanKeeper;
+import dev.handoff.beacon.loop.probe.OutsideChecks;
+import dev.handoff.beacon.loop.probe.ProbeSet;
+import dev.handoff.beacon.loop.service.ServiceRegistry;
+import dev.handoff.events.Beat;
+import dev.handoff.events.MissedBeat;
+import dev.handoff.events.Notice;
+import dev.handoff.events.Plan;
+import dev.handoff.events.Stamp;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.text.Kebab;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the status that the next beat reports, and tracks whether it has been published. */
+public final class StatusTracker {
+
+  private final PlanKeeper plans;
+  private final ServiceRegistry registry;
+  private final ProbeSet probes;
+  private final OutsideChecks outside;
+
+  private Status current = new Status("", List.of(), List.of(), Map.of(), List.of(), null);
+  private Status published = current;
+  private Significance significance = Significance.NOTHING;
+  private @Nullable Notice notice;
+
+  public StatusTracker(
+      PlanKeeper plans, ServiceRegistry registry, ProbeSet probes, OutsideChecks outside) {
+    this.outside = outside;
+    this.plans = plans;
+    this.registry = registry;
+    this.probes = probes;
+  }
+
+  public void refresh(
+      AcceptedOrders orders,
+      IsolationGuard isolation,
+      List<MissedBeat> missed,
+      @Nullable LinkReport link) {
+    List<String> inherited = isolation.inherited();
+    Status next =
+        new Status(
+            plans.version(),
+            registry.groupReports(orders, plans.refusal() != null),
+            // The disk has lost the plan, and this beacon refuses the stored one or shuts down. If
+            // it reported nothing, the controller would start the services on another node.
+            inherited.isEmpty()
+                ? registry.resourceReports()
+                : inherited.stream().map(registry::inheritedReport).toList(),
+            attributes(orders, isolation),
+            missed,
+            link);
+    if (!next.equals(current)) {
+      current = next;
+      Plan plan = plans.held();
+      BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
+      significance = Significance.of(current, registry.ready(), beat.timeout());
+    }
+  }
+
+  /** Returns the part of the status that the controller may need to act on. */
+  public Significance significance() {
+    return significance;
+  }
+
+  public void noticed(@Nullable Notice next) {
+    notice = next;
+  }
+
+  public boolean usesLink() {
+    return current.link() != null;
+  }
+
+  /** Returns the status for a beat that is sent now. */
+  public Status publish() {
+    published = current;
+    return current;
+  }
+
+  /** Whether nothing has changed since the last beat was sent. */
+  public boolean isPublished() {
+    return current.equals(published);
+  }
+
+  private Map<String, String> attributes(AcceptedOrders orders, IsolationGuard isolation) {
+    Map<String, String> attributes = probes.attributes();
+    registry.reportNeverPassed(attributes);
+    outside.report(attributes);
+    Stamp stamp = orders.stamp();
+    if (stamp != null && !stamp.incarnation().isEmpty()) {
+      attributes.put(Beat.INCARNATION, stamp.incarnation());
+    }
+    if (probes.lacksAFirstResult()) {
+      attributes.put(Beat.MEASURING, "true");
+    }
+    String refusal = plans.refusal();
+    if (refusal != null) {
+      attributes.put(Beat.REFUSED_PLAN, refusal);
+    }
+    String isolated = isolation.report();
+    if (isolated != null) {
+      attributes.put(Beat.ISOLATED, isolated);
+    }
+    if (notice != null) {
+      attributes.put(Beat.NOTICE, Kebab.of(notice));
+    }
+    return attributes;
+  }
+}

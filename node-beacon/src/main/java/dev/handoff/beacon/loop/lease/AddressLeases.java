@@ -1,0 +1,107 @@
+package dev.handoff.beacon.loop.lease;
+
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.service.Group;
+import dev.handoff.beacon.loop.service.ServiceMachine;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Lets the kernel enforce {@code isolation} when the beacon cannot. A floating address is leased to
+ * the interface, and acknowledged beats renew the lease. A dead or paused beacon renews nothing, so
+ * the kernel removes the address before another node may add it.
+ *
+ * <p>A lease lasts {@link Isolation#lease} from when the last acknowledged beat was <em>sent</em>:
+ * the controller has seen nothing newer.
+ *
+ * <p>Addresses are permanent if the timeout is too short for a lease, isolation is ignored, the
+ * cluster is forgotten or the group is unmanaged.
+ */
+public final class AddressLeases {
+
+  private record Leased(Group group, ServiceMachine machine) {
+
+    String name() {
+      return machine.spec().name();
+    }
+  }
+
+  private List<Leased> addresses = List.of();
+
+  /** The last expiry set for each address; NEVER if permanent. */
+  private final Map<String, Long> expiries = new HashMap<>();
+
+  /** Lease length from a beat's send time; NEVER if the timeout is too short for a lease. */
+  private long lengthNanos = Nanos.NEVER;
+
+  /** The smallest extension that is worth a kernel call. */
+  private long stepNanos;
+
+  /** When the last acknowledged beat was sent; NEVER if there is none. */
+  private long lastAckedSentAtNanos = Nanos.NEVER;
+
+  /** Applies a plan's groups and timing. */
+  public void follow(List<Group> groups, Isolation isolation, Duration timeout) {
+    List<Leased> found = new ArrayList<>();
+    for (Group group : groups) {
+      for (ServiceMachine machine : group.members()) {
+        if (machine.spec().kind() instanceof Kind.InterfaceAddress kind && !kind.loopback()) {
+          found.add(new Leased(group, machine));
+        }
+      }
+    }
+    addresses = found;
+    lengthNanos = isolation.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
+    long shortestNanos = Nanos.of(isolation.after().plus(Isolation.KERNEL_SECOND));
+    // Renew rarely, but leave time to restart a dead beacon.
+    stepNanos = Math.max(0, lengthNanos - shortestNanos) / 2;
+  }
+
+  /** Records the acknowledgement of a beat sent at this time. */
+  public void acknowledged(long sentAtNanos) {
+    lastAckedSentAtNanos =
+        lastAckedSentAtNanos == Nanos.NEVER
+            ? sentAtNanos
+            : Math.max(lastAckedSentAtNanos, sentAtNanos);
+  }
+
+  /** Sends changed leases to the kernel. */
+  public void advance(IsolationGuard isolation, Outbox out) {
+    for (Leased leased : addresses) {
+      if (!leased.machine().isRunning()) {
+        expiries.remove(leased.name());
+      } else if (!isolation.isArmed() || lengthNanos == Nanos.NEVER || !isManaged(leased)) {
+        setExpiry(leased, Nanos.NEVER, out);
+      } else if (lastAckedSentAtNanos != Nanos.NEVER
+          && !isolation.holdsDown(leased.group().spec().name())) {
+        renew(leased, Nanos.after(lastAckedSentAtNanos, lengthNanos), out);
+      }
+    }
+  }
+
+  private void renew(Leased leased, long untilNanos, Outbox out) {
+    long beforeNanos = expiries.getOrDefault(leased.name(), Nanos.NEVER);
+    if (beforeNanos == Nanos.NEVER || untilNanos - beforeNanos >= stepNanos) {
+      setExpiry(leased, untilNanos, out);
+    }
+  }
+
+  private void setExpiry(Leased leased, long untilNanos, Outbox out) {
+    Long before = expiries.put(leased.name(), untilNanos);
+    if (before == null || before != untilNanos) {
+      out.add(new Action.RenewLease(leased.machine().spec(), untilNanos));
+    }
+  }
+
+  private static boolean isManaged(Leased leased) {
+    return leased.group().spec().isManaged()
+        && leased.group().spec().options(leased.name()).managed();
+  }
+}

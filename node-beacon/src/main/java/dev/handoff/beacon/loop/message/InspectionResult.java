@@ -1,0 +1,30 @@
+package dev.handoff.beacon.loop.message;
+
+import org.jspecify.annotations.Nullable;
+
+/** The state of a service before the beacon acts on it. */
+public sealed interface InspectionResult {
+
+  /** It runs. */
+  record Runs() implements InspectionResult {}
+
+  /**
+   * It is fully stopped.
+   *
+   * @param obstacle why it could not be started; null: no reason is known
+   * @param unchecked why its standby check was not made; null: it was, or it has none
+   * @param warning what its standby check warned of although it passed; null: nothing
+   */
+  record IsStopped(@Nullable String obstacle, @Nullable String unchecked, @Nullable String warning)
+      implements InspectionResult {
+    public IsStopped() {
+      this(null, null, null);
+    }
+  }
+
+  /** Its supervisor is starting or stopping it, and accepts a start or a stop meanwhile. */
+  record InTransition() implements InspectionResult {}
+
+  /** Its state is unknown. */
+  record Unclear(String detail) implements InspectionResult {}
+}

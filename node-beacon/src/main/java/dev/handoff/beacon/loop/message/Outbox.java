@@ -1,0 +1,50 @@
+package dev.handoff.beacon.loop.message;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects the actions of one step, and numbers the tasks of all steps. */
+public final class Outbox {
+
+  private List<Action> actions = new ArrayList<>();
+  private long tasks;
+
+  public void add(Action action) {
+    actions.add(action);
+  }
+
+  /** Adds an action that runs before the others of this step. */
+  public void addFirst(Action action) {
+    actions.addFirst(action);
+  }
+
+  /** Logs a normal change. */
+  public void log(String text) {
+    actions.add(new Action.Log(Level.INFO, text));
+  }
+
+  /** Logs a fault that the beacon retries or works around. */
+  public void warn(String text) {
+    actions.add(new Action.Log(Level.WARNING, text));
+  }
+
+  /** Logs a fault that interrupts a service. */
+  public void error(String text) {
+    actions.add(new Action.Log(Level.ERROR, text));
+  }
+
+  /** Returns a new, unique task number. */
+  public long nextTask() {
+    return ++tasks;
+  }
+
+  public List<Action> take() {
+    if (actions.isEmpty()) {
+      return List.of();
+    }
+    List<Action> taken = actions;
+    actions = new ArrayList<>();
+    return taken;
+  }
+}

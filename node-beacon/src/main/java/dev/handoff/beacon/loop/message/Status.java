@@ -1,0 +1,32 @@
+package dev.handoff.beacon.loop.message;
+
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.MissedBeat;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.SortedCopy;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node state that a beat reports.
+ *
+ * @param planVersion of the plan that the node holds; empty before the first
+ * @param link null: the node does not use the peer link
+ */
+public record Status(
+    String planVersion,
+    List<GroupReport> groups,
+    List<ResourceReport> resources,
+    Map<String, String> attributes,
+    List<MissedBeat> missed,
+    @Nullable LinkReport link) {
+
+  public Status {
+    groups = List.copyOf(groups);
+    resources = List.copyOf(resources);
+    attributes = SortedCopy.of(attributes);
+    missed = List.copyOf(missed);
+  }
+}

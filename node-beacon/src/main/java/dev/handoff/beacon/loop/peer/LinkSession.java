@@ -1,0 +1,170 @@
+package dev.handoff.beacon.loop.peer;
+
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.link.BeatId;
+import dev.handoff.events.link.LinkMessage;
+import dev.handoff.events.link.LinkMessage.Mode;
+import dev.handoff.events.link.LinkPeer;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.link.LinkReport.State;
+import java.time.Duration;
+import java.util.Objects;
+
+/** The link to one peer. All times are this node's own. */
+final class LinkSession {
+
+  private static final LinkMessage NOTHING = new LinkMessage(0, 0, false, 0, false, 0, Mode.NORMAL);
+
+  private LinkPeer peer;
+  private LinkMessage newest = NOTHING;
+  private long receivedAtNanos;
+  private State state = State.DOWN;
+
+  /** The send time of the newest datagram that the peer has answered with a promise. */
+  private long promiseReceivedNanos;
+
+  /** When the newest promise to the peer began. An earlier beacon may have made one just now. */
+  private long promiseGivenNanos;
+
+  /** Since when the lost peer's last beat is known to have been stored. */
+  private long lostBeatKnownNanos;
+
+  /** When the link went down without an explanation; never: it has not. */
+  private long downAtNanos = Nanos.NEVER;
+
+  /**
+   * When the store accepted this node's report of that. The peer's time to write runs from then.
+   */
+  private long downReportedNanos = Nanos.NEVER;
+
+  /** The peer's beacon has exited, or this one was paused. So silence proves nothing. */
+  private boolean silenceExplained;
+
+  LinkSession(LinkPeer peer, long nowNanos) {
+    this.peer = peer;
+    promiseGivenNanos = nowNanos;
+    lostBeatKnownNanos = nowNanos;
+  }
+
+  LinkPeer peer() {
+    return peer;
+  }
+
+  /** Adopts what the orders say about the peer. */
+  void follow(LinkPeer next, PeerWatch watch, long nowNanos) {
+    if (!Objects.equals(next.endpoint(), peer.endpoint())) {
+      newest = NOTHING;
+      explainSilence();
+    }
+    BeatId lost = next.lost();
+    if (lost != null && !lost.equals(peer.lost())) {
+      // The write of an announced beat hangs, a newer beat renews the peer's lease, and then the
+      // old write lands. So a beat counts only from when it is known to have been in the store.
+      lostBeatKnownNanos =
+          Math.min(
+              lost.equals(announced()) && newest.stored() ? receivedAtNanos : nowNanos,
+              watch.firstSeenNanos(next.node(), lost));
+    }
+    peer = next;
+  }
+
+  /** Accepts a datagram unless it is a replay or out of order. Returns whether it is a nudge. */
+  boolean receive(LinkMessage message, long nowNanos) {
+    if (message.sentAt() <= newest.sentAt() || message.echo() < 0 || message.echo() > nowNanos) {
+      return false;
+    }
+    boolean nudge = message.nudges() > newest.nudges();
+    newest = message;
+    receivedAtNanos = nowNanos;
+    silenceExplained = message.mode() == Mode.CLOSING;
+    if (message.promise()) {
+      promiseReceivedNanos = Math.max(promiseReceivedNanos, message.echo());
+    }
+    return nudge;
+  }
+
+  /** Returns the next datagram. It carries a promise unless the peer was declared lost. */
+  LinkMessage send(long beat, boolean stored, long nudges, Mode mode, long nowNanos) {
+    boolean promise = peer.lost() == null;
+    if (promise) {
+      promiseGivenNanos = Math.max(promiseGivenNanos, receivedAtNanos);
+    }
+    return new LinkMessage(nowNanos, newest.sentAt(), promise, beat, stored, nudges, mode);
+  }
+
+  void explainSilence() {
+    silenceExplained = true;
+  }
+
+  void beatAcknowledged(long sentAtNanos, long nowNanos) {
+    if (sentAtNanos >= downAtNanos) {
+      downReportedNanos = Math.min(downReportedNanos, nowNanos);
+    }
+  }
+
+  /** Updates the state, and returns when it changes next if no datagram arrives. */
+  long advance(long linkTimeoutNanos, long beatTimeoutNanos, long nowNanos) {
+    long upUntilNanos = newest.echo() == 0 ? 0 : Nanos.after(newest.echo(), linkTimeoutNanos);
+    if (nowNanos < upUntilNanos) {
+      downAtNanos = Nanos.NEVER;
+      downReportedNanos = Nanos.NEVER;
+    } else if (state.isUp()) {
+      downAtNanos = nowNanos;
+    }
+    long lostAtNanos =
+        silenceExplained
+            ? Nanos.NEVER
+            : Nanos.after(
+                Math.max(downReportedNanos, Nanos.after(receivedAtNanos, linkTimeoutNanos)),
+                linkTimeoutNanos);
+    // The lost peer may follow a former plan, and so rely on a longer promise than this node's.
+    Duration theirs = peer.timeout();
+    long promiseLengthNanos = Math.max(beatTimeoutNanos, theirs == null ? 0 : Nanos.of(theirs));
+    long releasedAtNanos =
+        peer.lost() == null
+            ? Nanos.NEVER
+            : Nanos.after(Math.max(promiseGivenNanos, lostBeatKnownNanos), promiseLengthNanos);
+    if (nowNanos >= releasedAtNanos) {
+      state = State.RELEASED;
+      return Nanos.NEVER;
+    }
+    if (nowNanos < upUntilNanos) {
+      state = newest.mode() == Mode.FAILSAFE ? State.FAILSAFE : State.UP;
+      return Math.min(releasedAtNanos, upUntilNanos);
+    }
+    state = nowNanos < lostAtNanos ? State.DOWN : State.LOST;
+    return nowNanos < lostAtNanos ? Math.min(releasedAtNanos, lostAtNanos) : releasedAtNanos;
+  }
+
+  State state() {
+    return state;
+  }
+
+  long promiseReceivedNanos() {
+    return promiseReceivedNanos;
+  }
+
+  /** Whether the link is up, and the peer's newest datagram carried a promise. */
+  boolean isPromising() {
+    return state.isUp() && newest.promise();
+  }
+
+  /** Whether the peer writes rarely on purpose. */
+  boolean isQuiet() {
+    return state.isUp() && newest.mode() == Mode.QUIET;
+  }
+
+  LinkReport.Peer report() {
+    BeatId beat =
+        switch (state) {
+          case LOST -> announced();
+          case RELEASED -> peer.lost();
+          case DOWN, UP, FAILSAFE -> null;
+        };
+    return new LinkReport.Peer(peer.node(), state, beat);
+  }
+
+  private BeatId announced() {
+    return new BeatId(peer.boot(), newest.beat());
+  }
+}

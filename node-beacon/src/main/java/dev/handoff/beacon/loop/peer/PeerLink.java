@@ -1,0 +1,236 @@
+package dev.handoff.beacon.loop.peer;
+
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.Orders;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkMessage.Mode;
+import dev.handoff.events.link.LinkPeer;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.text.Kebab;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The link to all other nodes; docs/explanation/peer-link.md has the protocol. */
+public final class PeerLink {
+
+  private final Map<String, LinkSession> sessions = new LinkedHashMap<>();
+  private List<LinkPeer> followed = List.of();
+  private @Nullable LinkSpec spec;
+  private long beatTimeoutNanos = Nanos.of(BeatSpec.DEFAULT.timeout());
+  private Action.ConfigureLink configured = new Action.ConfigureLink(0, Map.of());
+  private @Nullable LinkEndpoint endpoint;
+
+  private long beat;
+  private boolean stored;
+  private long nudges;
+  private Mode mode = Mode.NORMAL;
+
+  private long nextSendNanos;
+  private long nextChangeNanos = Nanos.NEVER;
+
+  /** Whether a datagram has changed what the rest of the loop reads from this class. */
+  private boolean changed;
+
+  public void follow(BeatSpec timing, Outbox out) {
+    spec = timing.link();
+    beatTimeoutNanos = Nanos.of(timing.timeout());
+    configure(out);
+  }
+
+  /** Adopts the peers of this boot's orders; null: the controller has forgotten this node. */
+  public void follow(@Nullable Orders orders, PeerWatch watch, long nowNanos, Outbox out) {
+    List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
+    if (peers.equals(followed)) {
+      return;
+    }
+    followed = peers;
+    sessions.keySet().retainAll(peers.stream().map(LinkPeer::node).toList());
+    for (LinkPeer peer : peers) {
+      sessions
+          .computeIfAbsent(peer.node(), _ -> new LinkSession(peer, nowNanos))
+          .follow(peer, watch, nowNanos);
+    }
+    configure(out);
+  }
+
+  private void configure(Outbox out) {
+    Map<String, LinkEndpoint> peers = new HashMap<>();
+    sessions.forEach((node, session) -> {
+      LinkEndpoint theirs = session.peer().endpoint();
+      if (spec != null && theirs != null) {
+        peers.put(node, theirs);
+      }
+    });
+    var wanted = new Action.ConfigureLink(spec == null ? 0 : spec.port(), peers);
+    if (wanted.port() != configured.port()) {
+      endpoint = null;
+    }
+    if (!wanted.equals(configured)) {
+      configured = wanted;
+      nextSendNanos = 0;
+      out.add(wanted);
+    }
+  }
+
+  public void opened(LinkEndpoint own) {
+    endpoint = spec == null ? null : own;
+  }
+
+  /** Accepts a datagram. Returns whether it is a nudge. */
+  public boolean receive(Event.PeerMessage event, long nowNanos) {
+    LinkSession session = sessions.get(event.node());
+    if (endpoint == null || session == null || !event.from().equals(session.peer().endpoint())) {
+      return false;
+    }
+    boolean wasQuiet = session.isQuiet();
+    boolean wasPromising = session.isPromising();
+    boolean nudge = session.receive(event.message(), nowNanos);
+    changed |= nudge || wasQuiet != session.isQuiet() || wasPromising != session.isPromising();
+    return nudge;
+  }
+
+  public void refused(String node) {
+    LinkSession session = sessions.get(node);
+    if (session != null) {
+      session.explainSilence();
+    }
+  }
+
+  /** Discards the silence that was measured while this beacon was paused. */
+  public void reset() {
+    sessions.values().forEach(LinkSession::explainSilence);
+  }
+
+  /** Announces a beat at once, so that peers know the last one if this node dies. */
+  public void beatSent(long sequence) {
+    beat = sequence;
+    stored = false;
+    nextSendNanos = 0;
+  }
+
+  public void beatAcknowledged(long sequence, long sentAtNanos, long nowNanos) {
+    stored |= sequence == beat;
+    sessions.values().forEach(session -> session.beatAcknowledged(sentAtNanos, nowNanos));
+  }
+
+  /** Asks the peers to read their orders. Returns whether there are any peers. */
+  public boolean nudge() {
+    nudges++;
+    nextSendNanos = 0;
+    return !sessions.isEmpty();
+  }
+
+  public void mode(Mode next) {
+    if (next != mode) {
+      mode = next;
+      nextSendNanos = 0;
+    }
+  }
+
+  /** Updates the state of each peer. Returns whether anything has changed since the last call. */
+  public boolean advance(long nowNanos, Outbox out) {
+    boolean any = changed;
+    changed = false;
+    nextChangeNanos = Nanos.NEVER;
+    long timeoutNanos = spec == null ? 0 : Nanos.of(spec.timeout());
+    for (LinkSession session : sessions.values()) {
+      LinkReport.State before = session.state();
+      if (spec == null) {
+        session.explainSilence();
+      }
+      nextChangeNanos =
+          Math.min(nextChangeNanos, session.advance(timeoutNanos, beatTimeoutNanos, nowNanos));
+      if (session.state() != before) {
+        any = true;
+        out.log("link to " + session.peer().node() + ": " + Kebab.of(session.state()));
+      }
+    }
+    return any;
+  }
+
+  /** Sends a datagram to each peer if one is due. */
+  public void send(long nowNanos, Outbox out) {
+    if (spec == null || nowNanos < nextSendNanos()) {
+      return;
+    }
+    nextSendNanos = Nanos.after(nowNanos, spec.interval());
+    for (LinkSession session : sessions.values()) {
+      LinkPeer peer = session.peer();
+      if (peer.endpoint() != null) {
+        out.add(
+            new Action.SendToPeer(peer.node(), session.send(beat, stored, nudges, mode, nowNanos)));
+      }
+    }
+  }
+
+  /**
+   * Returns the send time of the newest datagram that every peer has promised; zero: none.
+   *
+   * @param stored the report in the store. Any peer that it lists may release this node, so each
+   *     must be one whose promise is needed
+   */
+  public long promisedNanos(@Nullable LinkReport stored) {
+    if (stored == null || stored.peers().isEmpty()) {
+      return 0;
+    }
+    for (LinkReport.Peer peer : stored.peers()) {
+      if (!sessions.containsKey(peer.node())) {
+        return 0;
+      }
+    }
+    long oldestNanos = Nanos.NEVER;
+    for (LinkSession session : sessions.values()) {
+      oldestNanos = Math.min(oldestNanos, session.promiseReceivedNanos());
+    }
+    return oldestNanos;
+  }
+
+  /** Whether there are peers, and each keeps renewing its promise. */
+  public boolean isHealthy() {
+    for (LinkSession session : sessions.values()) {
+      if (!session.isPromising()) {
+        return false;
+      }
+    }
+    return !sessions.isEmpty();
+  }
+
+  /** Whether a peer writes rarely on purpose. */
+  boolean isQuiet(String node) {
+    LinkSession session = sessions.get(node);
+    return session != null && session.isQuiet();
+  }
+
+  public @Nullable LinkReport report() {
+    if (endpoint == null && sessions.isEmpty()) {
+      return null;
+    }
+    List<LinkReport.Peer> peers = new ArrayList<>(sessions.size());
+    for (LinkSession session : sessions.values()) {
+      peers.add(session.report());
+    }
+    return new LinkReport(endpoint, peers);
+  }
+
+  public long nextWakeNanos() {
+    return Math.min(nextSendNanos(), nextChangeNanos);
+  }
+
+  private long nextSendNanos() {
+    return endpoint == null || configured.peers().isEmpty() ? Nanos.NEVER : nextSendNanos;
+  }
+
+  /** Returns the peers that the orders name. */
+  public List<LinkPeer> peers() {
+    return followed;
+  }
+}

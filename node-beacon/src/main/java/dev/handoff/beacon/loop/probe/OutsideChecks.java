@@ -1,0 +1,160 @@
+package dev.handoff.beacon.loop.probe;
+
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.orders.AcceptedOrders;
+import dev.handoff.beacon.loop.service.MonitorSet;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.Order;
+import dev.handoff.events.OutsideReport;
+import dev.handoff.events.Plan;
+import dev.handoff.events.Role;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkPeer;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link OutsideCheck} of each group for which this node is a standby, and reports the
+ * results as attributes.
+ *
+ * <p>A node does not know who owns a group. So without a shared address it asks each peer that it
+ * watches, and the controller takes the result that is about the owner.
+ */
+public final class OutsideChecks {
+
+  /** A failure is reported again after so long, {@link #MAX_REPORTS} times in all. */
+  private static final long REPEAT_NANOS = Nanos.of(Duration.ofSeconds(10));
+
+  private static final int MAX_REPORTS = 6;
+
+  private final Map<Target, Watch> watches = new LinkedHashMap<>();
+  private List<GroupSpec> groups = List.of();
+  private List<String> watched = List.of();
+
+  /** One address to ask, under one epoch of the group. */
+  private record Target(String attribute, long epoch, OutsideCheck check, String address) {}
+
+  public void follow(Plan plan) {
+    groups = plan.groups().stream().filter(group -> group.outside() != null).toList();
+    watched = plan.watch().stream().map(Plan.Peer::node).toList();
+  }
+
+  /** Begins and ends checks as the orders have changed, and runs those that are due. */
+  public void advance(AcceptedOrders orders, List<LinkPeer> peers, long nowNanos, Outbox out) {
+    if (groups.isEmpty() && watches.isEmpty()) {
+      return;
+    }
+    List<Target> wanted =
+        groups.stream().flatMap(group -> targets(group, orders.of(group.name()), peers)).toList();
+    for (Target old : List.copyOf(watches.keySet())) {
+      if (!wanted.contains(old)) {
+        Objects.requireNonNull(watches.remove(old)).monitors.end(out);
+      }
+    }
+    for (Target target : wanted) {
+      watches.computeIfAbsent(target, _ -> new Watch(target, nowNanos)).advance(nowNanos, out);
+    }
+  }
+
+  private Stream<Target> targets(GroupSpec group, @Nullable Order order, List<LinkPeer> peers) {
+    if (order == null || order.role() != Role.STANDBY || order.epoch() == 0) {
+      return Stream.empty();
+    }
+    Map<String, String> addresses = new TreeMap<>();
+    group
+        .sharedAddress()
+        .ifPresent(shared -> addresses.put(OutsideReport.attribute(group.name(), null), shared));
+    for (LinkPeer peer : addresses.isEmpty() ? peers : List.<LinkPeer>of()) {
+      Optional.ofNullable(peer.endpoint())
+          .flatMap(LinkEndpoint::ip)
+          .filter(_ -> watched.contains(peer.node()))
+          .ifPresent(ip -> addresses.put(OutsideReport.attribute(group.name(), peer.node()), ip));
+    }
+    OutsideCheck check = Objects.requireNonNull(group.outside());
+    return addresses.entrySet().stream()
+        .map(at -> new Target(at.getKey(), order.epoch(), check, at.getValue()));
+  }
+
+  /** Records a result. Ignores those of other checks. */
+  public void monitored(long task, TaskResult outcome, long nowNanos) {
+    watches.values().forEach(watch -> watch.monitors.finished(task, outcome, nowNanos));
+  }
+
+  /** Abandons and repeats the checks after the beacon was paused. */
+  public void reset(long nowNanos, Outbox out) {
+    watches.values().forEach(watch -> watch.monitors.reset(nowNanos, out));
+  }
+
+  /** Adds an attribute for each check that has passed or failed. */
+  public void report(Map<String, String> attributes) {
+    watches.forEach((target, watch) -> {
+      if (watch.reports > 0 || watch.monitors.allOk()) {
+        attributes.put(
+            target.attribute(),
+            new OutsideReport(target.epoch(), target.check().id(), watch.reports, watch.failure)
+                .value());
+      }
+    });
+  }
+
+  public long nextWakeNanos() {
+    long wakeNanos = Nanos.NEVER;
+    for (Watch watch : watches.values()) {
+      wakeNanos = Math.min(wakeNanos, Math.min(watch.monitors.nextWakeNanos(), watch.repeatNanos));
+    }
+    return wakeNanos;
+  }
+
+  /** The check of one target. To the host it is the monitor of an external service. */
+  private static final class Watch {
+    final MonitorSet monitors = new MonitorSet();
+    final Service service;
+
+    /** How often the present failure has been reported; zero: there is none. */
+    int reports;
+
+    String failure = "";
+    long repeatNanos = Nanos.NEVER;
+
+    Watch(Target target, long nowNanos) {
+      List<Monitor> monitor = List.of(target.check().at(target.address()));
+      service =
+          new Service(
+              target.attribute(),
+              new Kind.External(),
+              monitor,
+              Duration.ZERO,
+              Duration.ZERO,
+              Service.Runs.EVERYWHERE,
+              null);
+      monitors.beginWatching(monitor, nowNanos);
+    }
+
+    void advance(long nowNanos, Outbox out) {
+      monitors.advance(service, nowNanos, out);
+      TaskResult.Failed failed = monitors.failure();
+      if (failed == null) {
+        reports = 0;
+        failure = "";
+        repeatNanos = Nanos.NEVER;
+      } else if (reports == 0 || nowNanos >= repeatNanos) {
+        reports++;
+        failure = failed.detail();
+        repeatNanos = reports < MAX_REPORTS ? nowNanos + REPEAT_NANOS : Nanos.NEVER;
+      }
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.OnFailAction;
+import dev.handoff.events.Plan;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Meta;
+import dev.handoff.events.spec.Monitor.OnFail;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Tracks one service's fail-count, hold and restart backoff. */
+public final class FailureTracker {
+
+  /** The time that the controller gets to move a group, before its node tries again. */
+  static final Duration HANDOVER_WAIT = Duration.ofSeconds(5);
+
+  private FailureRecord record;
+  private Meta meta = Meta.DEFAULT;
+  private boolean keepsTrying;
+  private long forgiven;
+
+  /** Weight of a failed start. */
+  private long failedStart = ResourceReport.FATAL;
+
+  private final RestartBackoff backoff = new RestartBackoff();
+
+  /** Consecutive removals by other programs that do not yet count as a failure. */
+  public static final int MAX_REMOVALS = 5;
+
+  private int removals;
+
+  /** A failed start was not counted, because something else may have been the reason. */
+  private boolean excused;
+
+  /** The current problem; null if none. */
+  private @Nullable String problem;
+
+  FailureTracker(FailureRecord record) {
+    this.record = record;
+  }
+
+  FailureRecord record() {
+    return record;
+  }
+
+  /** Returns the fail-count for the migration-threshold. */
+  long count() {
+    return record.count(forgiven);
+  }
+
+  /** Returns the active hold, or null. */
+  @Nullable OnFail hold() {
+    return record.hold(forgiven);
+  }
+
+  /** Returns the active hold as reported to the controller, or null. */
+  @Nullable OnFailAction onFailAction() {
+    return record.onFailAction(forgiven);
+  }
+
+  @Nullable String problem() {
+    return problem;
+  }
+
+  /** Returns the current problem, or else the latest failure that still counts. */
+  @Nullable String detail() {
+    return problem == null && count() > 0 ? record.last() : problem;
+  }
+
+  boolean mayTry(long nowNanos) {
+    return nowNanos >= backoff.notBeforeNanos();
+  }
+
+  /** Returns when {@link #mayTry} becomes true; NEVER if it already is. */
+  long nextTryNanos(long nowNanos) {
+    return mayTry(nowNanos) ? Nanos.NEVER : backoff.notBeforeNanos();
+  }
+
+  /** Failures up to this counter no longer count. */
+  void forgive(long upTo) {
+    if (upTo > forgiven) {
+      backoff.reset();
+    }
+    forgiven = upTo;
+  }
+
+  /** Applies what a plan says about the failures of this service. */
+  void follow(Plan plan, String service) {
+    failedStart = plan.startFailureIsFatal() ? ResourceReport.FATAL : 1;
+    keepsTrying = plan.keepsTrying();
+    for (GroupSpec group : plan.groups()) {
+      if (group.resource(service).isPresent()) {
+        meta = group.options(service).meta();
+      }
+    }
+  }
+
+  /** Whether the fail-count has reached the migration-threshold. */
+  boolean isAtThreshold() {
+    return meta.isAtThreshold(count());
+  }
+
+  /** Whether the node retries the service beyond its threshold. */
+  boolean keepsTrying() {
+    return keepsTrying;
+  }
+
+  /** Whether a failed service is to be restarted later, and need not be stopped before that. */
+  boolean awaitsRetry(long nowNanos) {
+    return keepsTrying && hold() == null && !mayTry(nowNanos);
+  }
+
+  /** Returns whether to ignore this failed start. A second one in a row counts. */
+  boolean excuse() {
+    boolean first = !excused;
+    excused = true;
+    return first;
+  }
+
+  /**
+   * Records a removal by another program.
+   *
+   * @param ranForNanos how long it had run; {@link RestartBackoff#STABLE} resets the count
+   * @return whether to restore it without a failure; false after too many removals in a row
+   */
+  boolean removed(String detail, long ranForNanos) {
+    removals = ranForNanos >= Nanos.of(RestartBackoff.STABLE) ? 1 : removals + 1;
+    if (removals > MAX_REMOVALS) {
+      return false;
+    }
+    problem = detail;
+    return true;
+  }
+
+  void startFailed(String detail, long nowNanos) {
+    boolean wasAtThreshold = isAtThreshold();
+    record = record.startFailed(failedStart, detail);
+    backOff(detail, wasAtThreshold, 0, nowNanos);
+  }
+
+  private void backOff(String detail, boolean wasAtThreshold, long ranForNanos, long nowNanos) {
+    problem = detail;
+    backoff.failed(nowNanos, ranForNanos);
+    // The group is about to move. A restart here would only have to be stopped again.
+    if (keepsTrying && isAtThreshold() && !wasAtThreshold) {
+      backoff.delay(nowNanos, HANDOVER_WAIT);
+    }
+  }
+
+  /**
+   * Records a failure of a running service.
+   *
+   * @param ranForNanos how long it had run
+   * @return whether it must be stopped
+   */
+  boolean failed(OnFail onFail, String detail, long ranForNanos, long nowNanos) {
+    if (hold() == OnFail.BLOCK) {
+      return false;
+    }
+    boolean wasAtThreshold = isAtThreshold();
+    switch (onFail) {
+      case RESTART -> record = record.failed(detail);
+      case STOP, STANDBY, BLOCK -> record = record.held(onFail, detail);
+      case IGNORE -> {
+        return false;
+      }
+    }
+    if (onFail == OnFail.BLOCK) {
+      return false;
+    }
+    backOff(detail, wasAtThreshold, ranForNanos, nowNanos);
+    return true;
+  }
+
+  /** Counts a failure of a service that this beacon cannot start or stop. */
+  void counted(String detail) {
+    record = record.failed(detail);
+  }
+
+  void setProblem(String detail) {
+    problem = detail;
+  }
+
+  /** Marks the service as healthy. */
+  void recovered() {
+    problem = null;
+    excused = false;
+  }
+
+  /** Resets the problem and the backoff after a deliberate stop. */
+  void settled() {
+    problem = null;
+    excused = false;
+    backoff.reset();
+  }
+}

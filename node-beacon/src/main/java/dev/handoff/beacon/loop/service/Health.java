@@ -1,0 +1,136 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A service's health: its monitors, failures and process exit. */
+final class Health {
+
+  private final MonitorSet monitors = new MonitorSet();
+  private final FailureTracker failures;
+
+  /** How the process exited, if no action was taken on it. */
+  private @Nullable String exit;
+
+  /** If the first inspection finds the service running, its checks have to prove themselves. */
+  private boolean unproven;
+
+  Health(FailureRecord record) {
+    failures = new FailureTracker(record);
+    unproven = record.unproven();
+  }
+
+  MonitorSet monitors() {
+    return monitors;
+  }
+
+  FailureTracker failures() {
+    return failures;
+  }
+
+  @Nullable String exit() {
+    return exit;
+  }
+
+  /** Returns what a restarted beacon has to know. */
+  FailureRecord remembered() {
+    return failures.record().withUnproven(unproven || monitors.awaitsProof());
+  }
+
+  /** Begins to watch a service that this beacon has not started. */
+  void foundRunning(Service spec, long nowNanos) {
+    recovered();
+    monitors.beginWatching(spec.monitors(), nowNanos);
+    if (unproven) {
+      monitors.demandProof(List.of());
+    }
+    unproven = false;
+  }
+
+  /** Marks the service as healthy. */
+  void recovered() {
+    failures.recovered();
+    exit = null;
+  }
+
+  void startFailed(String detail, long nowNanos, Outbox out) {
+    monitors.end(out);
+    failures.startFailed(detail, nowNanos);
+  }
+
+  /**
+   * Records a failure of a running service.
+   *
+   * @param ranForNanos how long it had run
+   * @return whether it must be stopped
+   */
+  boolean failed(Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
+    if (isExternal(spec)) {
+      // An external service cannot be stopped or started, whatever on-fail says.
+      if (onFail != OnFail.IGNORE) {
+        failures.counted(detail);
+      }
+      return false;
+    }
+    return failures.failed(onFail, detail, ranForNanos, nowNanos);
+  }
+
+  /** Records an unexpected process exit. Returns the same as {@link #failed}. */
+  boolean exited(Service spec, String detail, long ranForNanos, long nowNanos) {
+    boolean down = failed(spec, onExit(spec), detail, ranForNanos, nowNanos);
+    exit = down ? null : detail;
+    return down;
+  }
+
+  /**
+   * Forgives failures up to this counter.
+   *
+   * @return whether this unblocks a service whose process has exited
+   */
+  boolean forgive(Service spec, long upTo) {
+    failures.forgive(upTo);
+    return exit != null && failures.hold() == null && onExit(spec) == OnFail.BLOCK;
+  }
+
+  /** Returns why the monitors did not confirm a start. */
+  String whyNotUp() {
+    TaskResult.Failed failure = monitors.failure();
+    return failure == null ? "no answer" : failure.detail();
+  }
+
+  /** Marks the service as stopped. */
+  void gone() {
+    unproven = false;
+    exit = null;
+  }
+
+  /** Returns false if the service is external and a monitor fails. */
+  boolean isServing(Service spec) {
+    return !(isExternal(spec) && monitors.failure() != null);
+  }
+
+  /** Whether the spec lets the beacon stop the service when its own check fails. */
+  static boolean mayStopOnFailure(Service spec) {
+    return onExit(spec) != OnFail.BLOCK && onExit(spec) != OnFail.IGNORE;
+  }
+
+  static boolean isExternal(Service spec) {
+    return spec.kind() instanceof Kind.External;
+  }
+
+  /** Returns the action for a process exit: that of the service's own check, if any. */
+  private static OnFail onExit(Service spec) {
+    return spec.monitors().stream()
+        .filter(monitor -> monitor.check() instanceof Check.Own)
+        .findFirst()
+        .map(monitor -> monitor.onFail())
+        .orElse(OnFail.RESTART);
+  }
+}

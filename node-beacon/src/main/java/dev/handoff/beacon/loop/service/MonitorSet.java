@@ -1,0 +1,389 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.beacon.loop.time.Pause;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules one service's monitors and keeps their latest results. Runs of one monitor never
+ * overlap.
+ *
+ * <p>A {@code start-delay} postpones a monitor's first run, and the service counts as up without
+ * it. Pacemaker also considers a resource started when its start ends, and only then passes a
+ * delayed monitor to the executor, whether the resource was started or found running.
+ */
+public final class MonitorSet {
+
+  /** Monitor interval while the service is coming up. */
+  static final Duration VERIFYING_INTERVAL = Duration.ofMillis(100);
+
+  /** Monitor interval while a failed service waits for its restart. */
+  static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
+
+  /** Result of one run. */
+  record Verdict(Monitor monitor, TaskResult outcome) {}
+
+  private final List<Round> rounds = new ArrayList<>();
+
+  /** The interval of monitors that have yet to pass; null: the service is up. */
+  private @Nullable Duration polling;
+
+  /** Polls a newly started service at a short interval, after any start delay. */
+  void beginVerifying(List<Monitor> monitors, long nowNanos) {
+    rounds.clear();
+    monitors.forEach(
+        monitor -> rounds.add(new Round(monitor, Nanos.after(nowNanos, monitor.delay()))));
+    polling = VERIFYING_INTERVAL;
+  }
+
+  /** Polls a service that has failed, until its monitors pass again. */
+  void awaitRecovery(long nowNanos) {
+    polling = RECOVERY_INTERVAL;
+    for (Round round : rounds) {
+      if (round.last instanceof TaskResult.Failed) {
+        round.nextRunNanos = Math.min(round.nextRunNanos, Nanos.after(nowNanos, polling));
+      }
+    }
+  }
+
+  /** Monitors a running service, after any start delay. */
+  public void beginWatching(List<Monitor> monitors, long nowNanos) {
+    beginVerifying(monitors, nowNanos);
+    polling = null;
+  }
+
+  /**
+   * Replaces the monitors of a service that runs. A spec has a typo in a port. Its check would fail
+   * on every node, and restart services that work. So a check that is new has to prove itself,
+   * unless the service is failing anyway.
+   */
+  void replace(List<Monitor> monitors, long nowNanos, Outbox out) {
+    List<Monitor.Check> proven =
+        rounds.stream()
+            .filter(round -> !round.unproven)
+            .map(round -> round.monitor.check())
+            .toList();
+    boolean healthy = failure() == null;
+    end(out);
+    beginWatching(monitors, nowNanos);
+    if (healthy) {
+      demandProof(proven);
+    }
+  }
+
+  /**
+   * Lets the failures of each check count only once it has passed. Until then its outcome is
+   * unknown.
+   *
+   * @param except the checks that need no proof. The service's own never does
+   */
+  void demandProof(List<Monitor.Check> except) {
+    for (Round round : rounds) {
+      Monitor.Check check = round.monitor.check();
+      round.unproven = !(check instanceof Monitor.Check.Own) && !except.contains(check);
+    }
+  }
+
+  boolean awaitsProof() {
+    for (Round round : rounds) {
+      if (round.unproven) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a check that has to prove itself is due, and has no result yet. */
+  boolean isProving() {
+    for (Round round : rounds) {
+      if (round.unproven && round.last == null && !round.isWaiting()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns how a check has failed that has never passed, or null. */
+  @Nullable String neverPassed() {
+    for (Round round : rounds) {
+      if (round.excused != null) {
+        return round.excused;
+      }
+    }
+    return null;
+  }
+
+  /** Switches to the normal intervals once the service is up. */
+  void verified() {
+    polling = null;
+    for (Round round : rounds) {
+      if (!round.isWaiting()) {
+        round.nextRunNanos = Nanos.after(round.beganNanos, round.monitor.interval());
+      }
+    }
+  }
+
+  /** Stops watching. */
+  public void end(Outbox out) {
+    rounds.forEach(round -> round.abandon(out));
+    rounds.clear();
+  }
+
+  /** Abandons and repeats the checks after the beacon was paused. */
+  public void reset(long nowNanos, Outbox out) {
+    for (Round round : rounds) {
+      round.abandon(out);
+      if (!round.isWaiting()) {
+        round.nextRunNanos = nowNanos;
+      }
+    }
+  }
+
+  /**
+   * Runs the monitors now because the service's supervisor reports it down. A check in flight may
+   * predate that, so it is repeated. A failure is then no hiccup, and counts whatever {@code fall}
+   * is.
+   */
+  void runNow(long nowNanos) {
+    for (Round round : rounds) {
+      round.reportedDown = true;
+      if (round.task != 0) {
+        round.again = true;
+      } else if (!round.isWaiting()) {
+        round.nextRunNanos = nowNanos;
+      }
+    }
+  }
+
+  /**
+   * Accounts for a pause. It can make a running check fail, even one with its own timer, so such a
+   * failure is retried once.
+   */
+  void onPause(Pause pause) {
+    for (Round round : rounds) {
+      if (round.task != 0 && pause.matters(round.monitor.timeout())) {
+        round.deadlineNanos = Nanos.after(round.deadlineNanos, pause.atMostNanos());
+        round.disturbed = true;
+      }
+    }
+  }
+
+  /**
+   * Runs due monitors and abandons those that timed out.
+   *
+   * @return the timeout failures
+   */
+  public List<Verdict> advance(Service service, long nowNanos, Outbox out) {
+    List<Verdict> late = new ArrayList<>();
+    for (Round round : rounds) {
+      if (round.task != 0 && nowNanos >= round.deadlineNanos) {
+        round.abandon(out);
+        Verdict verdict = conclude(round, round.timedOut(), nowNanos);
+        if (verdict != null) {
+          late.add(verdict);
+        }
+      }
+      if (round.task == 0 && nowNanos >= round.nextRunNanos) {
+        round.run(service, nowNanos, out);
+      }
+    }
+    return late;
+  }
+
+  /** Records a result. Returns null if it is unexpected or the check is retried. */
+  public @Nullable Verdict finished(long task, TaskResult outcome, long nowNanos) {
+    for (Round round : rounds) {
+      if (round.task == task) {
+        round.task = 0;
+        return conclude(round, outcome, nowNanos);
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether every monitor passed its last run, except those still delayed. */
+  public boolean allOk() {
+    return rounds.stream().allMatch(r -> r.isWaiting() || r.last instanceof TaskResult.Ok);
+  }
+
+  /** Returns whether every monitor past its delay has a result that is not a failure. */
+  boolean noneFailed() {
+    return rounds.stream()
+        .filter(round -> !round.isWaiting())
+        .noneMatch(round -> round.last == null || round.last instanceof TaskResult.Failed);
+  }
+
+  /** Returns the failure of a monitor's last run, or null. */
+  public TaskResult.@Nullable Failed failure() {
+    for (Round round : rounds) {
+      if (round.last instanceof TaskResult.Failed failed) {
+        return failed;
+      }
+    }
+    return null;
+  }
+
+  TaskResult.@Nullable Unknown unknown() {
+    for (Round round : rounds) {
+      if (round.last instanceof TaskResult.Unknown unknown) {
+        return unknown;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the warning of a monitor whose last run passed, or null. */
+  @Nullable String warning() {
+    for (Round round : rounds) {
+      if (round.last instanceof TaskResult.Ok(String detail) && !detail.isEmpty()) {
+        return detail;
+      }
+    }
+    return null;
+  }
+
+  public long nextWakeNanos() {
+    long wakeNanos = Nanos.NEVER;
+    for (Round round : rounds) {
+      wakeNanos = Math.min(wakeNanos, round.task == 0 ? round.nextRunNanos : round.deadlineNanos);
+    }
+    return wakeNanos;
+  }
+
+  private @Nullable Verdict conclude(Round round, TaskResult result, long nowNanos) {
+    TaskResult outcome = round.withTarget(result);
+    if (outcome instanceof TaskResult.Failed && round.disturbed && !round.repeated) {
+      round.repeated = true;
+      round.nextRunNanos = nowNanos;
+      return null;
+    }
+    round.repeated = false;
+    round.failures =
+        outcome instanceof TaskResult.Failed && polling == null ? round.failures + 1 : 0;
+    Monitor.Retry retry = round.monitor.retry();
+    boolean down = round.reportedDown;
+    round.reportedDown &= round.again;
+    if (retry != null && !down && round.failures > 0 && round.failures < retry.fall()) {
+      round.again = false;
+      round.nextRunNanos = Nanos.after(round.beganNanos, retry.interval());
+      return null;
+    }
+    // A service that its supervisor reports down has failed, whatever the check is worth.
+    outcome = down ? outcome : round.unlessUnproven(outcome);
+    round.last = outcome;
+    Duration interval = round.monitor.interval();
+    boolean again = round.again;
+    round.again = false;
+    if (again) {
+      round.nextRunNanos = nowNanos;
+    } else if (polling == null) {
+      round.nextRunNanos = Nanos.after(round.beganNanos, interval);
+    } else if (outcome instanceof TaskResult.Ok) {
+      round.nextRunNanos = Nanos.NEVER;
+    } else {
+      long pauseNanos = Math.min(Nanos.of(interval), Nanos.of(polling));
+      round.nextRunNanos = Nanos.after(nowNanos, pauseNanos);
+    }
+    return new Verdict(round.monitor, outcome);
+  }
+
+  /** One monitor. */
+  private static final class Round {
+    final Monitor monitor;
+    long nextRunNanos;
+
+    /** Start of the last run. */
+    long beganNanos;
+
+    /** The run in flight; zero if none. */
+    long task;
+
+    long deadlineNanos;
+
+    /** It has run at least once: the delay of its first run is over. */
+    boolean hasRun;
+
+    /** Run again as soon as the current run ends. */
+    boolean again;
+
+    /** The service's supervisor has reported it down, and no later run has ended yet. */
+    boolean reportedDown;
+
+    /** The machine was paused during the current run. */
+    boolean disturbed;
+
+    /** The previous run failed during a pause, so this one counts. */
+    boolean repeated;
+
+    /** A spec has brought its check while the service ran, and it has not passed since. */
+    boolean unproven;
+
+    /** The first failure that did not count for that reason; null once the check has passed. */
+    @Nullable String excused;
+
+    /** Failed checks in a row since the service came up. */
+    long failures;
+
+    @Nullable TaskResult last;
+
+    Round(Monitor monitor, long firstRunNanos) {
+      this.monitor = monitor;
+      this.nextRunNanos = firstRunNanos;
+    }
+
+    /** Returns whether its start delay is still running. */
+    boolean isWaiting() {
+      return !hasRun && !monitor.delay().isZero();
+    }
+
+    void run(Service service, long nowNanos, Outbox out) {
+      beganNanos = nowNanos;
+      hasRun = true;
+      disturbed = false;
+      deadlineNanos = Nanos.after(nowNanos, monitor.timeout());
+      task = out.nextTask();
+      out.add(new Action.RunMonitor(task, service, monitor));
+    }
+
+    void abandon(Outbox out) {
+      if (task != 0) {
+        out.add(new Action.Abandon(task));
+        task = 0;
+        again = false;
+      }
+    }
+
+    /** Adds the URL or port to a failure. */
+    TaskResult withTarget(TaskResult outcome) {
+      String target = monitor.check().target();
+      return target != null && outcome instanceof TaskResult.Failed failed && !failed.removed()
+          ? new TaskResult.Failed(failed.detail() + " at " + target)
+          : outcome;
+    }
+
+    TaskResult unlessUnproven(TaskResult outcome) {
+      if (outcome instanceof TaskResult.Ok) {
+        unproven = false;
+        excused = null;
+      } else if (unproven && outcome instanceof TaskResult.Failed failed) {
+        excused = Objects.requireNonNullElse(excused, failed.detail());
+        return new TaskResult.Unknown("its new monitor has never passed: " + failed.detail());
+      }
+      return outcome;
+    }
+
+    TaskResult timedOut() {
+      return new TaskResult.Failed("no answer within " + Durations.format(monitor.timeout()));
+    }
+  }
+}

@@ -1,0 +1,245 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.beacon.loop.time.Pause;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A service's lifecycle state. Times are in the loop's nanoseconds.
+ *
+ * <pre>
+ * Unknown ⇄ Inspecting ──────────────┐
+ *                 │ stopped            │ runs
+ *                 ▼                    ▼
+ *              Stopped → Launching → Verifying → Running
+ *                 ▲          │          │         │   failed
+ *                 │          └────────► Broken ◄──┘
+ *                 │                       │
+ *               Stopping ◄────────────────┘ (and from every other phase, on order)
+ *                 │ not even when killed
+ *                 ▼
+ *               Stuck → Stopping again, after a while
+ *
+ *             Running → Removed → Launching again, while what depends on it runs on
+ *
+ * Verifying, Running → Unhealthy → Running again, or Broken when the restart is due
+ * Inspecting → InTransition → Launching or Stopping
+ * Inspecting → Unresponsive → Stopping
+ * Stopped, InTransition, Unresponsive → whatever a {@link Recheck} finds
+ * </pre>
+ */
+public sealed interface Phase {
+
+  /** How long to wait for a killed task to end. */
+  Duration KILL_LIMIT = Duration.ofSeconds(2);
+
+  /** The minimum inspection timeout, and how long an inspection may delay a stop. */
+  Duration INSPECTION_LIMIT = Duration.ofSeconds(10);
+
+  /**
+   * Timeout for restoring a {@link Removed} service. It exceeds the timeout of the metadata query
+   * that checks whether the node still has the address.
+   */
+  Duration PUT_BACK_LIMIT = Duration.ofSeconds(8);
+
+  /** The longest wake-up interval while a task runs. */
+  Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /**
+   * How long an inspection may take. It runs the service's own check, so it gets that monitor's
+   * timeout, like a probe in Pacemaker; without such a monitor, the start timeout.
+   */
+  static Duration inspectionLimit(Service spec) {
+    Duration limit =
+        spec.monitors().stream()
+            .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)
+            .map(Monitor::timeout)
+            .max(Duration::compareTo)
+            .orElse(spec.startTimeout());
+    return limit.compareTo(INSPECTION_LIMIT) > 0 ? limit : INSPECTION_LIMIT;
+  }
+
+  /**
+   * The state is not known yet.
+   *
+   * @param tried an inspection was inconclusive
+   */
+  record Unknown(long tryAtNanos, boolean tried) implements Phase {}
+
+  record Inspecting(long task, long deadlineNanos) implements Timed {
+    @Override
+    public Duration limit(Service spec) {
+      return inspectionLimit(spec);
+    }
+
+    /** Whether a stop need not wait for the answer any longer. */
+    boolean isSlow(Service spec, long nowNanos) {
+      return deadlineNanos - nowNanos <= Nanos.of(limit(spec).minus(INSPECTION_LIMIT));
+    }
+
+    @Override
+    public Inspecting without(Pause pause, Service spec) {
+      return new Inspecting(task, Nanos.after(deadlineNanos, pause.atMostNanos()));
+    }
+  }
+
+  /** No action and no monitor runs, so a {@link Recheck} observes the service. */
+  sealed interface Idle extends Phase {}
+
+  /** It is fully stopped. */
+  record Stopped() implements Idle {}
+
+  /** It was found while its supervisor starts or stops it. */
+  record InTransition() implements Idle {}
+
+  /** Its inspection timed out. As in Pacemaker, it is stopped before it is started. */
+  record Unresponsive() implements Idle {}
+
+  /**
+   * The start action is running.
+   *
+   * @param killed it was killed and has not ended yet
+   * @param disturbed the machine was paused for so long that another program, such as systemd, may
+   *     have timed out the start
+   * @param putBack it was {@link Removed}
+   */
+  record Launching(
+      long task, long deadlineNanos, boolean killed, boolean disturbed, boolean putBack)
+      implements Timed {
+    @Override
+    public Duration limit(Service spec) {
+      if (killed) {
+        return KILL_LIMIT;
+      }
+      return putBack ? PUT_BACK_LIMIT : spec.startTimeout();
+    }
+
+    @Override
+    public Launching without(Pause pause, Service spec) {
+      long lengthNanos = killed ? pause.atLeastNanos() : pause.atMostNanos();
+      boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
+      return new Launching(
+          task, Nanos.after(deadlineNanos, lengthNanos), killed, mayHaveRunOut, putBack);
+    }
+  }
+
+  /**
+   * Started, but not all monitors have passed yet.
+   *
+   * @param instance the start that brought it up
+   */
+  record Verifying(long instance, long deadlineNanos) implements Timed {
+    @Override
+    public Duration limit(Service spec) {
+      return spec.startTimeout();
+    }
+
+    @Override
+    public Verifying without(Pause pause, Service spec) {
+      return new Verifying(instance, Nanos.after(deadlineNanos, pause.atMostNanos()));
+    }
+  }
+
+  /**
+   * It runs.
+   *
+   * @param instance the start that brought it up, or the inspection that found it
+   */
+  record Running(long instance, long sinceNanos) implements Phase {}
+
+  /**
+   * Another program removed it, or its lease expired. It is restored as soon as its group may start
+   * it. Its dependents keep running meanwhile.
+   */
+  record Removed() implements Phase {}
+
+  /**
+   * A monitor fails, and the restart is not due yet. It is left running meanwhile: it may serve in
+   * part, or recover when something that it needs is back.
+   *
+   * @param instance the start that brought it up, or the inspection that found it
+   */
+  record Unhealthy(long instance) implements Phase {}
+
+  /** It has failed and must be stopped before it is started again. */
+  record Broken() implements Phase {}
+
+  /**
+   * The stop action is running.
+   *
+   * @param failure why the graceful stop failed and it is being killed; null before that
+   */
+  record Stopping(long task, long deadlineNanos, @Nullable String failure) implements Timed {
+    @Override
+    public Duration limit(Service spec) {
+      return failure != null ? KILL_LIMIT : spec.stopTimeout();
+    }
+
+    /**
+     * Adds only the certain part of the pause, because others may be waiting for the stop. The end
+     * of the {@code Lease} applies regardless.
+     */
+    @Override
+    public Stopping without(Pause pause, Service spec) {
+      return new Stopping(task, Nanos.after(deadlineNanos, pause.atLeastNanos()), failure);
+    }
+  }
+
+  /** It did not stop, even when killed. */
+  record Stuck(long retryAtNanos) implements Phase {}
+
+  /** A phase with a timeout. Time during which the machine was paused does not count. */
+  sealed interface Timed extends Phase {
+
+    long deadlineNanos();
+
+    /** Returns the timeout. */
+    Duration limit(Service spec);
+
+    /** Returns a copy with the deadline extended by the pause. */
+    Timed without(Pause pause, Service spec);
+
+    /**
+     * Returns the next wake-up. It is soon, because a pause before it still counts against the
+     * timeout.
+     */
+    default long nextPollNanos(Service spec, long nowNanos) {
+      long soonNanos = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(limit(spec)) / 4);
+      return Math.min(deadlineNanos(), Nanos.after(nowNanos, soonNanos));
+    }
+  }
+
+  /** Whether the service runs, and this start or inspection is the one that brought it up. */
+  default boolean isInstance(long task) {
+    return switch (this) {
+      case Verifying p -> p.instance == task;
+      case Running p -> p.instance == task;
+      case Unhealthy p -> p.instance == task;
+      case Unknown _, Inspecting _, Idle _, Launching _ -> false;
+      case Removed _, Broken _, Stopping _, Stuck _ -> false;
+    };
+  }
+
+  /** Whether it is known that the service does not run as it should. */
+  default boolean isOut() {
+    return switch (this) {
+      case Unknown _, Inspecting _, Verifying _, Running _, Removed _, InTransition _ -> false;
+      case Unhealthy _ -> false;
+      case Launching p -> !p.putBack;
+      case Stopped _, Unresponsive _, Broken _, Stopping _, Stuck _ -> true;
+    };
+  }
+
+  /** Returns whether it was inspected since the beacon started. */
+  default boolean isInspected() {
+    return switch (this) {
+      case Unknown p -> p.tried;
+      case Inspecting _ -> false;
+      case Idle _, Launching _, Verifying _, Running _, Removed _ -> true;
+      case Unhealthy _, Broken _, Stopping _, Stuck _ -> true;
+    };
+  }
+}

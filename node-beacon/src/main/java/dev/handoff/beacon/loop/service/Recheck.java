@@ -1,0 +1,132 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the inspection of a service that no monitor watches, because a socket, a package script
+ * or a person can start it. The phase does not change while a recheck runs, so it never delays a
+ * start. Rechecks are due at multiples of their interval, so that the host can combine them.
+ */
+public final class Recheck {
+
+  /** For units and addresses, which are cheap to inspect. */
+  public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  /** For agents and commands: each is a program of its own, and some call a cloud API. */
+  static final Duration SCRIPT_INTERVAL = Duration.ofSeconds(30);
+
+  /** How long heartbeats mention a start that the beacon did not make. */
+  public static final Duration REPORTED_FOR = Duration.ofDays(1);
+
+  /** The inspection in flight; zero if none. */
+  private long task;
+
+  /** When the current inspection times out, or else when the next one begins. */
+  private long dueNanos = Nanos.NEVER;
+
+  private Duration beatInterval = Duration.ZERO;
+  private InspectionResult.IsStopped stopped = new InspectionResult.IsStopped();
+  private int foreignStarts;
+  private long reportedUntilNanos;
+
+  /** A cluster that beats slowly is not inspected more often than it beats. */
+  void follow(BeatSpec beat) {
+    beatInterval = beat.interval();
+  }
+
+  /** Schedules, begins or gives up an inspection. */
+  void advance(Service spec, long nowNanos, Outbox out) {
+    if (nowNanos >= reportedUntilNanos) {
+      foreignStarts = 0;
+    }
+    if (nowNanos >= dueNanos && task == 0) {
+      task = out.nextTask();
+      dueNanos = Nanos.after(nowNanos, Phase.inspectionLimit(spec));
+      out.add(new Action.Inspect(task, spec, true));
+    } else if (nowNanos >= dueNanos || dueNanos == Nanos.NEVER) {
+      cancel(out);
+      dueNanos = nextNanos(spec, nowNanos);
+    }
+  }
+
+  private long nextNanos(Service spec, long nowNanos) {
+    return switch (spec.kind()) {
+      case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultipleNanos(INTERVAL, nowNanos);
+      case Kind.Ocf _, Kind.Command _ -> nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
+      case Kind.Supervised _ when obstacle() != null || !spec.standbyCheck().isEmpty() ->
+          nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
+      // Only the beacon starts the first kind, and it never stops the second.
+      case Kind.Supervised _, Kind.External _ -> Nanos.NEVER;
+    };
+  }
+
+  private long nextMultipleNanos(Duration min, long nowNanos) {
+    Duration interval = min.compareTo(beatInterval) < 0 ? beatInterval : min;
+    return Nanos.after(nowNanos - nowNanos % Nanos.of(interval), interval);
+  }
+
+  /** Closes the open inspection if this is its task, and returns whether it is. */
+  boolean accept(long answered) {
+    if (task == 0 || answered != task) {
+      return false;
+    }
+    task = 0;
+    dueNanos = Nanos.NEVER;
+    return true;
+  }
+
+  /** Discards the open inspection: a start or a stop makes its answer obsolete. */
+  void cancel(Outbox out) {
+    if (task != 0) {
+      out.add(new Action.Abandon(task));
+    }
+    task = 0;
+    dueNanos = Nanos.NEVER;
+  }
+
+  /** Records any obstacle to a start that an inspection found. */
+  void note(InspectionResult finding) {
+    stopped =
+        finding instanceof InspectionResult.IsStopped found
+            ? found
+            : new InspectionResult.IsStopped();
+  }
+
+  /** Returns why the service could not be started at its last inspection; null: it could. */
+  @Nullable String obstacle() {
+    return stopped.obstacle();
+  }
+
+  /** Returns why its standby check was not made at its last inspection, or null. */
+  @Nullable String unchecked() {
+    return stopped.unchecked();
+  }
+
+  long nextWakeNanos() {
+    return dueNanos;
+  }
+
+  /** Records a start outside the cluster. */
+  void foundStarted(Service spec, long nowNanos, Outbox out) {
+    foreignStarts++;
+    reportedUntilNanos = Nanos.after(nowNanos, REPORTED_FOR);
+    out.warn(spec.name() + " " + warning());
+  }
+
+  /** Describes the recent starts by others, or else the standby check's warning; null: neither. */
+  @Nullable String warning() {
+    return switch (foreignStarts) {
+      case 0 -> stopped.warning();
+      case 1 -> "was started outside the cluster";
+      default -> "was started outside the cluster " + foreignStarts + " times";
+    };
+  }
+}

@@ -1,0 +1,297 @@
+package dev.handoff.beacon.host.driver;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.config.Allowed;
+import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.exec.ProcessTree;
+import dev.handoff.beacon.host.exec.ServiceLog;
+import dev.handoff.beacon.host.exec.SupervisedPid;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real processes. */
+class SupervisedDriverTest {
+
+  @TempDir Path folder;
+
+  private final Exits exits = new Exits();
+  private StateDirectory state;
+  private SupervisedDriver driver;
+
+  @BeforeEach
+  void opensTheStateDirectory() throws IOException {
+    state = StateDirectory.open(folder.resolve("state"));
+    driver = new SupervisedDriver(state, new AllowedCommands(Allowed.EVERYTHING), exits);
+  }
+
+  @AfterEach
+  void leavesNothingRunning() throws IOException {
+    state.running("web").ifPresent(pid -> new ProcessTree(pid).kill());
+    state.close();
+  }
+
+  @Test
+  void startsAProcessAndWritesItsPidDown() throws Exception {
+    assertEquals(TaskResult.OK, start(sh("exec sleep 1000")));
+
+    SupervisedPid pid = state.running("web").orElseThrow();
+    assertTrue(pid.isAlive());
+    assertEquals(TaskResult.OK, driver.check(sh(""), new Task(2)));
+    String file = Files.readString(folder.resolve("state/services/web.pid"));
+    assertTrue(file.startsWith(pid.pid() + " " + pid.started() + " "), file);
+  }
+
+  @Test
+  @Requires(Tool.UTIL_LINUX)
+  void processWithAParentDeathSignalOutlivesTheCallersThread() throws Exception {
+    Path go = folder.resolve("go");
+    Path ready = folder.resolve("ready");
+    String script = "touch %s; until [ -e %s ]; do sleep 0.05; done; exit 7".formatted(ready, go);
+    Service service =
+        Plans.process("web", List.of("setpriv", "--pdeathsig", "KILL", "sh", "-c", script));
+    var caller =
+        new FutureTask<>(() -> {
+          TaskResult result = start(service);
+          await("the signal is set").until(() -> Files.exists(ready));
+          return result;
+        });
+
+    Thread.ofPlatform().start(caller).join();
+    Files.createFile(go);
+
+    assertEquals(TaskResult.OK, caller.get());
+    assertEquals(new Exits.Exit(1, "exited with 7"), exits.await());
+  }
+
+  @Test
+  void saysWhyAProcessCannotBeStarted() throws Exception {
+    Service missing = Plans.process("web", List.of("/no/such/program"));
+
+    assertEquals(new TaskResult.Failed("there is no program /no/such/program"), start(missing));
+    assertEquals(
+        new TaskResult.Failed("there is no program nosuchprogram"),
+        start(Plans.process("web", List.of("nosuchprogram"))));
+  }
+
+  @Test
+  void reportsCrashWithLogTail() throws Exception {
+    start(sh("echo one; echo two >&2; echo three; echo four; exit 3"));
+
+    assertEquals(new Exits.Exit(1, "exited with 3: two | three | four"), exits.await());
+    assertEquals(new TaskResult.Failed("not running"), driver.check(sh(""), new Task(2)));
+  }
+
+  @Test
+  void reportsKill() throws Exception {
+    start(sh("exec sleep 1000"));
+
+    kill("KILL", state.running("web").orElseThrow().pid());
+
+    assertEquals(new Exits.Exit(1, "killed by SIGKILL"), exits.await());
+  }
+
+  @Test
+  void startsWithACleanEnvironment() throws Exception {
+    Kind.Supervised kind =
+        new Kind.Supervised(
+            List.of("/bin/sh", "-c", "env | sort > " + folder.resolve("env") + "; pwd; exit 1"),
+            Map.of("COLOUR", "blue"),
+            folder.toString());
+
+    start(Plans.service("web", kind));
+
+    assertEquals("exited with 1: " + folder.toRealPath(), exits.await().detail());
+    List<String> names =
+        Files.readAllLines(folder.resolve("env")).stream()
+            .map(line -> line.substring(0, line.indexOf('=')))
+            .filter(name -> !List.of("_", "PWD", "SHLVL", "OLDPWD").contains(name))
+            .toList();
+    assertEquals(List.of("COLOUR", "LANG", "PATH"), names);
+  }
+
+  @Test
+  void stopsProcessGracefully() throws Exception {
+    Path lastBeat = folder.resolve("farewell");
+    start(sh("trap 'echo bye > " + lastBeat + "; exit 0' TERM; while :; do sleep 0.05; done"));
+    await("the trap is set").until(() -> hasStarted(1));
+
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
+
+    assertTrue(Files.exists(lastBeat));
+    assertTrue(state.running("web").isEmpty());
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(sh(""), new Task(3)));
+  }
+
+  @Test
+  void killsAProcessThatIgnoresTheSignal() throws Exception {
+    start(sh("trap '' TERM; while :; do sleep 0.05; done"));
+    await("the trap is set").until(() -> hasStarted(1));
+    SupervisedPid pid = state.running("web").orElseThrow();
+    Task stop = new Task(2);
+    AtomicReference<@Nullable TaskResult> outcome = new AtomicReference<>();
+    Thread stopping = Thread.startVirtualThread(() -> outcome.set(stopped(stop)));
+    await("the stop has been asked for").until(() -> stopping.getState() != Thread.State.NEW);
+
+    stop.kill();
+    stopping.join();
+
+    assertEquals(TaskResult.OK, outcome.get());
+    assertFalse(pid.isAlive());
+  }
+
+  @Test
+  void killsAProcessThatHangs() throws Exception {
+    start(sh("exec sleep 1000"));
+    SupervisedPid pid = state.running("web").orElseThrow();
+    kill("STOP", pid.pid());
+    Task stop = new Task(2);
+    stop.kill();
+
+    assertEquals(TaskResult.OK, driver.stop(sh(""), stop));
+
+    assertFalse(pid.isAlive());
+  }
+
+  @Test
+  void stopsTheWholeTree() throws Exception {
+    start(sh("sleep 1000 & echo $! > " + folder + "/child; wait"));
+    await("the child has started").until(() -> childPid() > 0);
+    SupervisedPid child = SupervisedPid.of(childPid());
+
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
+
+    assertFalse(child.isAlive());
+  }
+
+  @Test
+  @Requires(Tool.UTIL_LINUX)
+  void stopsWhatACrashedLeaderHasLeftBehind() throws Exception {
+    start(sh("sleep 1000 & echo $! > " + folder + "/child; exit 1"));
+    exits.await();
+    SupervisedPid child = SupervisedPid.of(childPid());
+    assertTrue(child.isAlive());
+
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
+
+    assertFalse(child.isAlive());
+  }
+
+  @Test
+  void findsAProcessOfAnEarlierBeacon() throws Exception {
+    start(sh("exec sleep 1000"));
+    SupervisedDriver next =
+        new SupervisedDriver(state, new AllowedCommands(Allowed.EVERYTHING), exits);
+
+    assertEquals(new InspectionResult.Runs(), next.inspect(sh(""), new Task(7)));
+
+    kill("KILL", state.running("web").orElseThrow().pid());
+    List<Exits.Exit> both = List.of(exits.await(), exits.await());
+    assertTrue(both.contains(new Exits.Exit(7, "ended")), both::toString);
+  }
+
+  @Test
+  void ignoresReusedPid() throws Exception {
+    long own = ProcessHandle.current().pid();
+    state.running("web", new SupervisedPid(own, 1));
+
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(sh(""), new Task(7)));
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(8)));
+    assertTrue(state.running("web").isEmpty());
+  }
+
+  @Test
+  void keepsTheLogSmall() throws Exception {
+    Path log = state.log("web");
+    Files.writeString(log, "x".repeat((int) ServiceLog.MAX_BYTES + 1));
+
+    start(sh("echo fresh; exit 1"));
+
+    assertEquals("exited with 1: fresh", exits.await().detail());
+    assertEquals("fresh\n", Files.readString(log));
+    assertEquals(
+        ServiceLog.MAX_BYTES + 1, Files.size(log.resolveSibling(log.getFileName() + ".1")));
+  }
+
+  @Test
+  void trimsALogThatIsStillOpen() throws Exception {
+    Path log = state.log("web");
+    try (var output =
+        Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      output.write(new byte[(int) ServiceLog.MAX_BYTES + 1]);
+      state.trimLogs();
+      output.write('x');
+      state.trimLogs();
+    }
+
+    assertEquals("x", Files.readString(log));
+    assertEquals("x", ServiceLog.since(log, ServiceLog.MAX_BYTES));
+    assertEquals(ServiceLog.MAX_BYTES + 1, Files.size(log.resolveSibling("web.log.1")));
+  }
+
+  @Test
+  void stopIsNoOpIfNeverStarted() throws Exception {
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(1)));
+    assertInstanceOf(InspectionResult.IsStopped.class, driver.inspect(sh(""), new Task(2)));
+  }
+
+  private TaskResult start(Service service) throws InterruptedException {
+    return driver.start(service, new Task(1));
+  }
+
+  private TaskResult stopped(Task task) {
+    try {
+      return driver.stop(sh(""), task);
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** The shell has got as far as its loop: it has a child. */
+  private boolean hasStarted(int children) {
+    long pid = state.running("web").orElseThrow().pid();
+    return ProcessHandle.of(pid).orElseThrow().children().count() >= children;
+  }
+
+  private long childPid() {
+    try {
+      Path file = folder.resolve("child");
+      String text = Files.exists(file) ? Files.readString(file).strip() : "";
+      return text.isEmpty() ? 0 : Long.parseLong(text);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static void kill(String signal, long pid) throws Exception {
+    new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start().waitFor();
+  }
+
+  private static Service sh(String script) {
+    return Plans.process("web", List.of("/bin/sh", "-c", script));
+  }
+}

@@ -1,0 +1,132 @@
+package dev.handoff.beacon.host.exec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.beacon.config.Allowed;
+import dev.handoff.beacon.config.Allowed.Names;
+import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.events.spec.Kind;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AllowedCommandsTest {
+
+  @TempDir Path folder;
+
+  @Test
+  void runsAllowedProgram() throws Exception {
+    assertEquals(
+        new Result.Exited(0, "hello"),
+        allowing("/bin/echo").run(List.of("/bin/echo", "hello"), new Task(1)));
+  }
+
+  @Test
+  void rejectsUnlistedProgram() throws Exception {
+    assertEquals(
+        new Result.NotRun(
+            "the beacon.yaml of this machine does not allow /bin/sh: add it to 'commands' of"
+                + " 'allow'"),
+        allowing("/bin/echo").run(List.of("/bin/sh", "-c", "true"), new Task(1)));
+  }
+
+  @Test
+  void unlistedProgramWritesNothing() throws Exception {
+    Path log = folder.resolve("log");
+
+    Result result = allowing("/bin/true").runLogged(List.of("/bin/echo", "x"), log, new Task(1));
+
+    assertEquals(Result.NotRun.class, result.getClass());
+    assertEquals(false, log.toFile().exists());
+  }
+
+  @Test
+  void resolvesBareNameBeforeChecking() {
+    String found = Programs.find("echo", null).orElseThrow().toString();
+
+    assertNull(allowing(found).refusal(List.of("echo"), null));
+    assertNotNull(allowing("/opt/echo").refusal(List.of("echo"), null));
+  }
+
+  @Test
+  void aFolderAllowsWhatIsInIt() {
+    assertNull(allowing("/bin/").refusal(List.of("/bin/echo"), null));
+    assertNotNull(allowing("/bin").refusal(List.of("/bin/echo"), null));
+  }
+
+  @Test
+  void pathCannotEscapeAllowedFolder() {
+    assertNotNull(allowing("/usr/lib/").refusal(List.of("/usr/lib/../bin/env"), null));
+  }
+
+  /** The text of the path says {@code tool}; the system runs {@code other/tool}. */
+  @Test
+  void linkCannotSubstituteAnotherProgram() throws Exception {
+    Path inner = Files.createDirectories(folder.resolve("other/inner"));
+    Files.createSymbolicLink(folder.resolve("link"), inner);
+    Path tool = Files.writeString(folder.resolve("tool"), "#!/bin/sh\n");
+    Path other = Files.writeString(folder.resolve("other/tool"), "#!/bin/sh\n");
+    assertTrue(tool.toFile().setExecutable(true) && other.toFile().setExecutable(true));
+
+    assertNull(allowing(tool.toString()).refusal(List.of(tool.toString()), null));
+    assertNotNull(allowing(tool.toString()).refusal(List.of(folder + "/link/../tool"), null));
+  }
+
+  @Test
+  void aRelativePathStartsFromTheDirectoryOfTheService() {
+    assertNull(allowing("/bin/echo").refusal(List.of("bin/echo"), "/"));
+    assertNotNull(allowing("/opt/bin/echo").refusal(List.of("bin/echo"), "/"));
+  }
+
+  @Test
+  void rejectsUnlistedVariableBeforeStart() {
+    assertEquals(
+        "the beacon.yaml of this machine does not let web set BASH_ENV: add BASH_ENV to"
+            + " 'environment' of 'allow'",
+        allowing("/bin/echo").refusal("web", echo("BASH_ENV", "/tmp/script")));
+  }
+
+  @Test
+  void allowedVariableAcceptsAnyValue() {
+    assertNull(allowing(Names.of("PORT"), "/bin/echo").refusal("web", echo("PORT", "80")));
+  }
+
+  @Test
+  void variableWithFixedValueRejectsOthers() {
+    AllowedCommands commands = allowing(Names.of("MODE=live"), "/bin/echo");
+
+    assertNull(commands.refusal("web", echo("MODE", "live")));
+    assertNotNull(commands.refusal("web", echo("MODE", "test")));
+  }
+
+  private static Kind.Supervised echo(String variable, String value) {
+    return new Kind.Supervised(List.of("/bin/echo"), Map.of(variable, value), null);
+  }
+
+  @Test
+  void reportsMissingProgram() {
+    assertEquals(
+        "there is no program /no/such", allowing("/no/such").refusal(List.of("/no/such"), null));
+  }
+
+  private static AllowedCommands allowing(String... programs) {
+    return allowing(Names.NONE, programs);
+  }
+
+  private static AllowedCommands allowing(Names environment, String... programs) {
+    return new AllowedCommands(
+        new Allowed(
+            Names.of(programs),
+            environment,
+            Names.NONE,
+            Names.NONE,
+            Names.NONE,
+            Allowed.AGENT_ROOT));
+  }
+}

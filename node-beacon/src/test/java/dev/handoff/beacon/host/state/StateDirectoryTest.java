@@ -1,0 +1,165 @@
+package dev.handoff.beacon.host.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.host.exec.SupervisedPid;
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.events.Plan;
+import dev.handoff.events.spec.Monitor.OnFail;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateDirectoryTest {
+
+  private static final Map<String, FailureRecord> FAILURES =
+      Map.of(
+          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500"),
+          "db", new FailureRecord(1, 0, null, 0, null));
+
+  @TempDir Path folder;
+
+  private Path root;
+  private StateDirectory state;
+
+  @BeforeEach
+  void opens() throws IOException {
+    root = folder.resolve("a/b");
+    state = StateDirectory.open(root);
+  }
+
+  @AfterEach
+  void closes() throws IOException {
+    state.close();
+  }
+
+  @Test
+  void planThatCannotBeSavedLeavesNoOlderOneBehind() throws IOException {
+    state.savePlan(Plans.of("1"));
+    Files.createDirectory(root.resolve("plan.json.next"));
+
+    assertThrows(IOException.class, () -> state.savePlan(Plans.of("2")));
+
+    assertEquals(Optional.empty(), state.plan());
+  }
+
+  @Test
+  void serviceNameCannotEscapeFolder() throws Exception {
+    try (StateDirectory state = StateDirectory.open(folder.resolve("named"))) {
+      assertThrows(IllegalArgumentException.class, () -> state.log("../../escaped"));
+      assertThrows(IllegalArgumentException.class, () -> state.running("../../escaped"));
+      assertThrows(
+          IllegalArgumentException.class,
+          () -> state.running("/tmp/escaped", new SupervisedPid(1, 1)));
+    }
+  }
+
+  @Test
+  void remembersTheFailuresOfABoot() throws Exception {
+    state.saveFailures("boot-1", FAILURES);
+
+    assertEquals(FAILURES, state.failures("boot-1"));
+  }
+
+  @Test
+  void discardsFailuresAfterReboot() throws Exception {
+    state.saveFailures("boot-1", FAILURES);
+
+    assertEquals(Map.of(), state.failures("boot-2"));
+  }
+
+  @Test
+  void startsWithoutFailures() throws Exception {
+    assertEquals(Map.of(), state.failures("boot-1"));
+  }
+
+  @Test
+  void eachBeaconOfABootLearnsTheBootBeforeIt() {
+    assertNull(state.enterBoot("boot-1"));
+    assertEquals("boot-1", state.enterBoot("boot-2"));
+    assertEquals("boot-1", state.enterBoot("boot-2"));
+    assertEquals("boot-2", state.enterBoot("boot-3"));
+  }
+
+  @Test
+  void ignoresCorruptFailures() throws Exception {
+    Files.writeString(root.resolve("failures.json"), "{\"boot\"");
+
+    assertEquals(Map.of(), state.failures("boot-1"));
+  }
+
+  @Test
+  void ignoresPidFileOfAnotherBoot() throws Exception {
+    Files.writeString(root.resolve("services/web.pid"), "12 34 another-boot\n");
+
+    assertEquals(Optional.empty(), state.running("web"));
+  }
+
+  @Test
+  void leavesNoHalfWrittenFileBehind() throws Exception {
+    state.saveFailures("boot-1", FAILURES);
+    state.saveFailures("boot-1", Map.of());
+
+    assertEquals(Map.of(), state.failures("boot-1"));
+    assertFalse(Files.exists(root.resolve("failures.json.next")));
+  }
+
+  @Test
+  void keepsThePlan() throws Exception {
+    Plan plan = Plans.of("v1", Plans.process("web", List.of("web")));
+    assertEquals(Optional.empty(), state.plan());
+
+    state.savePlan(plan);
+
+    assertEquals(Optional.of(plan), state.plan());
+  }
+
+  @Test
+  void ignoresUnreadablePlan() throws Exception {
+    Files.writeString(root.resolve("plan.json"), "{}");
+
+    assertEquals(Optional.empty(), state.plan());
+  }
+
+  @Test
+  void consumesKeepServicesFlag() throws Exception {
+    assertFalse(state.takeKeepServices());
+    Files.createFile(root.resolve("keep-services"));
+
+    assertTrue(state.takeKeepServices());
+    assertFalse(state.takeKeepServices());
+  }
+
+  @Test
+  void isReadableForItsOwnerOnly() throws Exception {
+    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(root)));
+  }
+
+  @Test
+  void isForOneBeaconAtATime() {
+    IOException thrown = assertThrows(IOException.class, () -> StateDirectory.open(root));
+
+    assertEquals(root + " is in use by another beacon", thrown.getMessage());
+  }
+
+  @Test
+  void ignoresCorruptPidFile() throws Exception {
+    String valid = new SupervisedPid(12, 34).text();
+    Files.writeString(root.resolve("services/web.pid"), valid.replace("12 34 ", "12 abc "));
+
+    assertEquals(Optional.empty(), state.running("web"));
+  }
+}

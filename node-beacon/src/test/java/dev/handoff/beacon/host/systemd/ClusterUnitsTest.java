@@ -1,0 +1,153 @@
+package dev.handoff.beacon.host.systemd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the drop-ins for managed units. */
+class ClusterUnitsTest {
+
+  @TempDir Path run;
+  private Path folder;
+
+  @BeforeEach
+  void bootsSystemd() throws IOException {
+    folder = Files.createDirectories(run.resolve("systemd/system"));
+  }
+
+  private static Map<String, ClusterUnits.Use> exclusive(String... units) {
+    return Stream.of(units)
+        .collect(Collectors.toMap(unit -> unit, _ -> ClusterUnits.Use.EXCLUSIVE));
+  }
+
+  @Test
+  void aLateInspectionDoesNotBlockAUnitThatIsBeingStarted() {
+    UnitFlags flags = unitsIn(run).flags();
+    flags.block("a");
+
+    flags.allow("a");
+    flags.foundStopped("a");
+
+    assertFalse(Files.exists(flags.standby("a")));
+  }
+
+  @Test
+  void keepsSystemdFromRestartingAServiceAndFromStoppingItBeforeTheBeacon() throws Exception {
+    assertTrue(unitsIn(run).mark(exclusive("haproxy")));
+
+    assertEquals(
+        """
+        # Written by handoff-beacon, see handoff-beacon(8).
+        [Unit]
+        Before=handoff-services.target
+        StartLimitIntervalSec=0
+        RefuseManualStart=no
+        RefuseManualStop=no
+        StopWhenUnneeded=no
+        ConditionPathExists=!%1$s/handoff/standby/haproxy.service
+        [Service]
+        Restart=no
+        RestartForceExitStatus=
+        ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%1$s/handoff/failed/haproxy.service'
+        """
+            .formatted(run),
+        Files.readString(folder.resolve("haproxy.service.d/zz-handoff-beacon.conf")));
+  }
+
+  @Test
+  void omitsServiceSectionForMountUnit() throws Exception {
+    unitsIn(run).mark(exclusive("srv-data.mount"));
+
+    String text = Files.readString(folder.resolve("srv-data.mount.d/zz-handoff-beacon.conf"));
+    assertFalse(text.contains("[Service]"), text);
+  }
+
+  @Test
+  void secondMarkNeedsNoReload() throws Exception {
+    unitsIn(run).mark(exclusive("a", "b.service"));
+
+    assertFalse(unitsIn(run).mark(exclusive("b", "a.service")));
+  }
+
+  @Test
+  void releasesRemovedUnitsAndKeepsForeignFiles() throws Exception {
+    Path other = Files.createDirectories(folder.resolve("a.service.d")).resolve("override.conf");
+    Files.writeString(other, "");
+    ClusterUnits units = unitsIn(run);
+    units.mark(exclusive("a", "b"));
+
+    assertTrue(units.mark(exclusive("b")));
+
+    assertEquals(List.of(other, folder.resolve("b.service.d/zz-handoff-beacon.conf")), files());
+  }
+
+  @Test
+  void unitNameCannotEscapeFolder() throws Exception {
+    unitsIn(run).mark(exclusive("../../etc/passwd"));
+
+    assertTrue(files().stream().allMatch(file -> file.startsWith(folder)), files()::toString);
+  }
+
+  @Test
+  void writesNothingWhereSystemdHasNotBootedTheMachine() throws Exception {
+    assertFalse(unitsIn(folder.resolve("missing")).mark(exclusive("a")));
+
+    assertEquals(List.of(), files());
+  }
+
+  @Test
+  void writesNothingUnlessStartedBySystemd() throws Exception {
+    ClusterUnits lab = new ClusterUnits(run, Map.of());
+    unitsIn(run).mark(exclusive("a"));
+
+    assertFalse(lab.mark(exclusive("b")));
+    lab.leave();
+    assertFalse(lab.release("a") || lab.releaseAll());
+
+    assertEquals(List.of(folder.resolve("a.service.d/zz-handoff-beacon.conf")), files());
+  }
+
+  @Test
+  void releasesAUnitOnlyWhenTheBeaconIsAboutToLeave() throws Exception {
+    ClusterUnits units = unitsIn(run);
+    units.mark(exclusive("a", "b", "c"));
+
+    assertFalse(units.release("a") || units.releaseAll());
+    units.leave();
+
+    assertTrue(units.release("a"));
+    assertEquals(2, files().size());
+    assertTrue(units.releaseAll());
+    assertEquals(List.of(), files());
+  }
+
+  @Test
+  void marksNoUnitsDuringShutdown() throws Exception {
+    ClusterUnits units = unitsIn(run);
+    units.leave();
+
+    assertFalse(units.mark(exclusive("a")));
+    assertEquals(List.of(), files());
+  }
+
+  private static ClusterUnits unitsIn(Path folder) {
+    return new ClusterUnits(folder, Map.of("NOTIFY_SOCKET", "/run/systemd/notify"));
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> all = Files.walk(run)) {
+      return all.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+}

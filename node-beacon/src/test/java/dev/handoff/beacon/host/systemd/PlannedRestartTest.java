@@ -1,0 +1,49 @@
+package dev.handoff.beacon.host.systemd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The service has 3 s to stop and 10 s to start. */
+class PlannedRestartTest {
+
+  private static final Service WEB = Plans.service("web", new Kind.Systemd("web"));
+
+  @ParameterizedTest
+  @CsvSource({
+    "ActiveState=activating|Job=7, false, 12, true",
+    "ActiveState=activating|Job=7, false, 13, false",
+    "ActiveState=inactive|Result=success, true, 12, true",
+    "ActiveState=inactive|Result=success, true, 13, false",
+    "ActiveState=inactive|Result=success, false, 0, false",
+    "ActiveState=failed|Result=signal, true, 0, false",
+    "ActiveState=active|ActiveEnterTimestampMonotonic=0, false, 1, false",
+    "ActiveState=active|ActiveEnterTimestampMonotonic=1000000, false, 10, true",
+    "ActiveState=active|ActiveEnterTimestampMonotonic=1000000, false, 11, false"
+  })
+  void excusesOnlyWhatIsOnPurposeAndInTime(
+      String properties, boolean installing, int seconds, boolean excused) {
+    PlannedRestart restart = new PlannedRestart(0, () -> installing);
+    UnitProperties unit = UnitProperties.parse(properties);
+    restart.observe(WEB, unit, 0);
+
+    assertEquals(excused, restart.observe(WEB, unit, Duration.ofSeconds(seconds).toNanos()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"inactive, 2, true", "inactive, 3, false", "active, 0, false"})
+  void aUnitHasJustStoppedForOneStopTimeout(String state, int seconds, boolean expected) {
+    PlannedRestart restart = new PlannedRestart(0, () -> false);
+    UnitProperties unit = UnitProperties.parse("ActiveState=" + state);
+    long nowNanos = Duration.ofSeconds(seconds).toNanos();
+    restart.observe(WEB, unit, 0);
+    restart.observe(WEB, unit, nowNanos);
+
+    assertEquals(expected, restart.hasJustStopped(WEB, nowNanos));
+  }
+}

@@ -1,0 +1,231 @@
+package dev.handoff.beacon.host.systemd;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Against a stand-in for systemctl that answers as the real one does. */
+class SystemdDriverTest {
+
+  private static final Service HTTPD = Plans.service("web", new Kind.Systemd("httpd"));
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource({"active", "reloading", "refreshing"})
+  void activeUnitCountsAsRunning(String state) throws Exception {
+    SystemdDriver driver = systemctl("echo ActiveState=" + state);
+
+    assertEquals(TaskResult.OK, driver.check(HTTPD, new Task(1)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(HTTPD, new Task(2)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"inactive,true", "failed,true", "activating,false", "deactivating,false"})
+  void otherStatesCountAsFailed(String state, boolean down) throws Exception {
+    SystemdDriver driver = systemctl("echo ActiveState=" + state);
+
+    assertEquals(new TaskResult.Failed("unit is " + state), driver.check(HTTPD, new Task(1)));
+    assertEquals(
+        down ? new InspectionResult.IsStopped() : new InspectionResult.InTransition(),
+        driver.inspect(HTTPD, new Task(2)));
+  }
+
+  @Test
+  void reportsHowLastRunEnded() throws Exception {
+    SystemdDriver driver =
+        systemctl(
+            "case $1 in show) printf 'ActiveState=failed\\nResult=signal\\nExecMainCode=2\\nExecMainStatus=9\\n';;"
+                + " *) echo failed; exit 3;; esac");
+
+    assertEquals(
+        new TaskResult.Failed(
+            "unit is failed, result signal, its main process was killed by SIGKILL"),
+        driver.check(HTTPD, new Task(1)));
+  }
+
+  @Test
+  void rechecksAtTheSameMomentShareACall() throws Exception {
+    SystemdDriver driver =
+        systemctl("echo >> " + folder + "/calls; shift 2; for u; do echo inactive; done");
+    List<Callable<InspectionResult>> rechecks = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      Service unit = Plans.service("s" + i, new Kind.Systemd("u" + i));
+      rechecks.add(() -> driver.recheck(unit, new Task(1)));
+    }
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<InspectionResult> found : threads.invokeAll(rechecks)) {
+        assertEquals(new InspectionResult.IsStopped(), found.get());
+      }
+    }
+
+    // One call, unless this test itself is held up.
+    assertTrue(Files.readAllLines(folder.resolve("calls")).size() < 10);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void reportsWatchedUnitGoingDown(boolean started) throws Exception {
+    Process main = new ProcessBuilder("sleep", "1000").start();
+    LinkedBlockingQueue<Long> reported = new LinkedBlockingQueue<>();
+    SystemdDriver driver = unitOf(main, reported::add);
+
+    if (started) {
+      driver.start(HTTPD, new Task(7));
+    } else {
+      driver.inspect(HTTPD, new Task(7));
+    }
+    main.destroyForcibly();
+
+    assertEquals(7, reported.take());
+  }
+
+  @Test
+  void doesNotReportItsOwnStop() throws Exception {
+    Process main = new ProcessBuilder("sleep", "1000").start();
+    LinkedBlockingQueue<Long> reported = new LinkedBlockingQueue<>();
+    SystemdDriver driver = unitOf(main, reported::add);
+    driver.start(HTTPD, new Task(7));
+
+    driver.stop(HTTPD, new Task(8));
+    main.destroyForcibly().waitFor();
+
+    await().during(UnitWatch.POLL.multipliedBy(4)).until(reported::isEmpty);
+  }
+
+  /** Active as long as its main process lives. */
+  private SystemdDriver unitOf(Process main, LongConsumer down) throws IOException {
+    String script =
+        """
+        if kill -0 %1$d 2>/dev/null; then state=active; pid=%1$d; else state=failed; pid=0; fi
+        case $1 in
+          show) echo MainPID=$pid; echo ActiveState=$state;;
+          is-active) echo $state; test $state = active || exit 3;;
+        esac
+        """
+            .formatted(main.pid());
+    systemctl(script);
+    return new SystemdDriver(folder.resolve("systemctl").toString(), units(), down);
+  }
+
+  @Test
+  void missingBusIsUnknown() throws Exception {
+    SystemdDriver driver = systemctl("echo Failed to connect to bus >&2; exit 1");
+
+    assertEquals(
+        new TaskResult.Unknown("systemctl show exited with 1: Failed to connect to bus"),
+        driver.check(HTTPD, new Task(1)));
+    assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(HTTPD, new Task(2)));
+  }
+
+  @Test
+  void missingSystemctlIsUnknown() throws Exception {
+    SystemdDriver driver = new SystemdDriver("/no/such/systemctl", units(), task -> {});
+
+    assertInstanceOf(TaskResult.Unknown.class, driver.check(HTTPD, new Task(1)));
+  }
+
+  @Test
+  void startsAndStopsTheUnit() throws Exception {
+    // The unit watch only reads.
+    SystemdDriver driver = systemctl("test $1 = show || echo \"$*\" >> " + folder + "/calls");
+
+    assertEquals(TaskResult.OK, driver.start(HTTPD, new Task(1)));
+    assertEquals(TaskResult.OK, driver.stop(HTTPD, new Task(2)));
+
+    assertEquals("start -- httpd\nstop -- httpd\n", Files.readString(folder.resolve("calls")));
+  }
+
+  @Test
+  void reportsWhyStartFailed() throws Exception {
+    SystemdDriver driver = systemctl("echo Unit httpd.service not found. >&2; exit 5");
+
+    assertEquals(
+        new TaskResult.Failed("exited with 5: Unit httpd.service not found."),
+        driver.start(HTTPD, new Task(1)));
+  }
+
+  @Test
+  void killsTheUnitWhenAStopIsForced() throws Exception {
+    SystemdDriver driver =
+        systemctl(
+            "case $1 in kill) echo \"$*\" > %1$s/killed;; *) while ! test -e %1$s/killed; do sleep 0.02; done;; esac"
+                .formatted(folder));
+    Task task = new Task(1);
+    task.kill();
+
+    assertEquals(TaskResult.OK, driver.stop(HTTPD, task));
+
+    assertEquals("kill --signal=SIGKILL -- httpd\n", Files.readString(folder.resolve("killed")));
+  }
+
+  @Test
+  void marksManagedUnitsOnce() throws Exception {
+    SystemdDriver driver = systemctl("echo \"$*\" >> " + folder + "/calls");
+
+    assertNull(driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+    assertNull(driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+
+    assertEquals("daemon-reload\n", Files.readString(folder.resolve("calls")));
+  }
+
+  @Test
+  void reportsWhyMarkingFailed() throws Exception {
+    SystemdDriver driver = systemctl("echo Access denied >&2; exit 1");
+
+    assertEquals(
+        "systemctl daemon-reload exited with 1: Access denied",
+        driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+  }
+
+  @Test
+  void releasesUnitBeforeFinalStop() throws Exception {
+    SystemdDriver driver = systemctl("test $1 = show || echo \"$*\" >> " + folder + "/calls");
+    driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
+
+    driver.leave();
+    driver.stop(HTTPD, new Task(1));
+
+    assertEquals(
+        "daemon-reload\ndaemon-reload\nstop -- httpd\n", Files.readString(folder.resolve("calls")));
+  }
+
+  private ClusterUnits units() throws IOException {
+    Files.createDirectories(folder.resolve("systemd/system"));
+    return new ClusterUnits(folder, Map.of("NOTIFY_SOCKET", "/run/systemd/notify"));
+  }
+
+  private SystemdDriver systemctl(String script) throws IOException {
+    Path file = folder.resolve("systemctl");
+    Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    return new SystemdDriver(file.toString(), units(), task -> {});
+  }
+}
