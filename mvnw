@@ -32,6 +32,11 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
+# Not part of Apache's script: Maven runs on a JDK 25 even if the default JDK is older. Otherwise
+# each module would start a cold compiler of its own, which takes four times as long.
+JAVA_HOME=$("$(dirname "$0")/.mvn/find-jdk")
+export JAVA_HOME
+
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
 case "$(uname)" in

@@ -593,26 +593,25 @@
             <timestampedReports>false</timestampedReports>
           </configuration>
         </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <googleJavaFormat>
+                <version>2.0.0</version>
+              </googleJavaFormat>
+              <removeUnusedImports/>
+              <trimTrailingWhitespace/>
+              <endWithNewline/>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
 
     <plugins>
-      <plugin>
-        <!-- Compiles and tests with JDK 25, even if Maven runs on an older JDK. It is not marked as thread-safe,
-             but first runs alone, for this file. So .mvn/jvm.config turns that warning off. -->
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,26)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.6.2</version>
@@ -627,6 +626,10 @@
                 <requireMavenVersion>
                   <version>[3.8.7,)</version>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Maven must run on a JDK 25. Use ./mvnw, which finds one, or set JAVA_HOME.</message>
+                </requireJavaVersion>
                 <requirePluginVersions>
                   <message>Pin every plugin.</message>
                 </requirePluginVersions>
@@ -716,7 +719,7 @@
 
   <profiles>
     <profile>
-      <!-- The full level: Error Prone, all seeds, and the tests marked @Slow or @Requires. -->
+      <!-- The full level: Error Prone, the format check, all seeds, and the tests marked @Slow or @Requires. -->
       <id>full</id>
       <properties>
         <test.excluded>on-demand</test.excluded>
@@ -776,21 +779,14 @@
             </configuration>
           </plugin>
           <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>error-prone-jdk</id>
+                <phase>verify</phase>
                 <goals>
-                  <goal>enforce</goal>
+                  <goal>check</goal>
                 </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[25,26)</version>
-                      <message>The full level runs Error Prone in Maven's own JVM. Set JAVA_HOME to a JDK 25.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -816,40 +812,6 @@
       <id>launcher</id>
       <build>
         <directory>${project.basedir}/target/launcher</directory>
-      </build>
-    </profile>
-    <profile>
-      <!-- google-java-format needs the compiler of JDK 21 or newer, and Spotless runs inside Maven's own JVM. -->
-      <id>format</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <googleJavaFormat>
-                  <version>2.0.0</version>
-                </googleJavaFormat>
-                <removeUnusedImports/>
-                <trimTrailingWhitespace/>
-                <endWithNewline/>
-              </java>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>verify</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
       </build>
     </profile>
   </profiles>

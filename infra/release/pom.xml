@@ -106,25 +106,6 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Selects JDK 25 even if Maven runs on it, because only the toolchain starts
-                 programs. -->
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- After compiling: Error Prone runs only in Maven's own JVM. -->
-                <id>for-programs</id>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,26)</version>
-                  <useJdk>Never</useJdk>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
@@ -141,7 +122,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- Runs the program of this module with the JDK that the toolchain found, whose jlink it calls. -->
+            <!-- Runs the programs of this module with Maven's JDK, whose jlink they call. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <version>3.5.1</version>
@@ -154,7 +135,7 @@
                 </goals>
                 <configuration>
                   <skip>${packages.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <classpathScope>compile</classpathScope>
                   <arguments>
                     <argument>-classpath</argument>
@@ -175,7 +156,7 @@
                 </goals>
                 <configuration>
                   <skip>${packages.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <classpathScope>compile</classpathScope>
                   <arguments>
                     <argument>-Drelease.url=${release.url}</argument>

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares {@code src/main/class-lists} with the classes that a running beacon loads. A class that
+ * Compares the class lists in {@code infra/release} with the classes that a running beacon loads. A class that
  * is not listed still works, but costs start time and memory. {@code -Dhandoff.golden=write}
  * records the lists again.
  */

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.beacon.loop.probe;
+
+import org.jspecify.annotations.NullMarked;

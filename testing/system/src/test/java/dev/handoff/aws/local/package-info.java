@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.aws.local;
+
+import org.jspecify.annotations.NullMarked;

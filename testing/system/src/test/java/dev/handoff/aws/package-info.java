@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.aws;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.beacon.link;
+
+import org.jspecify.annotations.NullMarked;

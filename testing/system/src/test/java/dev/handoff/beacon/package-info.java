@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.beacon;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands.doctor;
+
+import org.jspecify.annotations.NullMarked;

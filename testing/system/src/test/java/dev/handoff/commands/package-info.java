@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands;
+
+import org.jspecify.annotations.NullMarked;

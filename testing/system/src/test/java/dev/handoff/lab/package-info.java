@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.lab;
+
+import org.jspecify.annotations.NullMarked;

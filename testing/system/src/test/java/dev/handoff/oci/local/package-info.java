@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.oci.local;
+
+import org.jspecify.annotations.NullMarked;

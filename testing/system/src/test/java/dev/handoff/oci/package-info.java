@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.oci;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.simulation.chaos;
+
+import org.jspecify.annotations.NullMarked;

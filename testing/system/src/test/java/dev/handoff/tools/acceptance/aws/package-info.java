@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.tools.acceptance.aws;
+
+import org.jspecify.annotations.NullMarked;

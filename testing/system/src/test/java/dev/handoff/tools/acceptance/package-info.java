@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.tools.acceptance;
+
+import org.jspecify.annotations.NullMarked;

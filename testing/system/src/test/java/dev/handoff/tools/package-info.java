@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.tools;
+
+import org.jspecify.annotations.NullMarked;
