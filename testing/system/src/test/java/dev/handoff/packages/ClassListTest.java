@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the class lists in {@code infra/release} with the classes that a running beacon loads. A class that
- * is not listed still works, but costs start time and memory. {@code -Dhandoff.golden=write}
- * records the lists again.
+ * Compares the class lists in {@code infra/release} with the classes that a running beacon loads. A
+ * class that is not listed still works, but costs start time and memory. {@code
+ * -Dhandoff.golden=write} records the lists again.
  */
 @Requires(Tool.LINUX)
 class ClassListTest {

@@ -2,12 +2,11 @@ package dev.handoff.commands.apply;
 
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
-import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.text.PlainText;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.text.PlainText;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import java.util.Optional;

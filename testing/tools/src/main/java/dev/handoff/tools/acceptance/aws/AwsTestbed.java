@@ -1,12 +1,10 @@
 package dev.handoff.tools.acceptance.aws;
 
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.commands.installation.NoCredentialsException;
-import com.google.gson.JsonObject;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -20,6 +18,7 @@ import dev.handoff.tools.acceptance.NodeClock;
 import dev.handoff.tools.acceptance.Outputs;
 import dev.handoff.tools.acceptance.RemoteClient;
 import dev.handoff.tools.acceptance.Testbed;
+import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import java.net.URI;

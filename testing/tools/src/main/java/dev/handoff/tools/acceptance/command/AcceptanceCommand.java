@@ -1,13 +1,8 @@
 package dev.handoff.tools.acceptance.command;
 
-import dev.handoff.ui.BaseCommand;
-import dev.handoff.ui.ExitCode;
-import dev.handoff.ui.InvalidInputException;
 import dev.handoff.commands.installation.Deployments;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.json.Json;
-import dev.handoff.ui.client.ClusterClientException;
-import dev.handoff.events.text.TimeText;
 import dev.handoff.tools.acceptance.AcceptancePage;
 import dev.handoff.tools.acceptance.AcceptanceReport;
 import dev.handoff.tools.acceptance.Checks;
@@ -16,10 +11,10 @@ import dev.handoff.tools.acceptance.ReportText;
 import dev.handoff.tools.acceptance.Testbed;
 import dev.handoff.tools.acceptance.aws.AwsTestbed;
 import dev.handoff.tools.acceptance.oci.OciTestbed;
-import dev.handoff.tools.acceptance.Run;
-import dev.handoff.tools.acceptance.Run.Phase;
-import dev.handoff.installation.terraform.Terraform;
-import java.io.BufferedReader;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.client.ClusterClientException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
