@@ -2,10 +2,10 @@ package dev.handoff.oci.local;
 
 import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
 import com.oracle.bmc.auth.StringPrivateKeySupplier;
+import dev.handoff.testing.RsaKeys;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.util.Base64;
@@ -24,11 +24,9 @@ public record Principal(String ocid, String keyId, PublicKey publicKey, String p
   /** The tenancy of all test users. */
   public static final String TENANCY = "ocid1.tenancy.oc1..local";
 
-  private static final int KEY_BITS = 2048;
-
   /** Makes a user with a key of its own. */
   public static Principal named(String name) {
-    KeyPair keys = newKeys();
+    KeyPair keys = RsaKeys.generate();
     String ocid = "ocid1.user.oc1.." + name + "-" + UUID.randomUUID();
     return new Principal(
         ocid,
@@ -50,16 +48,6 @@ public record Principal(String ocid, String keyId, PublicKey publicKey, String p
   /** The key's fingerprint, as {@code OCI_CONFIG} variables and configuration files name it. */
   public String fingerprint() {
     return fingerprint(publicKey);
-  }
-
-  private static KeyPair newKeys() {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(KEY_BITS);
-      return generator.generateKeyPair();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has RSA", e);
-    }
   }
 
   private static String pem(KeyPair keys) {

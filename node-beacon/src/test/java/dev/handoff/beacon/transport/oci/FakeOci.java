@@ -9,6 +9,7 @@ import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
+import dev.handoff.testing.RsaKeys;
 import dev.handoff.testing.requests.OciRequestRecorder;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,8 +20,6 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,7 +40,7 @@ import java.util.function.Predicate;
  */
 final class FakeOci implements AutoCloseable {
 
-  static final KeyPair KEYS = keys();
+  static final KeyPair KEYS = RsaKeys.generate();
   static final SigningKey KEY = key("tenancy/user/fingerprint");
 
   private static final OciCredentials FIXED =
@@ -350,16 +349,6 @@ final class FakeOci implements AutoCloseable {
       return new SigningKey(id, Pems.of("PRIVATE KEY", KEYS.getPrivate().getEncoded()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static KeyPair keys() {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(2048);
-      return generator.generateKeyPair();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
     }
   }
 }

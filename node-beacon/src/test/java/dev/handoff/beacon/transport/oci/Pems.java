@@ -7,7 +7,7 @@ import java.util.Base64;
 /** Writes PEM. */
 final class Pems {
 
-  /** Length of the PKCS #8 header before a 2048-bit PKCS #1 key. */
+  /** Length of the PKCS #8 header before a PKCS #1 key of 512 bits or more. */
   private static final int ENVELOPE = 26;
 
   private static final int LINE = 64;
@@ -20,7 +20,7 @@ final class Pems {
         .formatted(label, lines.encodeToString(der));
   }
 
-  /** The bare form of an RSA key of 2048 bits. */
+  /** The bare form of an RSA key. */
   static byte[] pkcs1(byte[] pkcs8) {
     return Arrays.copyOfRange(pkcs8, ENVELOPE, pkcs8.length);
   }

@@ -1,6 +1,7 @@
 package dev.handoff.beacon.transport.oci;
 
 import dev.handoff.beacon.SelfSigned;
+import dev.handoff.testing.RsaKeys;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.MessageDigest;
@@ -29,7 +30,7 @@ record InstanceKeys(X509Certificate x509, PrivateKey privateKey) {
                 + " OU=opc-instance:ocid1.instance.oc1.i, OU=opc-tenant:"
                 + TENANCY,
             "-keysize",
-            "2048");
+            Integer.toString(RsaKeys.bits()));
     return new InstanceKeys(
         (X509Certificate) pair.getCertificate("server"), SelfSigned.privateKey(pair));
   }
