@@ -23,4 +23,4 @@ groups:
         command: [handoff-demo-server]   # the lab puts its own web server here, and its own port
         port: 8080
         stop-timeout: 2s
-        monitor: {http: "http://127.0.0.1:8080/", interval: 500ms, timeout: 400ms}
+        monitor: {http: "http://127.0.0.1:8080/", interval: 500ms, timeout: 5s}
