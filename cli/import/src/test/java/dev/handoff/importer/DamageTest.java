@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.importer.draft.ImportResult.Refused;
+import dev.handoff.testing.Level;
+import dev.handoff.testing.Sampled;
 import dev.handoff.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +21,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Corrupt input must yield a valid spec or one message, in bounded time. */
+@Sampled
 final class DamageTest {
 
   /** Much longer than any case takes. A hang must not block the build. */
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static final int ROUNDS = 150;
+  private static final int ROUNDS = Level.cases(15, 150);
+
+  /** The least number of bytes between two places at which a sample is cut. */
+  private static final int STRIDE = Level.cases(40, 1);
 
   private static final List<String> SPLINTERS =
       List.of(
@@ -62,7 +68,7 @@ final class DamageTest {
   @MethodSource("dev.handoff.importer.Samples#all")
   void survivesTruncationAnywhere(String sample) {
     byte[] whole = Samples.bytes(sample);
-    for (int length = 0; length < whole.length; length += 1 + length % 7) {
+    for (int length = 0; length < whole.length; length += STRIDE + length % 7) {
       check(sample + " cut at " + length, Arrays.copyOf(whole, length));
     }
   }
