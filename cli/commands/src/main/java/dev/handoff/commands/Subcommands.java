@@ -16,6 +16,8 @@ import dev.handoff.commands.status.HistoryCommand;
 import dev.handoff.commands.status.ReportCommand;
 import dev.handoff.commands.status.StatusCommand;
 import dev.handoff.commands.validate.ValidateCommand;
+import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.importer.ImportCommand;
 import dev.handoff.lab.command.LabCommand;
 import dev.handoff.ui.TerminalOptions;
@@ -64,16 +66,22 @@ public final class Subcommands {
   }
 
   private final Map<String, String> environment;
+  private final Time time;
   private final Supplier<Object> lab;
   private final List<Entry> added;
 
   /** Creates the commands that are installed. */
   public Subcommands(Map<String, String> environment) {
-    this(environment, () -> new LabCommand(), List.of());
+    this(environment, new SystemTime(), () -> new LabCommand(), List.of());
   }
 
-  /** Creates the installed commands with another {@link LabCommand} and with further commands. */
-  public Subcommands(Map<String, String> environment, Supplier<Object> lab, List<Entry> added) {
+  /**
+   * Creates the installed commands with another clock, another {@link LabCommand}, and further
+   * commands.
+   */
+  public Subcommands(
+      Map<String, String> environment, Time time, Supplier<Object> lab, List<Entry> added) {
+    this.time = time;
     this.environment = environment;
     this.lab = lab;
     this.added = added;
@@ -152,7 +160,7 @@ public final class Subcommands {
   }
 
   private TargetOptions target() {
-    return new TargetOptions(environment);
+    return new TargetOptions(environment, time);
   }
 
   private TerminalOptions terminal() {

@@ -93,7 +93,9 @@ final class DeployedDashboardTest {
     ClusterClient client =
         new InstallationClient(
             new AwsInstallation(
-                Deployment.parse(world.deployment()), AwsAccess.of(world.environment)),
+                Deployment.parse(world.deployment()),
+                AwsAccess.of(world.environment),
+                new SystemTime()),
             null);
     try (DashboardServer server = DashboardServer.open(client, 0, new SystemTime())) {
       URI page = server.address();
@@ -114,7 +116,9 @@ final class DeployedDashboardTest {
     try (InstallationClient contact =
         new InstallationClient(
             new AwsInstallation(
-                Deployment.parse(world.deployment()), AwsAccess.of(world.environment)),
+                Deployment.parse(world.deployment()),
+                AwsAccess.of(world.environment),
+                new SystemTime()),
             null)) {
       BeatSnapshot silent = contact.pulse();
       node.beat(false);

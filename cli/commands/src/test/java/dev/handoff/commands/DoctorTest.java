@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.local.FakeNode;
 import dev.handoff.commands.installation.AwsFront;
+import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
@@ -16,6 +17,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.ExitCode;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +39,7 @@ final class DoctorTest {
   @BeforeEach
   void start() {
     world = new TestInstallation(home);
+    world.time = new VirtualTime(Instant.now());
     world.addCluster(WEB);
     n1 = world.node(WEB, "n1");
     n2 = world.node(WEB, "n2");

@@ -7,7 +7,10 @@ import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FakeNode;
 import dev.handoff.commands.installation.AwsFront;
 import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.command.LabCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine;
@@ -37,6 +41,7 @@ final class TestInstallation implements AutoCloseable {
   final String tables;
   final Map<String, String> environment = new HashMap<>();
   final Path file;
+  Time time = new SystemTime();
   private final DynamoDbClient dynamoDb;
   private final Map<String, String> formerly = new HashMap<>();
   private String out = "";
@@ -123,7 +128,8 @@ final class TestInstallation implements AutoCloseable {
   int run(String... args) {
     StringWriter reported = new StringWriter();
     StringWriter wrong = new StringWriter();
-    CommandLine line = Handoff.commandLine(environment);
+    CommandLine line =
+        Handoff.commandLine(new Subcommands(environment, time, LabCommand::new, List.of()));
     line.setOut(new PrintWriter(reported, true));
     line.setErr(new PrintWriter(wrong, true));
     int code = line.execute(args);

@@ -3,6 +3,7 @@ package dev.handoff.tools;
 import dev.handoff.commands.Handoff;
 import dev.handoff.commands.Subcommands;
 import dev.handoff.commands.Subcommands.Entry;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.tools.acceptance.command.AcceptanceCommand;
 import dev.handoff.tools.chaos.ChaosCommand;
 import dev.handoff.tools.lab.LabOnServerCommand;
@@ -32,6 +33,6 @@ public final class Tools {
             new Entry(ChaosCommand.class, () -> new ChaosCommand()),
             new Entry(SimulateCommand.class, () -> new SimulateCommand()),
             new Entry(AcceptanceCommand.class, () -> new AcceptanceCommand(environment)));
-    return new Subcommands(environment, () -> new LabOnServerCommand(), tools);
+    return new Subcommands(environment, new SystemTime(), () -> new LabOnServerCommand(), tools);
   }
 }

@@ -38,7 +38,8 @@ class ToolsTest {
     CommandLine line = Tools.commandLine(Map.of()).setErr(new PrintWriter(err, true));
 
     int code =
-        line.execute(("lab ../infra/examples/quickstart/cluster.yaml " + options).split(" ", -1));
+        line.execute(
+            ("lab ../../infra/examples/quickstart/cluster.yaml " + options).split(" ", -1));
 
     assertEquals(ExitCode.BAD_INPUT, code, err::toString);
     assertTrue(err.toString().contains(message), err::toString);

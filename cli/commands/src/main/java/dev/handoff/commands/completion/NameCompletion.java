@@ -1,6 +1,7 @@
 package dev.handoff.commands.completion;
 
 import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.InvalidInputException;
@@ -60,7 +61,7 @@ final class NameCompletion {
     if (!LABELS.contains(label)) {
       return List.of();
     }
-    TargetOptions connection = new TargetOptions(environment);
+    TargetOptions connection = new TargetOptions(environment, new SystemTime());
     new CommandLine(connection)
         .setUnmatchedArgumentsAllowed(true)
         .parseArgs(words.toArray(String[]::new));

@@ -11,6 +11,7 @@ import dev.handoff.commands.installation.NoDeploymentException;
 import dev.handoff.commands.installation.OciAccess;
 import dev.handoff.commands.installation.OciDeployment;
 import dev.handoff.commands.installation.OciInstallation;
+import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.client.LabClient;
 import dev.handoff.lab.client.LabFile;
@@ -82,10 +83,16 @@ public final class TargetOptions implements OptionSection {
   private @Nullable String endpoint;
 
   private final Map<String, String> environment;
+  private final Time time;
   private @Nullable AwsAccess access;
 
-  /** Creates the options with the given environment variables. */
-  public TargetOptions(Map<String, String> environment) {
+  /**
+   * Creates the options with the given environment variables.
+   *
+   * @param time the clock by which the selected installation is read and waited for
+   */
+  public TargetOptions(Map<String, String> environment, Time time) {
+    this.time = time;
     this.environment = Map.copyOf(environment);
   }
 
@@ -181,10 +188,11 @@ public final class TargetOptions implements OptionSection {
 
   private Installation installation(Site site) throws NoControllerException {
     return switch (site) {
-      case Site.OnAws(Deployment deployed) -> new AwsInstallation(deployed, access());
+      case Site.OnAws(Deployment deployed) -> new AwsInstallation(deployed, access(), time);
       case Site.OnOci(OciDeployment deployed) -> {
         try {
-          yield new OciInstallation(deployed, OciAccess.credentials(environment), environment);
+          yield new OciInstallation(
+              deployed, OciAccess.credentials(environment), environment, time);
         } catch (NoCredentialsException e) {
           throw new NoControllerException(e.getMessage() + "; 'oci setup config' makes them");
         }

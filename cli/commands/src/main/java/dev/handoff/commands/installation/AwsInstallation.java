@@ -13,7 +13,6 @@ import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
-import dev.handoff.dispatch.SystemTime;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
@@ -28,14 +27,15 @@ public final class AwsInstallation implements Installation {
 
   private final Deployment deployment;
   private final AwsAccess access;
-  private final Time time = new SystemTime();
+  private final Time time;
   private final DynamoDbClient dynamoDb;
   private final AwsClients clients;
 
   /** Built at its first use: that takes most of a second, and few commands need it. */
   private @Nullable Ec2Client ec2;
 
-  public AwsInstallation(Deployment deployment, AwsAccess access) {
+  public AwsInstallation(Deployment deployment, AwsAccess access, Time time) {
+    this.time = time;
     this.deployment = deployment;
     this.access = access;
     clients = new AwsClients(access.settings(deployment), access.credentials());

@@ -16,7 +16,6 @@ import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
-import dev.handoff.dispatch.SystemTime;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
@@ -42,8 +41,8 @@ public final class OciInstallation implements Installation {
   private final OciDeployment deployment;
   private final AuthenticationDetailsProvider credentials;
   private final OciClients clients;
-  private final Time time = new SystemTime();
-  private final RetryingCaller calls = RetryingCaller.forOperators(time);
+  private final Time time;
+  private final RetryingCaller calls;
 
   /**
    * @param environment may override the endpoint, see {@link OciDeployment#settings}
@@ -51,7 +50,10 @@ public final class OciInstallation implements Installation {
   public OciInstallation(
       OciDeployment deployment,
       AuthenticationDetailsProvider credentials,
-      Map<String, String> environment) {
+      Map<String, String> environment,
+      Time time) {
+    this.time = time;
+    this.calls = RetryingCaller.forOperators(time);
     this.deployment = deployment;
     this.credentials = credentials;
     this.clients = new OciClients(deployment.settings(environment), credentials);

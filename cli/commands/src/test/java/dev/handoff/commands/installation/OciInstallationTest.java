@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.local.Functions;
 import dev.handoff.oci.local.LocalOci;
@@ -40,7 +41,8 @@ final class OciInstallationTest {
             "",
             List.of()),
         ann.credentials(),
-        Map.of("HANDOFF_OCI_ENDPOINT", oci.endpoint().toString()));
+        Map.of("HANDOFF_OCI_ENDPOINT", oci.endpoint().toString()),
+        new SystemTime());
   }
 
   @AfterEach

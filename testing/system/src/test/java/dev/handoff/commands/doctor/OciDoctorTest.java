@@ -14,6 +14,7 @@ import dev.handoff.controller.operation.Operations;
 import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.local.Fault;
@@ -279,7 +280,8 @@ final class OciDoctorTest {
     return new OciInstallation(
         Deployments.onOci(deployment),
         caller.credentials(),
-        Map.of("HANDOFF_OCI_ENDPOINT", oci.endpoint().toString()));
+        Map.of("HANDOFF_OCI_ENDPOINT", oci.endpoint().toString()),
+        new SystemTime());
   }
 
   private String spec(String alerts) {

@@ -62,7 +62,10 @@ final class FailoverOnOracleIT {
             "HANDOFF_OCI_ENDPOINT", site.oci.endpoint().toString());
     installation =
         new OciInstallation(
-            Deployments.onOci(site.deployment()), OciAccess.credentials(environment), environment);
+            Deployments.onOci(site.deployment()),
+            OciAccess.credentials(environment),
+            environment,
+            new SystemTime());
     site.apply(100);
     site.powerOn("node1");
     site.powerOn("node2");

@@ -6,6 +6,7 @@ import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.commands.installation.NoCredentialsException;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.net.ProbeClient;
@@ -77,7 +78,11 @@ public final class AwsTestbed implements Testbed {
       throw new ClusterClientException(e.getMessage() + "; " + NoCredentialsException.FIX, false);
     }
     return new AwsTestbed(
-        new AwsInstallation(deployment, access), spec, publicIp, queue, clientInstance);
+        new AwsInstallation(deployment, access, new SystemTime()),
+        spec,
+        publicIp,
+        queue,
+        clientInstance);
   }
 
   private AwsTestbed(

@@ -11,6 +11,7 @@ import dev.handoff.commands.installation.NoCredentialsException;
 import dev.handoff.commands.installation.OciAccess;
 import dev.handoff.commands.installation.OciDeployment;
 import dev.handoff.commands.installation.OciInstallation;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -75,7 +76,8 @@ public final class OciTestbed implements Testbed {
     }
     try {
       var installation =
-          new OciInstallation(deployment, OciAccess.credentials(environment), environment);
+          new OciInstallation(
+              deployment, OciAccess.credentials(environment), environment, new SystemTime());
       return new OciTestbed(installation, spec, publicIp, urls);
     } catch (NoCredentialsException e) {
       throw new ClusterClientException(e.getMessage() + "; 'oci setup config' makes them", false);
