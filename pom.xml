@@ -172,12 +172,6 @@
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>oci</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>dev.handoff</groupId>
         <artifactId>ui</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -405,7 +399,7 @@
         <version>${lambda-runtime.version}</version>
       </dependency>
       <dependency>
-        <!-- Test scope only: its licence forbids redistribution. -->
+        <!-- For tests and the fixtures only: its licence forbids redistribution. -->
         <groupId>com.amazonaws</groupId>
         <artifactId>DynamoDBLocal</artifactId>
         <version>${dynamodb-local.version}</version>

@@ -246,20 +246,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Our own Oracle Cloud emulator; no other exists. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>oci</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- API servers, DynamoDB Local and a subscribed queue, for the lab on AWS. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>aws</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>

@@ -190,7 +190,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Publishes DynamoDB Local and the fault injector for the tests of other modules. -->
+        <!-- Publishes the sample network and settings for the system tests. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -257,12 +257,6 @@
           <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- AWS's own runtime interface client starts the built artifact as Lambda would. -->
-          <groupId>com.amazonaws</groupId>
-          <artifactId>aws-lambda-java-runtime-interface-client</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -173,7 +173,6 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Publishes the local server for the tests of other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
@@ -183,13 +182,6 @@
             </manifest>
           </archive>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

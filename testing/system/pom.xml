@@ -103,12 +103,6 @@
         </dependency>
         <dependency>
           <groupId>dev.handoff</groupId>
-          <artifactId>oci</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
           <artifactId>ui</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -126,20 +126,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Our own Oracle Cloud emulator; no other exists. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>oci</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- API servers, DynamoDB Local and a subscribed queue, for the lab on AWS. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>aws</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- Parses the documentation, for the tests of its links and examples. -->
           <groupId>org.commonmark</groupId>
           <artifactId>commonmark</artifactId>

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.events.json.Json;
-import dev.handoff.oci.local.Functions;
-import dev.handoff.oci.local.LocalObjectStorage;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.Principal;
+import dev.handoff.testing.oci.Functions;
+import dev.handoff.testing.oci.LocalObjectStorage;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.Principal;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

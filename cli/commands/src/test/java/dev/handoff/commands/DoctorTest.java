@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.local.FakeNode;
 import dev.handoff.commands.installation.AwsFront;
+import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.DoctorReport;

@@ -4,8 +4,8 @@ import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.FakeNode;
 import dev.handoff.commands.installation.AwsFront;
+import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -110,7 +111,13 @@ final class TestInstallation implements AutoCloseable {
   }
 
   FakeNode node(ClusterSpec spec, String name) {
-    AwsSettings settings = DynamoDbLocalServer.shared().settings(tables);
+    URI nowhere = URI.create("http://127.0.0.1:1");
+    AwsSettings settings =
+        new AwsSettings(
+            DynamoDbLocalServer.REGION,
+            DynamoDbLocalServer.ACCOUNT,
+            tables,
+            new AwsSettings.Endpoints(DynamoDbLocalServer.shared().endpoint(), nowhere, nowhere));
     String key = settings.instanceArn(String.valueOf(spec.node(name).orElseThrow().instance()));
     return new FakeNode(dynamoDb, new Tables(tables), key, spec, name);
   }

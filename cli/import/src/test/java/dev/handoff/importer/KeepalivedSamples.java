@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Sample keepalived clusters, modelled on public configurations. */
 public final class KeepalivedSamples {
   static final Path FOLDER =
-      Path.of("../import/src/test/resources/dev/handoff/importer/keepalived");
+      Path.of("../../cli/import/src/test/resources/dev/handoff/importer/keepalived");
 
   private KeepalivedSamples() {}
 

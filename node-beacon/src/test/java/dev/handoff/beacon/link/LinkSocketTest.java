@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.FreeUdpPort;
 import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.loop.message.Action;
@@ -14,6 +13,7 @@ import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.Identity;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
+import dev.handoff.testing.FreeUdpPort;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

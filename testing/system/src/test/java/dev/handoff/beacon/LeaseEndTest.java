@@ -17,6 +17,7 @@ import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.FreeUdpPort;
 import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.nio.file.Files;

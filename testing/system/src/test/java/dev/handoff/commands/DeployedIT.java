@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.FakeNode;
-import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
 import dev.handoff.commands.installation.AwsFront;
+import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.LambdaRuntimeApi.Answer;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.net.URI;

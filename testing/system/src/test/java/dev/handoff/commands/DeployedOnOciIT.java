@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.oci.local.LocalInstallation;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.Principal;
 import dev.handoff.testing.Slow;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.Principal;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,6 +1,7 @@
 package dev.handoff.commands;
 
 import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.LocalSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.dynamodb.Tables;
@@ -69,7 +70,7 @@ final class StatusBenchmark {
 
   private static List<Read> read(TestInstallation world) {
     DynamoDbLocalServer server = DynamoDbLocalServer.shared();
-    AwsSettings settings = server.settings(world.tables);
+    AwsSettings settings = LocalSettings.of(world.tables, server.endpoint());
     List<Read> all = new ArrayList<>();
     try (DynamoDbClient client = server.client(world.tables)) {
       DynamoDbClusterStore store = new DynamoDbClusterStore(client, new Tables(world.tables));

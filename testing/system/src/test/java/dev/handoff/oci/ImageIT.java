@@ -2,10 +2,10 @@ package dev.handoff.oci;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.oci.local.LocalImage;
 import dev.handoff.oci.local.LocalInstallation;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.oci.LocalImage;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.ec2.Ec2Fixture;
-import dev.handoff.aws.local.MotoServer;
 import dev.handoff.aws.sns.SubscribedQueue;
 import dev.handoff.commands.LabRun;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.MotoServer;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.net.URI;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.dispatch.SystemTime;
-import dev.handoff.oci.local.Fault;
-import dev.handoff.oci.local.Functions;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.OciRequest;
-import dev.handoff.oci.local.Principal;
+import dev.handoff.testing.oci.Fault;
+import dev.handoff.testing.oci.Functions;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Principal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

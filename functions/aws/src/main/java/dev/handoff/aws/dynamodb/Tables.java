@@ -1,18 +1,5 @@
 package dev.handoff.aws.dynamodb;
 
-import java.util.Arrays;
-import java.util.List;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
-import software.amazon.awssdk.services.dynamodb.model.BillingMode;
-import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndex;
-import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
-import software.amazon.awssdk.services.dynamodb.model.KeyType;
-import software.amazon.awssdk.services.dynamodb.model.ProjectionType;
-import software.amazon.awssdk.services.dynamodb.model.ResourceInUseException;
-import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
-import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
-
 /**
  * The two tables and their layout, which the beacon and the templates in {@code infra} share.
  *
@@ -69,60 +56,5 @@ public record Tables(String prefix) {
   /** Returns the name of the controller's state table. */
   public String clusters() {
     return prefix + "-clusters";
-  }
-
-  /** Creates missing tables, for tests and local servers. On AWS the templates create them. */
-  public void create(DynamoDbClient client) {
-    ifMissing(() ->
-        client.createTable(table ->
-            table
-                .tableName(nodes())
-                .billingMode(BillingMode.PAY_PER_REQUEST)
-                .attributeDefinitions(texts(NODE, KIND))
-                .keySchema(key(NODE, KIND))
-                .streamSpecification(stream ->
-                    stream.streamEnabled(true).streamViewType(StreamViewType.NEW_IMAGE))));
-    ifMissing(() ->
-        client.createTable(table ->
-            table
-                .tableName(clusters())
-                .billingMode(BillingMode.PAY_PER_REQUEST)
-                .attributeDefinitions(texts(CLUSTER, ENTRY, REGISTRY))
-                .keySchema(key(CLUSTER, ENTRY))
-                .globalSecondaryIndexes(registry())));
-    client.waiter().waitUntilTableExists(request -> request.tableName(nodes()));
-    client.waiter().waitUntilTableExists(request -> request.tableName(clusters()));
-  }
-
-  private static GlobalSecondaryIndex registry() {
-    return GlobalSecondaryIndex.builder()
-        .indexName(REGISTRY_INDEX)
-        .keySchema(key(REGISTRY, CLUSTER))
-        .projection(projection -> projection.projectionType(ProjectionType.KEYS_ONLY))
-        .build();
-  }
-
-  private static void ifMissing(Runnable creation) {
-    try {
-      creation.run();
-    } catch (ResourceInUseException e) {
-      // The table exists or is being created. The waiter handles both cases.
-    }
-  }
-
-  private static List<AttributeDefinition> texts(String... names) {
-    return Arrays.stream(names)
-        .map(name ->
-            AttributeDefinition.builder()
-                .attributeName(name)
-                .attributeType(ScalarAttributeType.S)
-                .build())
-        .toList();
-  }
-
-  private static List<KeySchemaElement> key(String hash, String range) {
-    return List.of(
-        KeySchemaElement.builder().attributeName(hash).keyType(KeyType.HASH).build(),
-        KeySchemaElement.builder().attributeName(range).keyType(KeyType.RANGE).build());
   }
 }

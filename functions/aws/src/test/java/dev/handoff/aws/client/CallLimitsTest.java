@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.FaultyFront;
-import dev.handoff.aws.local.FaultyFront.Fault;
+import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.FaultyFront.Fault;
 import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

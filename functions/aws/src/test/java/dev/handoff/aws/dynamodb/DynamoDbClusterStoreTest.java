@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.LocalSettings;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
@@ -15,6 +15,7 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.ClusterStoreContract;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.testing.aws.FaultyFront;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,9 +34,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   private final AtomicInteger names = new AtomicInteger();
   private final FaultyFront front = FaultyFront.before(DynamoDbLocalServer.shared().endpoint());
   private final DynamoDbClient frontClient =
-      new AwsClients(
-              DynamoDbLocalServer.settings("store", front.endpoint()),
-              DynamoDbLocalServer.CREDENTIALS)
+      new AwsClients(LocalSettings.of("store", front.endpoint()), DynamoDbLocalServer.CREDENTIALS)
           .dynamoDb();
   private final DynamoDbClusterStore throughFront =
       new DynamoDbClusterStore(frontClient, dynamoDb.tables);

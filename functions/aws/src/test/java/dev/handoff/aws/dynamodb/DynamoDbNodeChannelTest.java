@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.LocalSettings;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -23,6 +23,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.aws.FaultyFront;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +47,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   private final AtomicInteger names = new AtomicInteger();
   private final FaultyFront front = FaultyFront.before(DynamoDbLocalServer.shared().endpoint());
   private final DynamoDbClient frontClient =
-      new AwsClients(
-              DynamoDbLocalServer.settings("channel", front.endpoint()),
-              DynamoDbLocalServer.CREDENTIALS)
+      new AwsClients(LocalSettings.of("channel", front.endpoint()), DynamoDbLocalServer.CREDENTIALS)
           .dynamoDb();
   private final NodeChannel throughFront =
       new DynamoDbNodeChannel(frontClient, dynamoDb.settings, new SystemTime());

@@ -2,6 +2,7 @@ package dev.handoff.aws.dynamodb;
 
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.LocalSettings;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Beat;
@@ -28,7 +29,7 @@ final class DynamoDbTables implements AutoCloseable {
   DynamoDbTables(String prefix) {
     DynamoDbLocalServer server = DynamoDbLocalServer.shared();
     tables = new Tables(prefix);
-    settings = server.settings(prefix);
+    settings = LocalSettings.of(prefix, server.endpoint());
     test = server.client(prefix);
     client = new AwsClients(settings, DynamoDbLocalServer.CREDENTIALS).dynamoDb();
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
-import dev.handoff.oci.local.Principal;
+import dev.handoff.testing.oci.Principal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

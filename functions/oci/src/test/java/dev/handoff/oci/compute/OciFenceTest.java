@@ -11,10 +11,11 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.Fault;
-import dev.handoff.oci.local.Instances;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.OciRequest;
+import dev.handoff.oci.local.LocalClients;
+import dev.handoff.testing.oci.Fault;
+import dev.handoff.testing.oci.Instances;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciRequest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -27,7 +28,7 @@ class OciFenceTest extends FenceContract {
 
   private final Instances instances = new Instances();
   private final LocalOci server = LocalOci.start(instances);
-  private final OciClients clients = server.clients("handoff");
+  private final OciClients clients = LocalClients.of(server, "handoff");
   private final Fence fence =
       new OciFence(clients.compute(), OciTimeouts.DEFAULT, new PausesOnly());
 

@@ -17,6 +17,8 @@ import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.retrier.RetryConfiguration;
 import com.oracle.bmc.util.StreamUtils;
 import dev.handoff.oci.client.OciClients;
+import dev.handoff.testing.oci.Functions;
+import dev.handoff.testing.oci.LocalOci;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,7 +35,7 @@ class FunctionsTest {
   private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
   private final Functions functions = new Functions();
   private final LocalOci server = LocalOci.start(functions);
-  private final OciClients clients = server.clients("handoff", server.user("somebody"));
+  private final OciClients clients = LocalClients.of(server, "handoff", server.user("somebody"));
   private final String application = functions.application("handoff", server.endpoint().toString());
   private final String function =
       functions.function(

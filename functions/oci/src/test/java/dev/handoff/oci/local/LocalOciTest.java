@@ -10,6 +10,14 @@ import com.oracle.bmc.streaming.model.CreateStreamDetails;
 import com.oracle.bmc.streaming.requests.CreateStreamRequest;
 import com.oracle.bmc.streaming.requests.GetStreamRequest;
 import dev.handoff.oci.client.OciClients;
+import dev.handoff.testing.oci.Fault;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciRefusalException;
+import dev.handoff.testing.oci.OciReply;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Pages;
+import dev.handoff.testing.oci.Preconditions;
+import dev.handoff.testing.oci.Principal;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +41,7 @@ class LocalOciTest {
 
   private final LocalOci oci = LocalOci.start(LocalOciTest::echo);
   private final Principal user = oci.user("somebody");
-  private final OciClients clients = oci.clients("handoff", user);
+  private final OciClients clients = LocalClients.of(oci, "handoff", user);
 
   @BeforeEach
   void healthy() {

@@ -8,6 +8,8 @@ import com.oracle.bmc.ons.model.MessageDetails;
 import com.oracle.bmc.ons.requests.PublishMessageRequest;
 import com.oracle.bmc.ons.requests.PublishMessageRequest.MessageType;
 import dev.handoff.oci.client.OciClients;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -19,7 +21,7 @@ class TopicsTest {
 
   private final Topics topics = new Topics();
   private final LocalOci server = LocalOci.start(topics);
-  private final OciClients clients = server.clients("handoff", server.user("somebody"));
+  private final OciClients clients = LocalClients.of(server, "handoff", server.user("somebody"));
   private final String topic = topics.topic();
 
   @AfterAll

@@ -1,6 +1,6 @@
 /**
- * A fake Oracle Cloud for tests, on loopback only. Implements the services that Handoff uses from
- * the published API reference, with signature checks and fault injection.
+ * Connects the product's clients to the emulator of Oracle Cloud, and checks the emulator with
+ * them.
  */
 @NullMarked
 package dev.handoff.oci.local;

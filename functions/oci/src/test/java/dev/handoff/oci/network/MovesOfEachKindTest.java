@@ -14,7 +14,8 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.Principal;
+import dev.handoff.oci.local.LocalClients;
+import dev.handoff.testing.oci.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -73,7 +74,7 @@ class MovesOfEachKindTest {
     Principal person = world.server.user("ann");
     world.server.record(person, "operator", Map.of());
     List<Address> all = world.spec.addresses().toList();
-    try (OciClients clients = world.server.clients("handoff", person)) {
+    try (OciClients clients = LocalClients.of(world.server, "handoff", person)) {
       VirtualNetwork network = clients.virtualNetwork();
 
       List<Located> located =
@@ -91,7 +92,7 @@ class MovesOfEachKindTest {
     ClusterSpec spec = Samples.spec("web", world.spec.nodes(), all);
     Principal controller = world.server.user(kind);
     world.server.record(controller, "controller moving " + kind, Map.of());
-    try (OciClients clients = world.server.clients("handoff", controller)) {
+    try (OciClients clients = LocalClients.of(world.server, "handoff", controller)) {
       Addresses cloud =
           OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, new PausesOnly());
       for (String node : List.of("n1", "n2")) {

@@ -5,7 +5,7 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address;
 import dev.handoff.oci.attempt.OciTimeouts;
-import dev.handoff.oci.local.Fault;
+import dev.handoff.testing.oci.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

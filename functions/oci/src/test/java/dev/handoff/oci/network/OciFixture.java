@@ -9,9 +9,10 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.OciRequest;
-import dev.handoff.oci.local.Vcn;
+import dev.handoff.oci.local.LocalClients;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Vcn;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -26,7 +27,7 @@ final class OciFixture {
   static final class Site implements AutoCloseable {
     final Vcn vcn = new Vcn();
     final LocalOci server = LocalOci.start(vcn);
-    final OciClients clients = server.clients("handoff");
+    final OciClients clients = LocalClients.of(server, "handoff");
 
     @Override
     public void close() {

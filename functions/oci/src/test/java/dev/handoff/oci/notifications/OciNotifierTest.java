@@ -12,10 +12,11 @@ import dev.handoff.controller.port.NotifierContract;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Alert;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.Fault;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.OciRequest;
-import dev.handoff.oci.local.Topics;
+import dev.handoff.oci.local.LocalClients;
+import dev.handoff.testing.oci.Fault;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,7 +33,7 @@ class OciNotifierTest extends NotifierContract {
 
   private final Topics topics = new Topics();
   private final LocalOci server = LocalOci.start(topics);
-  private final OciClients clients = server.clients("handoff");
+  private final OciClients clients = LocalClients.of(server, "handoff");
   private final Notifier notifier = new OciNotifier(clients);
   private String topic = topics.topic();
 

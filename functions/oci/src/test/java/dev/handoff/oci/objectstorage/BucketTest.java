@@ -12,9 +12,10 @@ import com.oracle.bmc.objectstorage.requests.HeadObjectRequest;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.Fault;
+import dev.handoff.oci.local.LocalClients;
 import dev.handoff.oci.objectstorage.Bucket.Listed;
 import dev.handoff.oci.objectstorage.Bucket.Stored;
+import dev.handoff.testing.oci.Fault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -185,7 +186,7 @@ class BucketTest {
 
   @Test
   void missingBucketIsNotEmpty() {
-    try (OciClients lost = test.oci.clients("lost")) {
+    try (OciClients lost = LocalClients.of(test.oci, "lost")) {
       Bucket nowhere = new Bucket(lost, new RetryingCaller(test.time));
       List<Function<Bucket, Object>> calls =
           List.of(

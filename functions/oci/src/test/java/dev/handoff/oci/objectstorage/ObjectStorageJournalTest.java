@@ -11,7 +11,7 @@ import dev.handoff.controller.port.JournalContract;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.oci.local.Fault;
+import dev.handoff.testing.oci.Fault;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;

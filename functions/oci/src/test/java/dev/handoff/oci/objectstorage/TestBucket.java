@@ -5,9 +5,10 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.port.Time;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.LocalObjectStorage;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.OciRequest;
+import dev.handoff.oci.local.LocalClients;
+import dev.handoff.testing.oci.LocalObjectStorage;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
@@ -20,7 +21,7 @@ final class TestBucket implements AutoCloseable {
   final VirtualTime time = new VirtualTime(Samples.NOON);
   final LocalObjectStorage storage = new LocalObjectStorage(time::now).bucket(NAME);
   final LocalOci oci = LocalOci.start(storage);
-  final OciClients clients = oci.clients(NAME);
+  final OciClients clients = LocalClients.of(oci, NAME);
   final Bucket bucket = new Bucket(clients, new RetryingCaller(time));
 
   /** A store for which a microsecond passes whenever it asks the time. */

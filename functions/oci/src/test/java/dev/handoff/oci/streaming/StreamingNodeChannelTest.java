@@ -18,7 +18,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.local.Fault;
+import dev.handoff.testing.oci.Fault;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;

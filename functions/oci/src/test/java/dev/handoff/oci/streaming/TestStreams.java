@@ -9,12 +9,13 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.LocalObjectStorage;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.LocalStreaming;
-import dev.handoff.oci.local.OciRequest;
+import dev.handoff.oci.local.LocalClients;
 import dev.handoff.oci.objectstorage.Bucket;
 import dev.handoff.oci.objectstorage.NodeObjects;
+import dev.handoff.testing.oci.LocalObjectStorage;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.LocalStreaming;
+import dev.handoff.testing.oci.OciRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ final class TestStreams implements AutoCloseable {
   final LocalStreaming streaming = new LocalStreaming(time::now);
   final LocalObjectStorage storage = new LocalObjectStorage(time::now).bucket(NAME);
   final LocalOci oci = LocalOci.start(streaming, storage);
-  private final OciClients clients = oci.clients(NAME);
+  private final OciClients clients = LocalClients.of(oci, NAME);
   private final Map<String, String> ocids = new HashMap<>();
   private int clusters;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromS;
 
+import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.loop.message.PeerBeat;
@@ -49,7 +50,7 @@ class DynamoDbTransportTest extends TransportContract {
 
   private static final String INSTANCES = "arn:aws:ec2:eu-central-1:1:instance/";
 
-  private static LocalDynamoDb dynamo;
+  private static DynamoDbLocalServer dynamo;
   private static DynamoDbClient client;
 
   private String node;
@@ -61,7 +62,7 @@ class DynamoDbTransportTest extends TransportContract {
 
   @BeforeAll
   static void opensTheStore() throws Exception {
-    dynamo = new LocalDynamoDb();
+    dynamo = DynamoDbLocalServer.start();
     client = client(dynamo.endpoint(), TEST);
     createTable();
   }

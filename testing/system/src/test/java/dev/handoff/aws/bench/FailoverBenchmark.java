@@ -2,16 +2,17 @@ package dev.handoff.aws.bench;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.aws.client.LocalSettings;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.FakeNode;
-import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
+import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.aws.LambdaRuntimeApi.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -142,7 +143,7 @@ class FailoverBenchmark {
 
   private static FakeNode node(DynamoDbClient client, Build build, ClusterSpec spec, String name) {
     String instance = String.valueOf(spec.node(name).orElseThrow().instance());
-    String key = DynamoDbLocalServer.shared().settings(build.tables()).instanceArn(instance);
+    String key = LocalSettings.of(build.tables()).instanceArn(instance);
     return new FakeNode(client, new Tables(build.tables()), key, spec, name);
   }
 

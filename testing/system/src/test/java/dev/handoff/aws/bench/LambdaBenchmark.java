@@ -2,17 +2,18 @@ package dev.handoff.aws.bench;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.aws.client.LocalSettings;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.FakeNode;
-import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
+import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.aws.LambdaRuntimeApi.Answer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -154,7 +155,7 @@ class LambdaBenchmark {
 
   private FakeNode node(DynamoDbClient client, String name) {
     String instance = String.valueOf(Samples.node(spec, name).instance());
-    String key = DynamoDbLocalServer.shared().settings(TABLES).instanceArn(instance);
+    String key = LocalSettings.of(TABLES).instanceArn(instance);
     return new FakeNode(client, new Tables(TABLES), key, spec, name);
   }
 

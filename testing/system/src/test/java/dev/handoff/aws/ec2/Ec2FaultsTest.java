@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.FaultyFront;
-import dev.handoff.aws.local.FaultyFront.Fault;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
@@ -19,6 +17,8 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.FaultyFront.Fault;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

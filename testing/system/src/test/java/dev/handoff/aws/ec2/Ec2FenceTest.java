@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.port.FenceContract;
@@ -14,6 +13,7 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.FaultyFront;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;

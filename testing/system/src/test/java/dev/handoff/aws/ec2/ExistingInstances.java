@@ -2,8 +2,8 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.MotoServer;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.aws.MotoServer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.AwsServer;
-import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
@@ -12,6 +11,7 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.FaultyFront;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,5 +1,6 @@
 package dev.handoff.aws.local;
 
+import dev.handoff.testing.aws.MotoServer;
 import dev.handoff.testing.requests.AwsRecordingFront;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package dev.handoff.beacon.footprint;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.beacon.FreeUdpPort;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
@@ -11,6 +10,7 @@ import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.testing.FreeUdpPort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -1,6 +1,5 @@
 package dev.handoff.beacon.footprint;
 
-import dev.handoff.beacon.FreeUdpPort;
 import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.link.LinkSocket;
 import dev.handoff.beacon.loop.message.Action;
@@ -14,6 +13,7 @@ import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.testing.FreeUdpPort;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

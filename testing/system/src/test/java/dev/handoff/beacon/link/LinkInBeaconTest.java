@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.BeaconProcess;
 import dev.handoff.beacon.FakeCloud;
-import dev.handoff.beacon.FreeUdpPort;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
@@ -22,6 +21,7 @@ import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.testing.FreeUdpPort;
 import dev.handoff.testing.Slow;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package dev.handoff.installation.oci;
 
-import dev.handoff.oci.local.OciRequest;
-import dev.handoff.oci.local.Principal;
-import dev.handoff.oci.local.Tenancy;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Principal;
+import dev.handoff.testing.oci.Tenancy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -2,13 +2,13 @@ package dev.handoff.installation.terraform;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.local.FakeNode;
-import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
+import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.aws.LambdaRuntimeApi.Answer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

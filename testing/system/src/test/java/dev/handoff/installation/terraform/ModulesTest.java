@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.aws.local.TerraformMirror;
 import dev.handoff.commands.init.InitCommand;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -14,6 +13,7 @@ import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;
 import dev.handoff.installation.Program.Result;
 import dev.handoff.testing.Requires;
+import dev.handoff.testing.TerraformMirror;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;

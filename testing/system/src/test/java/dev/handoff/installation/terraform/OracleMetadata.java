@@ -2,7 +2,7 @@ package dev.handoff.installation.terraform;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.handoff.installation.Program;
-import dev.handoff.oci.local.Principal;
+import dev.handoff.testing.oci.Principal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.init.InitCommand;
 import dev.handoff.installation.Infra;
-import dev.handoff.oci.local.Records;
-import dev.handoff.oci.local.Tenancy;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.oci.Records;
+import dev.handoff.testing.oci.Tenancy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

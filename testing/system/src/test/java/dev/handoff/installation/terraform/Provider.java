@@ -1,6 +1,6 @@
 package dev.handoff.installation.terraform;
 
-import dev.handoff.aws.local.TerraformMirror;
+import dev.handoff.testing.TerraformMirror;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

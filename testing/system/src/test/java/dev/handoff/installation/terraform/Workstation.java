@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.TerraformMirror;
 import dev.handoff.installation.Policies;
 import dev.handoff.installation.Program;
-import dev.handoff.oci.local.Tenancy;
+import dev.handoff.testing.TerraformMirror;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.oci.Tenancy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

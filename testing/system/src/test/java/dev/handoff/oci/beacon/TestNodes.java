@@ -13,15 +13,16 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.local.LocalObjectStorage;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.LocalStreaming;
-import dev.handoff.oci.local.OciReply;
-import dev.handoff.oci.local.OciRequest;
-import dev.handoff.oci.local.Principal;
+import dev.handoff.oci.local.LocalInstallation;
 import dev.handoff.oci.objectstorage.Bucket;
 import dev.handoff.oci.objectstorage.NodeObjects;
 import dev.handoff.oci.streaming.StreamingNodeChannel;
+import dev.handoff.testing.oci.LocalObjectStorage;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.LocalStreaming;
+import dev.handoff.testing.oci.OciReply;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Principal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ final class TestNodes implements AutoCloseable {
     streaming = new LocalStreaming(clock);
     oci = LocalOci.start(streaming, new LocalObjectStorage(clock).bucket(NAME), TestNodes::invoke);
     PRINCIPALS.values().forEach(each -> oci.key(each.keyId(), each.publicKey(), each.ocid()));
-    clients = oci.clients(NAME, user("controller"));
+    clients = LocalInstallation.clients(oci, NAME, user("controller"));
     List<NodeSpec> nodes =
         IntStream.rangeClosed(1, 2)
             .mapToObj(i -> new NodeSpec("n" + i, "ocid1.instance.oc1.." + i, null, Map.of()))

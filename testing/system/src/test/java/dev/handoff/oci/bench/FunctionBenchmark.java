@@ -1,7 +1,7 @@
 package dev.handoff.oci.bench;
 
-import dev.handoff.oci.local.FnContainer;
 import dev.handoff.oci.local.LocalInstallation;
+import dev.handoff.testing.oci.FnContainer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.handoff.oci.bench;
 
-import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.local.LocalInstallation;
-import dev.handoff.oci.local.OciRequest;
+import dev.handoff.testing.oci.Fault;
+import dev.handoff.testing.oci.OciRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,16 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.OciSettings;
+import dev.handoff.testing.oci.Functions;
+import dev.handoff.testing.oci.LocalObjectStorage;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.LocalStreaming;
+import dev.handoff.testing.oci.Metrics;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Principal;
+import dev.handoff.testing.oci.Topics;
+import dev.handoff.testing.oci.Vcn;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -214,7 +224,7 @@ public final class LocalInstallation implements AutoCloseable {
   /** Returns SDK clients with the node's credentials. */
   public OciClients clientsOf(String node) {
     oci.stopRecording(node(node).principal);
-    return oci.clients(NAME, node(node).principal);
+    return clients(oci, NAME, node(node).principal);
   }
 
   public String vnic(String node) {
@@ -322,5 +332,18 @@ public final class LocalInstallation implements AutoCloseable {
     }
     functions.close();
     oci.close();
+  }
+
+  /** Returns the product's clients of a principal. */
+  public static OciClients clients(LocalOci oci, String installation, Principal principal) {
+    OciSettings settings =
+        new OciSettings(
+            installation,
+            LocalOci.COMPARTMENT,
+            LocalOci.REGION,
+            LocalOci.NAMESPACE,
+            oci.endpoint(),
+            oci.endpoint());
+    return new OciClients(settings, principal.credentials());
   }
 }

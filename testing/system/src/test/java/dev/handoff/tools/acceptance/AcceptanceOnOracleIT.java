@@ -3,13 +3,13 @@ package dev.handoff.tools.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.aws.local.TerraformMirror;
-import dev.handoff.oci.local.LocalOci;
-import dev.handoff.oci.local.Principal;
-import dev.handoff.oci.local.Tenancy;
 import dev.handoff.testing.OnDemand;
 import dev.handoff.testing.Requires;
+import dev.handoff.testing.TerraformMirror;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.Principal;
+import dev.handoff.testing.oci.Tenancy;
 import dev.handoff.tools.acceptance.oci.OciTestbed;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -39,7 +39,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
@@ -100,14 +99,13 @@ final class AwsCloud implements LabCloud {
   AwsCloud(AwsApiServer server, Listeners listeners) throws IOException {
     this.server = server;
     this.listeners = listeners;
-    local = LocalDynamoDb.start();
+    local = LocalDynamoDb.start(TABLES);
     settings = server.settings(TABLES, local.endpoint());
     AwsClients clients = new AwsClients(settings, CREDENTIALS);
     dynamoDb = clients.dynamoDb();
     sns = clients.sns();
     ec2 = clients.ec2(LIMITS.attempt());
     Tables tables = new Tables(TABLES);
-    create(tables);
     DynamoDbStreamsClient streams =
         CallLimits.retrying(ATTEMPTS, LIMITS.attempt(), LIMITS.change())
             .configure(
@@ -116,23 +114,6 @@ final class AwsCloud implements LabCloud {
     String arn = dynamoDb.describeTable(d -> d.tableName(tables.nodes())).table().latestStreamArn();
     stream = new UrgentStream(streams, arn, listeners.urgent(), listeners.trouble());
     stream.start();
-  }
-
-  /**
-   * Creates the tables. Retries, because DynamoDB Local's first responses time out on a busy
-   * machine.
-   */
-  private void create(Tables tables) {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        tables.create(dynamoDb);
-        return;
-      } catch (SdkClientException e) {
-        if (attempt == ATTEMPTS) {
-          throw e;
-        }
-      }
-    }
   }
 
   @Override

@@ -38,11 +38,12 @@ final class LocalDynamoDb implements AutoCloseable {
   }
 
   /**
-   * Starts an empty server.
+   * Starts a server with the empty tables of an installation.
    *
+   * @param tables the prefix of their names
    * @throws IOException if it is missing or does not start
    */
-  static LocalDynamoDb start() throws IOException {
+  static LocalDynamoDb start(String tables) throws IOException {
     String file = System.getProperty(CLASS_PATH_FILE);
     if (file == null || !Files.isReadable(Path.of(file))) {
       throw new IOException(
@@ -50,7 +51,7 @@ final class LocalDynamoDb implements AutoCloseable {
               + "download it");
     }
     ProcessBuilder builder =
-        JavaProcess.boundToLab(FLAGS, Files.readString(Path.of(file)).strip(), MAIN, "0");
+        JavaProcess.boundToLab(FLAGS, Files.readString(Path.of(file)).strip(), MAIN, "0", tables);
     builder.environment().put("DDB_LOCAL_TELEMETRY", "0");
     Process process =
         builder

@@ -1,7 +1,7 @@
 package dev.handoff.beacon.transport.oci;
 
-import dev.handoff.beacon.SelfSigned;
 import dev.handoff.testing.RsaKeys;
+import dev.handoff.testing.http.SelfSigned;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.MessageDigest;

@@ -3,11 +3,11 @@ package dev.handoff.tools.acceptance.aws;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.MotoServer;
 import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.MotoServer;
 import dev.handoff.tools.acceptance.Testbed;
 import dev.handoff.ui.client.ClusterClientException;
 import java.util.List;
