@@ -84,7 +84,7 @@ final class AcceptanceOnOracleIT {
 
   /** Copies the modules without the state of a run that somebody has made in this clone. */
   private void copyModules() throws IOException {
-    Path infra = Path.of(System.getProperty("basedir", "")).toAbsolutePath().resolve("../infra");
+    Path infra = Path.of(System.getProperty("basedir", "")).toAbsolutePath().resolve("../../infra");
     for (String part : List.of("policies", "terraform")) {
       try (Stream<Path> files = Files.walk(infra.resolve(part))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -103,7 +103,7 @@ final class FailoverOnOracleIT {
 
     @Override
     public Map<String, Client> clients() {
-      return Map.of("Cluster_VIP", new ServedClient());
+      return Map.of("Cluster_VIP", new AbsentClient());
     }
 
     @Override
@@ -136,6 +136,26 @@ final class FailoverOnOracleIT {
 
     @Override
     public void close() {}
+  }
+
+  private record AbsentClient() implements Testbed.Client {
+    @Override
+    public void mark() {}
+
+    @Override
+    public boolean isServed() {
+      return true;
+    }
+
+    @Override
+    public Duration waited() {
+      return Duration.ZERO;
+    }
+
+    @Override
+    public String place() {
+      return "nowhere";
+    }
   }
 
   private Failover played(FailoverPlayer player, AcceptanceCheck check) {
