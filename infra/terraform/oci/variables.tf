@@ -208,7 +208,7 @@ variable "alarm_topics" {
 
 variable "silence" {
   description = <<-EOT
-    Minutes without an invocation before an alarm fires. Use 0 to disable it if all beacons have `look-every: 0`.
+    Minutes without an invocation before an alarm fires. Use 0 to disable it if all beacons have `evaluation-interval: 0`.
   EOT
   type        = number
   default     = 5

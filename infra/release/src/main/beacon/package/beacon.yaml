@@ -83,7 +83,7 @@
 #  function: ocid1.fnfunc.oc1.eu-frankfurt-1....
 #  invoke: https://abcdefg.eu-frankfurt-1.functions.oci.oraclecloud.com
 #  # How often to call it when nothing changes, so that it checks deadlines. 0s: never. Default: 1m
-#  look-every: 1m
+#  evaluation-interval: 1m
 #  # Default: https://objectstorage.REGION.DOMAIN and https://auth.REGION.DOMAIN, with the domain of 'messages',
 #  # http://169.254.169.254. Regions of other realms have other domains.
 #  objects: https://objectstorage.eu-frankfurt-1.oraclecloud.com

@@ -74,7 +74,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  *   bucket: handoff
  *   function: ocid1.fnfunc.oc1.…             # the controller, and its invoke endpoint
  *   invoke: https://….functions.…
- *   look-every: 1m                           # interval of routine calls; 0s: never
+ *   evaluation-interval: 1m                  # interval of routine calls; 0s: never
  *   objects: https://…                       # default: objectstorage.REGION.DOMAIN, with the domain of messages
  *   credentials: instance                    # or api-key, for stores on loopback only: then the
  *                                            # four keys below

@@ -42,9 +42,9 @@ public record OciConfig(
    *
    * @param endpoint its invoke endpoint
    * @param id its OCID
-   * @param lookEvery interval of routine calls; zero: never
+   * @param evaluationInterval interval of routine calls; zero: never
    */
-  public record Function(URI endpoint, String id, Duration lookEvery) {}
+  public record Function(URI endpoint, String id, Duration evaluationInterval) {}
 
   /** The identity that signs requests. */
   public sealed interface Identity {

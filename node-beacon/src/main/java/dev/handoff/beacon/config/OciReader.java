@@ -20,7 +20,7 @@ final class OciReader {
 
   private static final List<String> USER = List.of("tenancy", "user", "fingerprint", "key-file");
 
-  private static final Duration DEFAULT_TRIGGER_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration DEFAULT_EVALUATION_INTERVAL = Duration.ofMinutes(1);
 
   private static final Pattern REALM = Pattern.compile(".*\\.oci\\.(.+)");
 
@@ -49,7 +49,7 @@ final class OciReader {
             transport.store("invoke"),
             ocid("function", "fnfunc"),
             fields.duration(
-                "look-every", DEFAULT_TRIGGER_INTERVAL, Duration.ZERO, Duration.ofDays(1)));
+                "evaluation-interval", DEFAULT_EVALUATION_INTERVAL, Duration.ZERO, Duration.ofDays(1)));
     URI[] stores = {bucket.endpoint(), stream.endpoint(), function.endpoint()};
     Identity identity = identity(service("auth", region, messages), stores);
     return new OciConfig(stream, bucket, function, identity, transport.paths(stores));

@@ -86,12 +86,12 @@ class OciReaderTest {
         valid(
             WHO
                 + LAB
-                + "  look-every: 0s\n"
+                + "  evaluation-interval: 0s\n"
                 + "  metadata: http://127.0.0.1:2\n"
                 + "  federation: http://127.0.0.1:3\n");
 
     assertEquals(URI.create("http://127.0.0.1:1"), config.bucket().endpoint());
-    assertEquals(Duration.ZERO, config.function().lookEvery());
+    assertEquals(Duration.ZERO, config.function().evaluationInterval());
     assertEquals(
         new Identity.Instance(URI.create("http://127.0.0.1:2"), URI.create("http://127.0.0.1:3")),
         config.identity());

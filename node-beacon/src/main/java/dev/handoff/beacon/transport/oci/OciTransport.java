@@ -106,7 +106,7 @@ public final class OciTransport implements Transport {
             call,
             URI.create(function.endpoint() + "/20181201/functions/" + function.id()),
             cluster,
-            function.lookEvery(),
+            function.evaluationInterval(),
             here),
         key -> new PeerStream(call, stream(config.stream(), key), key, here.nanos()),
         log);

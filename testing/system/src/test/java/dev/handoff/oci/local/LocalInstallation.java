@@ -249,7 +249,7 @@ public final class LocalInstallation implements AutoCloseable {
     transport.put("objects", oci.endpoint().toString());
     transport.put("function", function);
     transport.put("invoke", oci.endpoint().toString());
-    transport.put("look-every", "5s");
+    transport.put("evaluation-interval", "5s");
     transport.put("credentials", "api-key");
     transport.put("tenancy", Principal.TENANCY);
     transport.put("user", node.principal.ocid());

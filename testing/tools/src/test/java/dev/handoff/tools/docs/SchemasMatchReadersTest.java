@@ -30,7 +30,7 @@ final class SchemasMatchReadersTest {
       BEACON | transport: {type: http, url: "http://localhost", token: t} | /transport | /$defs/http
       BEACON | transport: {type: dynamodb, table: t, region: r, endpoint: "https://e", credentials: instance, paths: [ens5]} | /transport | /$defs/dynamodb
       BEACON | transport: {type: oci, region: r, stream: ocid1.stream.s, messages: "https://m", namespace: n, bucket: b, \
-      function: ocid1.fnfunc.f, invoke: "https://i", look-every: 0s, credentials: instance} | /transport | /$defs/oci
+      function: ocid1.fnfunc.f, invoke: "https://i", evaluation-interval: 0s, credentials: instance} | /transport | /$defs/oci
       BEACON | link: {listen: 10.0.0.5, advertise: "10.0.0.5:7447"} | /link | /properties/link
       SCENARIO | off: [node-b] | / | /
       SCENARIO | steps: [kill: {node: node-a, resource: httpd}] | /steps/kill | /$defs/service
