@@ -34,8 +34,8 @@ RUN for jar in /jars/*.jar; do \
       && jar --create --no-manifest --file "/function/app/$(basename "$jar")" . \
       && cd / && rm -r /open || exit 1; \
     done
-COPY Rehearsal.java /
-RUN javac -d /rehearsal /Rehearsal.java
+COPY ImagePriming.java /
+RUN javac -d /priming /ImagePriming.java
 
 FROM ${BASE_IMAGE}
 
@@ -43,13 +43,13 @@ FROM ${BASE_IMAGE}
 RUN groupadd --gid 1000 fn && useradd --uid 1000 --gid fn fn
 
 COPY --from=build /function /function
-COPY --from=build /rehearsal /rehearsal
+COPY --from=build /priming /priming
 # Create the archive in place. Java rejects it if the path, order, size or timestamp of the jars changes.
 RUN printf -- '-cp %s' "$(echo /function/app/*.jar | tr ' ' ':')" >/function/classpath \
-    && /function/runtime/bin/java -cp /rehearsal Rehearsal \
+    && /function/runtime/bin/java -cp /priming ImagePriming \
       /function/runtime/bin/java @/function/java.options -Xlog:disable \
       -XX:ArchiveClassesAtExit=/function/handoff.jsa @/function/classpath dev.handoff.oci.FnMain \
-    && test -s /function/handoff.jsa && rm -r /rehearsal
+    && test -s /function/handoff.jsa && rm -r /priming
 
 WORKDIR /function
 USER 1000:1000

@@ -18,7 +18,7 @@ import org.crac.Context;
 import org.crac.Resource;
 
 /**
- * Warms the function before the SnapStart snapshot. It plays the {@link Rehearsal}, and uses the
+ * Warms the function before the SnapStart snapshot. It plays the {@link FailoverPriming}, and uses the
  * real ports only to read a cluster that does not exist. An unreachable service only makes the
  * snapshot less warm.
  *
@@ -28,7 +28,7 @@ import org.crac.Resource;
  */
 final class SnapStartWarmUp implements Resource {
 
-  private static final String RECORD = "/rehearsal/record.json";
+  private static final String RECORD = "/priming/record.json";
 
   private final Ports ports;
   private final EventLog log;
@@ -46,10 +46,10 @@ final class SnapStartWarmUp implements Resource {
     warmUp("beats", () -> ports.channel().read(record.spec()));
     warmUp("journal", () -> ports.journal().newest(record.spec().cluster(), 1));
     warmUp("addresses", () -> locate(record.spec()));
-    Ec2WarmUp.rehearse(ports.time());
+    Ec2WarmUp.prime(ports.time());
     warmUp(
         "failovers",
-        () -> log.info("rehearsed", Map.of("failovers", Rehearsal.play(record, ports.time()))));
+        () -> log.info("rehearsed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
   }
 
   /** Does nothing: open connections have expired by now. */

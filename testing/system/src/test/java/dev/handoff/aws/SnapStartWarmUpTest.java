@@ -27,7 +27,7 @@ class SnapStartWarmUpTest {
   private final FaultyJournal journal = new FaultyJournal();
   private final MemoryNotifier notifier = new MemoryNotifier();
   private final List<String> lines = new ArrayList<>();
-  private final SnapStartWarmUp rehearsal =
+  private final SnapStartWarmUp priming =
       new SnapStartWarmUp(
           new Ports(
               store,
@@ -41,18 +41,18 @@ class SnapStartWarmUpTest {
 
   @Test
   void wholeFailoversArePlayed() {
-    rehearse();
+    prime();
 
     assertTrue(lines.getLast().contains("\"failovers\":32"), lines::toString);
   }
 
   @Test
   void nothingIsChanged() {
-    rehearse();
+    prime();
 
     assertEquals(List.of(), store.clusters());
     assertEquals(List.of(), addresses.calls());
-    assertEquals(List.of(), journal.newest("rehearsal", 9));
+    assertEquals(List.of(), journal.newest("priming", 9));
     assertEquals(List.of(), notifier.delivered());
   }
 
@@ -60,13 +60,13 @@ class SnapStartWarmUpTest {
   void aStoreThatDoesNotAnswerDoesNotSpoilTheSnapshot() {
     store.outage("scripted");
 
-    rehearse();
+    prime();
 
     assertTrue(lines.stream().anyMatch(line -> line.contains("not-rehearsed")), lines::toString);
     assertTrue(lines.getLast().contains("\"rehearsed\""), lines::toString);
   }
 
-  private void rehearse() {
-    rehearsal.beforeCheckpoint(Core.getGlobalContext());
+  private void prime() {
+    priming.beforeCheckpoint(Core.getGlobalContext());
   }
 }

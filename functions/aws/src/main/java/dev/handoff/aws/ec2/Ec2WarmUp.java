@@ -34,16 +34,16 @@ import software.amazon.awssdk.utils.StringInputStream;
  */
 public final class Ec2WarmUp {
 
-  private static final String ID = "rehearsal";
+  private static final String ID = "priming";
 
   private Ec2WarmUp() {}
 
   /** Makes each call once, without any effect. */
-  public static void rehearse(Time time) {
-    rehearse(new NoNetwork(), time);
+  public static void prime(Time time) {
+    prime(new NoNetwork(), time);
   }
 
-  static void rehearse(SdkHttpClient transport, Time time) {
+  static void prime(SdkHttpClient transport, Time time) {
     var credentials = StaticCredentialsProvider.create(AwsBasicCredentials.create(ID, ID));
     try (Ec2Client ec2 =
         CallLimits.once(Ec2Timeouts.DEFAULT.attempt())

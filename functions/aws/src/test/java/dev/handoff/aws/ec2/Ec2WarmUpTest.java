@@ -19,7 +19,7 @@ class Ec2WarmUpTest {
 
   @Test
   void everyCallOfAFailoverGoesToTheTransportWithoutNetwork() {
-    Ec2WarmUp.rehearse(new Recorder(), new VirtualTime(Samples.NOON));
+    Ec2WarmUp.prime(new Recorder(), new VirtualTime(Samples.NOON));
 
     assertEquals(
         Set.of(

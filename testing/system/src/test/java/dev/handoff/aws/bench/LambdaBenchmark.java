@@ -84,7 +84,7 @@ class LambdaBenchmark {
         return LocalFunction.start(NOWHERE, TABLES);
       }
     },
-    PRIMED("from a snapshot after the rehearsal, Lambda's own time to restore not included") {
+    PRIMED("from a snapshot after the priming, Lambda's own time to restore not included") {
       @Override
       LocalFunction start() throws IOException {
         return LocalFunction.fromSnapshot(NOWHERE, TABLES);

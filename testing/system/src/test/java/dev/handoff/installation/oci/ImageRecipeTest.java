@@ -73,16 +73,16 @@ final class ImageRecipeTest {
 
   @Test
   void warmUpRunsTheEntryPoint() throws IOException {
-    String rehearsed = find("-XX:ArchiveClassesAtExit=\\S+ (.+?) \\\\$");
+    String primed = find("-XX:ArchiveClassesAtExit=\\S+ (.+?) \\\\$");
 
     assertEquals(
-        entry().subList(entry().size() - 2, entry().size()), List.of(rehearsed.split(" ", -1)));
+        entry().subList(entry().size() - 2, entry().size()), List.of(primed.split(" ", -1)));
   }
 
   @Test
-  void theRehearsalCompiles() {
+  void thePrimingCompiles() {
     ByteArrayOutputStream reported = new ByteArrayOutputStream();
-    String source = FOLDER.resolve("Rehearsal.java").toString();
+    String source = FOLDER.resolve("ImagePriming.java").toString();
     String out = folder.toString();
 
     int code =

@@ -29,7 +29,7 @@ import javax.net.ssl.SSLContext;
  * records which classes that loads, and puts them into the class archive. Most of the command's CPU
  * time otherwise goes into loading the clouds' SDKs.
  */
-public final class StatusRehearsal {
+public final class StatusPriming {
 
   private static final String ON_AWS =
       """
@@ -47,17 +47,17 @@ public final class StatusRehearsal {
   private static final List<String> PACKAGES_OF_TLS =
       List.of("sun/security", "com/sun/crypto/provider", "sun/net/www/protocol/https");
 
-  private StatusRehearsal() {}
+  private StatusPriming() {}
 
   /** The argument is an empty folder for temporary files. */
   public static void main(String[] args) throws IOException, GeneralSecurityException {
     Path folder = Path.of(args[0]);
-    System.setProperty("aws.accessKeyId", "rehearsal");
-    System.setProperty("aws.secretAccessKey", "rehearsal");
+    System.setProperty("aws.accessKeyId", "priming");
+    System.setProperty("aws.secretAccessKey", "priming");
     loadTls();
     HttpServer stub =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    stub.createContext("/", StatusRehearsal::answer);
+    stub.createContext("/", StatusPriming::answer);
     stub.start();
     try {
       String url = "http://127.0.0.1:" + stub.getAddress().getPort();

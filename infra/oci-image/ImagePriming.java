@@ -22,20 +22,20 @@ import java.util.stream.Stream;
  * (pass {@code -XX:ArchiveClassesAtExit}). A local stub answers its Oracle Cloud calls, so nothing
  * leaves the machine.
  *
- * <pre>java Rehearsal java OPTION… dev.handoff.oci.FnMain</pre>
+ * <pre>java ImagePriming java OPTION… dev.handoff.oci.FnMain</pre>
  */
-public final class Rehearsal {
+public final class ImagePriming {
 
   private static final List<String> CALLS =
-      List.of("{\"schedule\":{}}", "{\"beat\":{\"cluster\":\"rehearsal\"}}");
+      List.of("{\"schedule\":{}}", "{\"beat\":{\"cluster\":\"priming\"}}");
 
   private static final long PATIENCE_MS = 60_000;
 
-  private Rehearsal() {}
+  private ImagePriming() {}
 
   /** The arguments are the command that starts the function. */
   public static void main(String[] command) throws Exception {
-    Path folder = Files.createTempDirectory("rehearsal");
+    Path folder = Files.createTempDirectory("priming");
     try (ServerSocket cloud = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Thread.ofVirtual().start(() -> serve(cloud));
       Process function = start(folder, cloud.getLocalPort(), command);
@@ -80,16 +80,16 @@ public final class Rehearsal {
             Map.ofEntries(
                 Map.entry("FN_FORMAT", "http-stream"),
                 Map.entry("FN_LISTENER", "unix:" + folder.resolve("function.sock")),
-                Map.entry("FN_APP_ID", "rehearsal"),
-                Map.entry("FN_FN_ID", "rehearsal"),
+                Map.entry("FN_APP_ID", "priming"),
+                Map.entry("FN_FN_ID", "priming"),
                 Map.entry("HANDOFF_ACCEPTS", "events"),
-                Map.entry("HANDOFF_COMPARTMENT", "ocid1.compartment.oc1..rehearsal"),
-                Map.entry("HANDOFF_REGION", "rehearsal-1"),
-                Map.entry("HANDOFF_NAMESPACE", "rehearsal"),
+                Map.entry("HANDOFF_COMPARTMENT", "ocid1.compartment.oc1..priming"),
+                Map.entry("HANDOFF_REGION", "priming-1"),
+                Map.entry("HANDOFF_NAMESPACE", "priming"),
                 Map.entry("HANDOFF_OCI_ENDPOINT", "http://127.0.0.1:" + cloud),
                 Map.entry("HANDOFF_AUTH", "api-key"),
-                Map.entry("HANDOFF_TENANCY", "ocid1.tenancy.oc1..rehearsal"),
-                Map.entry("HANDOFF_USER", "ocid1.user.oc1..rehearsal"),
+                Map.entry("HANDOFF_TENANCY", "ocid1.tenancy.oc1..priming"),
+                Map.entry("HANDOFF_USER", "ocid1.user.oc1..priming"),
                 Map.entry("HANDOFF_FINGERPRINT", "re:he:ar:sa:l"),
                 Map.entry("HANDOFF_KEY_FILE", key.toString())));
     return builder.start();
@@ -110,7 +110,7 @@ public final class Rehearsal {
         Host: localhost\r
         Connection: close\r
         Content-Type: application/json\r
-        Fn-Call-Id: rehearsal\r
+        Fn-Call-Id: priming\r
         Fn-Intent: httprequest\r
         Fn-Deadline: 2100-01-01T00:00:00.000Z\r
         Content-Length: %d\r
@@ -152,7 +152,7 @@ public final class Rehearsal {
       try (Socket caller = cloud.accept()) {
         answer(caller.getInputStream(), caller.getOutputStream());
       } catch (IOException e) {
-        // Closed: the rehearsal is over.
+        // Closed: the priming is over.
       }
     }
   }
@@ -171,9 +171,9 @@ public final class Rehearsal {
     }
     boolean list = request.startsWith("GET ") && request.contains("/o?");
     String body =
-        list ? "{\"objects\":[]}" : "{\"code\":\"ObjectNotFound\",\"message\":\"a rehearsal\"}";
+        list ? "{\"objects\":[]}" : "{\"code\":\"ObjectNotFound\",\"message\":\"a priming\"}";
     String answer =
-        "HTTP/1.1 %s\r\nContent-Type: application/json\r\nopc-request-id: rehearsal\r\n"
+        "HTTP/1.1 %s\r\nContent-Type: application/json\r\nopc-request-id: priming\r\n"
                 .formatted(list ? "200 OK" : "404 Not Found")
             + "Connection: close\r\nContent-Length: %d\r\n\r\n%s".formatted(body.length(), body);
     out.write(answer.getBytes());

@@ -7,23 +7,23 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class StatusRehearsalTest {
+final class StatusPrimingTest {
 
   /** If the stub's answers no longer fit, the archive silently lacks most of what status needs. */
   @Test
   void getsAsFarAsTheStatusOfEachCloud(@TempDir Path folder) throws Exception {
-    Process rehearsal =
+    Process priming =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                StatusRehearsal.class.getName(),
+                StatusPriming.class.getName(),
                 folder.toString())
             .redirectErrorStream(true)
             .start();
 
-    String output = new String(rehearsal.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(priming.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertTrue(output.contains("Cluster on-aws: ") && output.contains("Cluster on-oci: "), output);
   }

@@ -37,9 +37,9 @@ import software.amazon.awssdk.services.sns.SnsClient;
 /**
  * Plays whole failovers, from the stream's event to the last alert, so that their classes are
  * loaded and their hot methods compiled. The code is the production code, down to the SDK's signer.
- * Its clients have no valid credentials, and talk to a {@link RehearsalCloud}.
+ * Its clients have no valid credentials, and talk to a {@link PrimingCloud}.
  */
-final class Rehearsal {
+final class FailoverPriming {
 
   private static final int ROUNDS = 8;
   private static final String BOOT = "boot-1";
@@ -56,12 +56,12 @@ final class Rehearsal {
     LINK_IS_LOST
   }
 
-  private final RehearsalCloud cloud;
+  private final PrimingCloud cloud;
   private final Ports ports;
   private final ClusterRecord served;
   private final LambdaResponder responder;
 
-  private Rehearsal(RehearsalCloud cloud, Ports ports, ClusterRecord served) {
+  private FailoverPriming(PrimingCloud cloud, Ports ports, ClusterRecord served) {
     this.cloud = cloud;
     this.ports = ports;
     this.served = served;
@@ -79,18 +79,18 @@ final class Rehearsal {
   static int play(ClusterRecord served, Time time) {
     var settings =
         new AwsSettings(
-            Region.US_EAST_1, "0".repeat(12), "rehearsal", AwsSettings.Endpoints.OF_AWS);
+            Region.US_EAST_1, "0".repeat(12), "priming", AwsSettings.Endpoints.OF_AWS);
     var credentials = StaticCredentialsProvider.create(AwsBasicCredentials.create("no", "key"));
-    RehearsalCloud cloud = new RehearsalCloud();
+    PrimingCloud cloud = new PrimingCloud();
     AwsClients clients = new AwsClients(settings, credentials, cloud);
     try (DynamoDbClient db = clients.dynamoDb();
         SnsClient sns = clients.sns();
         Ec2Client ec2 = clients.ec2(Ec2Timeouts.DEFAULT.attempt())) {
       Ec2Calls calls = new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time);
-      var rehearsal =
-          new Rehearsal(cloud, AwsWiring.assemble(settings, db, calls, sns, time), served);
+      var priming =
+          new FailoverPriming(cloud, AwsWiring.assemble(settings, db, calls, sns, time), served);
       for (int round = 0; round < ROUNDS; round++) {
-        List.of(Failure.values()).forEach(rehearsal::failOver);
+        List.of(Failure.values()).forEach(priming::failOver);
       }
     }
     return ROUNDS * Failure.values().length;
@@ -194,9 +194,9 @@ final class Rehearsal {
         "{\"Records\": [{\"dynamodb\": {\"SequenceNumber\": \"1\", \"NewImage\": %s}}]}"
             .formatted(item);
     try {
-      responder.answer(LambdaEvent.parse(event), new EventLog(_ -> {}, "rehearsal"));
+      responder.answer(LambdaEvent.parse(event), new EventLog(_ -> {}, "priming"));
     } catch (MalformedMessageException e) {
-      throw new IllegalStateException("the rehearsal's own event is malformed: " + event, e);
+      throw new IllegalStateException("the priming's own event is malformed: " + event, e);
     }
   }
 }

@@ -20,16 +20,16 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.utils.StringInputStream;
 
 /**
- * A fake of DynamoDB, EC2 and SNS for the {@link Rehearsal}, in place of the SDK's HTTP client. It
+ * A fake of DynamoDB, EC2 and SNS for the {@link FailoverPriming}, in place of the SDK's HTTP client. It
  * has no network. It knows only the calls of a failover, and checks no condition.
  */
-final class RehearsalCloud implements SdkHttpClient {
+final class PrimingCloud implements SdkHttpClient {
 
   private static final String DESCRIBED =
       """
       <DescribeAddressesResponse><addressesSet><item>
-        <allocationId>eipalloc-rehearsal</allocationId>
-        <networkInterfaceId>eni-rehearsal-b</networkInterfaceId>
+        <allocationId>eipalloc-priming</allocationId>
+        <networkInterfaceId>eni-priming-b</networkInterfaceId>
       </item></addressesSet></DescribeAddressesResponse>\
       """;
   private static final String ASSOCIATED =
@@ -100,7 +100,7 @@ final class RehearsalCloud implements SdkHttpClient {
         item.add("orders", request.getAsJsonObject("ExpressionAttributeValues").get(":orders"));
         put(item);
       }
-      default -> throw new IllegalStateException("the rehearsal does not know " + target);
+      default -> throw new IllegalStateException("the priming does not know " + target);
     }
     return reply;
   }
