@@ -120,13 +120,13 @@ final class DeployedDashboardTest {
                 AwsAccess.of(world.environment),
                 new SystemTime()),
             null)) {
-      BeatSnapshot silent = contact.pulse();
+      BeatSnapshot silent = contact.newestBeats();
       node.beat(false);
-      BeatSnapshot first = contact.pulse();
+      BeatSnapshot first = contact.newestBeats();
       node.beat(false);
-      BeatSnapshot second = contact.pulse();
+      BeatSnapshot second = contact.newestBeats();
       node.beat(true);
-      BeatSnapshot leaving = contact.pulse();
+      BeatSnapshot leaving = contact.newestBeats();
 
       assertEquals(0, silent.nodes().getFirst().sequence());
       assertNotEquals(silent.revision(), first.revision());

@@ -268,7 +268,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Returns each node's newest beat, or empty if the cluster is missing or unreadable. */
-  public Optional<BeatSnapshot> pulse() {
+  public Optional<BeatSnapshot> newestBeats() {
     return controllerPorts.store().read(spec.cluster()) instanceof Reading.Found found
         ? Optional.of(
             BeatSnapshot.of(

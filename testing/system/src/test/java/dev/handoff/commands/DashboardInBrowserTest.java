@@ -87,9 +87,9 @@ final class DashboardInBrowserTest {
     assertTrue(browser.text("#cluster").contains("quickstart"), browser.text("#cluster"));
     browser.await("document.querySelector('#live').classList.contains('on')");
     browser.await("document.querySelector('#why-title').innerText === 'Why is web on node-a?'");
-    browser.await("document.querySelectorAll('#strips li').length === 2");
-    browser.await("document.querySelector('#strips li small').innerText.startsWith('every ')");
-    browser.await("document.querySelector('.strip path:not(.line)').getAttribute('d').length > 50");
+    browser.await("document.querySelectorAll('#traces li').length === 2");
+    browser.await("document.querySelector('#traces li small').innerText.startsWith('every ')");
+    browser.await("document.querySelector('.trace path:not(.line)').getAttribute('d').length > 50");
   }
 
   private static void isUsedByKeyboard(Browser browser) {
@@ -144,8 +144,8 @@ final class DashboardInBrowserTest {
    */
   private static void marksAnUrgentBeat(Browser browser, ScenarioTarget target) throws Exception {
     target.perform(new ScenarioStep.ShutDownNode("node-a"));
-    browser.await("document.querySelector('#strips li small').innerText === 'shut down'");
-    browser.await("document.querySelector('.strip .urgent').getAttribute('d').length > 0");
+    browser.await("document.querySelector('#traces li small').innerText === 'shut down'");
+    browser.await("document.querySelector('.trace .urgent').getAttribute('d').length > 0");
   }
 
   private static void isReadableByEverybody(Browser browser) throws IOException {

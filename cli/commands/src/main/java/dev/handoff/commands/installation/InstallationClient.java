@@ -240,7 +240,7 @@ public final class InstallationClient implements ClusterClient {
   }
 
   @Override
-  public BeatSnapshot pulse() throws ClusterClientException {
+  public BeatSnapshot newestBeats() throws ClusterClientException {
     Reading.Found found = found(cluster());
     return BeatSnapshot.of(
         found, installation.channel().read(found.record().spec()), installation.time().now());

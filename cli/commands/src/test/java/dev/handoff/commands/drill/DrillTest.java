@@ -303,8 +303,8 @@ class DrillTest {
     }
 
     @Override
-    public BeatSnapshot pulse() {
-      throw new AssertionError("a drill needs no pulse");
+    public BeatSnapshot newestBeats() {
+      throw new AssertionError("a drill needs no beats");
     }
 
     @Override

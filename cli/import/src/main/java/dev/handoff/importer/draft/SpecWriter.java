@@ -16,7 +16,7 @@ public final class SpecWriter {
   private static final int COMMENT_COLUMN = 44;
 
   private final String name;
-  private final List<Remark> findings;
+  private final List<Remark> remarks;
   private final List<String> lines = new ArrayList<>();
   private final List<String> placeholders = new ArrayList<>();
 
@@ -32,12 +32,12 @@ public final class SpecWriter {
    */
   public SpecWriter(String name, String tool, Remarks collected, ImportedNames names) {
     this.name = name;
-    this.findings = collected.sorted();
-    for (Remark finding : findings) {
-      if (finding.isLoss()) {
+    this.remarks = collected.sorted();
+    for (Remark remark : remarks) {
+      if (remark.isLoss()) {
         losses
-            .computeIfAbsent(path(names.of(finding.subject())), _ -> new TreeSet<>())
-            .add(Quoting.oneLine(finding.what() + ": " + finding.why()));
+            .computeIfAbsent(path(names.of(remark.subject())), _ -> new TreeSet<>())
+            .add(Quoting.oneLine(remark.what() + ": " + remark.why()));
       }
     }
     lines.add(
@@ -109,10 +109,10 @@ public final class SpecWriter {
           case SpecResult.Invalid invalid ->
               invalid.problems().stream().map(Object::toString).toList();
         };
-    Set<String> remarks = new LinkedHashSet<>();
-    findings.stream().filter(Remark::isLoss).map(Remark::displayName).forEach(remarks::add);
-    remarks.addAll(placeholders);
-    findings.stream().map(Remark::displayName).forEach(remarks::add);
-    return new ImportResult.Imported(spec, List.copyOf(remarks), problems, losses.isEmpty());
+    Set<String> names = new LinkedHashSet<>();
+    remarks.stream().filter(Remark::isLoss).map(Remark::displayName).forEach(names::add);
+    names.addAll(placeholders);
+    remarks.stream().map(Remark::displayName).forEach(names::add);
+    return new ImportResult.Imported(spec, List.copyOf(names), problems, losses.isEmpty());
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Merges the two resources of one private address. The cloud's agent assigns the address and
  * IPaddr2 puts it on the interface; a {@code private-ip} does both.
  */
-record AddressPairs(Layout layout, Remarks findings) {
+record AddressPairs(Layout layout, Remarks remarks) {
   void merge() throws MalformedConfigurationException {
     List<Primitive> addresses =
         layout.entries().stream()
@@ -55,15 +55,15 @@ record AddressPairs(Layout layout, Remarks findings) {
     reportNegativeLocations(dropped, other, ofOther);
     Primitive kept = withStickinessOf(dropped, other, ofOther);
     Entry home = Objects.requireNonNull(layout.rootOf(dropped.id()));
-    findings
+    remarks
         .about(kept.id())
         .notNeeded(
             dropped.line(),
             "%s (%s)".formatted(dropped.id(), dropped.agent()),
             "the address " + kept.id() + " covers both the cloud and the interface");
     new ConsumableSettings(dropped.id(), dropped.meta().without("resource-stickiness"))
-        .dismissRest(findings, "those of " + kept.id() + " apply");
-    ImportedAddresses.reportOnFail(dropped, Settings.NONE, findings);
+        .dismissRest(remarks, "those of " + kept.id() + " apply");
+    ImportedAddresses.reportOnFail(dropped, Settings.NONE, remarks);
     layout.constraints().removeIf(c -> c.ends().containsAll(List.of(dropped.id(), kept.id())));
     layout.replaced().add(dropped.id());
     layout.regrouped().add(kept.id());
@@ -86,17 +86,17 @@ record AddressPairs(Layout layout, Remarks findings) {
     EffectiveMeta lost = layout.meta(dropped);
     EffectiveMeta meta = layout.meta(kept);
     String what = dropped.id() + " is merged into " + kept.id();
-    findings.about(kept.id());
+    remarks.about(kept.id());
     if (lost.isStopped() != meta.isStopped() || lost.isManaged() != meta.isManaged()) {
-      findings.leftOut(
+      remarks.leftOut(
           dropped.line(), what, "only one of them is stopped or unmanaged: check the state");
     }
     if (!lost.isCritical() || !meta.isCritical()) {
-      findings.leftOut(
+      remarks.leftOut(
           dropped.line(), what, "despite critical=false, the scores of both now move the address");
     }
     if (layout.isOptIn() && !Layout.ids(home).contains(dropped.id())) {
-      findings.leftOut(
+      remarks.leftOut(
           dropped.line(), what, "a location of either one now allows a node: check the locations");
     }
   }
@@ -117,7 +117,7 @@ record AddressPairs(Layout layout, Remarks findings) {
                         && !ids.contains(o.resource()));
     for (ConfiguredConstraint c : layout.constraints()) {
       if (hasDependents && ids.contains(c.ends().getFirst()) && Layout.avoids(c)) {
-        findings.leftOut(
+        remarks.leftOut(
             c,
             "it is kept, but if no node scores 0 or more, dependents of the merged address may now outweigh it");
       }
@@ -157,7 +157,7 @@ record AddressPairs(Layout layout, Remarks findings) {
         next = follower(next)) {
       chain.add(next);
       layout.entries().remove(next);
-      findings.changed(next.line(), next.id(), "it is in one group with " + address.id());
+      remarks.changed(next.line(), next.id(), "it is in one group with " + address.id());
     }
     if (chain.size() > 1) {
       layout.regroup(address, chain);

@@ -35,7 +35,7 @@ final class Clones {
 
   Clones(Conversion conversion, Layout layout, Probes probes) {
     this.from = conversion.from();
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     this.layout = layout;
     this.probes = probes;
   }

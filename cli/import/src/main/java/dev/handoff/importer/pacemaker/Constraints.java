@@ -49,7 +49,7 @@ final class Constraints {
     this.layout = layout;
     this.from = conversion.from();
     this.names = conversion.names();
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     this.locations = new Locations(conversion, published);
   }
 

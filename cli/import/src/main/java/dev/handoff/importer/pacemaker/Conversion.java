@@ -10,10 +10,10 @@ import dev.handoff.importer.model.Configuration;
  *
  * @param from the configuration that is converted
  */
-record Conversion(Configuration from, TargetCloud cloud, ImportedNames names, Remarks findings) {
+record Conversion(Configuration from, TargetCloud cloud, ImportedNames names, Remarks remarks) {
 
-  Conversion(Configuration from, TargetCloud cloud, Remarks findings) {
-    this(from, cloud, new ImportedNames(findings), findings);
+  Conversion(Configuration from, TargetCloud cloud, Remarks remarks) {
+    this(from, cloud, new ImportedNames(remarks), remarks);
   }
 
   /** Reports the operation defaults that no operation inherits. */
@@ -24,14 +24,14 @@ record Conversion(Configuration from, TargetCloud cloud, ImportedNames names, Re
     remaining.take("on-fail");
     remaining
         .takeAll("record-pending"::equals)
-        .dismissRest(findings, "the status always shows pending operations");
-    remaining.reportRest(findings, name -> "operations have a timeout and on-fail");
+        .dismissRest(remarks, "the status always shows pending operations");
+    remaining.reportRest(remarks, name -> "operations have a timeout and on-fail");
   }
 
   /** Notes that order matters: groups of equal priority are placed in definition order. */
   void noteGroupOrder() {
     if (from.source() != Configuration.Format.CIB) {
-      findings.note(
+      remarks.note(
           0,
           "the order of the groups",
           "crm and pcs sort them; list them in the order in which they should be placed");

@@ -75,7 +75,7 @@ final class Dependencies {
         ImportedNames.Named named = names.of(need.dependent());
         if (named != null) {
           conversion
-              .findings()
+              .remarks()
               .about(need.dependent())
               .leftOut(
                   need.line(),

@@ -29,7 +29,7 @@ final class Groups {
 
   Groups(Conversion conversion, MetaAttributes meta, Layout layout) {
     this.names = conversion.names();
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     this.addresses = new ImportedAddresses(conversion);
     this.services = new Services(conversion);
     this.meta = meta;

@@ -41,7 +41,7 @@ final class ImportedAddresses {
 
   ImportedAddresses(Conversion conversion) {
     this.conversion = conversion;
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     reportOtherCards();
   }
 

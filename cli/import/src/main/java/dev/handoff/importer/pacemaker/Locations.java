@@ -39,7 +39,7 @@ final class Locations {
         .nodes()
         .forEach(node -> attributes.addAll(node.attributes().byName().keySet()));
     this.names = conversion.names();
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
   }
 
   /** Returns one line of YAML. */

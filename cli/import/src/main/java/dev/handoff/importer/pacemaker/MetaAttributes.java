@@ -29,7 +29,7 @@ final class MetaAttributes {
   private final EffectiveMeta defaults;
 
   MetaAttributes(Conversion conversion) {
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     this.defaults = new EffectiveMeta("rsc_defaults", conversion.from().defaults().meta());
   }
 

@@ -27,7 +27,7 @@ final class Monitors {
   private final Settings defaults;
 
   Monitors(Conversion conversion) {
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     this.defaults = conversion.from().defaults().operations();
   }
 

@@ -25,7 +25,7 @@ final class Nodes {
 
   Nodes(Conversion conversion) {
     this.conversion = conversion;
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
   }
 
   /**

@@ -29,7 +29,7 @@ final class Probes {
 
   Probes(Conversion conversion) {
 
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
   }
 
   static boolean isProbe(Primitive primitive) {

@@ -37,7 +37,7 @@ final class Properties {
 
   Properties(Conversion conversion) {
     this.conversion = conversion;
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     this.remaining = new ConsumableSettings("property", conversion.from().defaults().properties());
   }
 

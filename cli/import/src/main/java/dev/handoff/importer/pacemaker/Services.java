@@ -41,7 +41,7 @@ final class Services {
 
   Services(Conversion conversion) {
     this.conversion = conversion;
-    this.remarks = conversion.findings();
+    this.remarks = conversion.remarks();
     this.monitors = new Monitors(conversion);
   }
 

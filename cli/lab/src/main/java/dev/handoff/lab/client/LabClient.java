@@ -65,8 +65,8 @@ public final class LabClient implements ClusterClient {
   }
 
   @Override
-  public BeatSnapshot pulse() throws ClusterClientException {
-    return read(call("GET", "/pulse", null), BeatSnapshot.class);
+  public BeatSnapshot newestBeats() throws ClusterClientException {
+    return read(call("GET", "/newest-beats", null), BeatSnapshot.class);
   }
 
   @Override

@@ -51,7 +51,7 @@ public final class OperatorEndpoint {
     server.handle("/status", request -> endpoint.ifTrusted(request, endpoint::status));
     server.handle("/explain", request -> endpoint.ifTrusted(request, endpoint::explain));
     server.handle("/history", request -> endpoint.ifTrusted(request, endpoint::history));
-    server.handle("/pulse", request -> endpoint.ifTrusted(request, endpoint::pulse));
+    server.handle("/newest-beats", request -> endpoint.ifTrusted(request, endpoint::newestBeats));
     server.handle("/record", request -> endpoint.ifTrusted(request, endpoint::record));
     server.handle("/spec", request -> endpoint.ifTrusted(request, endpoint::specText));
   }
@@ -94,8 +94,8 @@ public final class OperatorEndpoint {
     return Reply.refused(REFUSED, "there is no cluster " + lab.spec().cluster() + " any more");
   }
 
-  private Reply pulse(Request request) {
-    return lab.pulse().map(pulse -> Reply.json(Json.write(pulse))).orElseGet(this::gone);
+  private Reply newestBeats(Request request) {
+    return lab.newestBeats().map(beats -> Reply.json(Json.write(beats))).orElseGet(this::gone);
   }
 
   private Reply record(Request request) {

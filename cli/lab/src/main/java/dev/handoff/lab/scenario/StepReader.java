@@ -167,7 +167,7 @@ final class StepReader {
       return null;
     }
     switch (OperatorLine.read(line)) {
-      case OperatorLine.Result.NotUnderstoodException no ->
+      case OperatorLine.Result.ParseError no ->
           problems.add(place, "cannot run " + Problems.quoted(line), no.why());
       case OperatorLine.Result.Understood yes when yes.verb().isDryRun() ->
           problems.add(place, "cannot run " + Problems.quoted(line), "a command without --dry-run");

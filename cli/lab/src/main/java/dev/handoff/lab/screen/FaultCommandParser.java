@@ -63,8 +63,8 @@ final class FaultCommandParser {
   }
 
   /** The line is invalid. The message says what is allowed. */
-  static final class NotUnderstoodException extends Exception {
-    NotUnderstoodException(String message) {
+  static final class InvalidCommandException extends Exception {
+    InvalidCommandException(String message) {
       super(message);
     }
   }
@@ -75,7 +75,7 @@ final class FaultCommandParser {
    *
    * @param typed the first is one of {@link #VERBS}
    */
-  List<ScenarioStep.Action> readAll(List<String> typed) throws NotUnderstoodException {
+  List<ScenarioStep.Action> readAll(List<String> typed) throws InvalidCommandException {
     List<String> words = new ArrayList<>();
     for (String word : String.join(" ", typed).replaceFirst(":.*", "").split(" ", -1)) {
       if (!FILLERS.contains(word) || nodes().contains(word) || services().contains(word)) {
@@ -91,10 +91,10 @@ final class FaultCommandParser {
   }
 
   /** Reads a verb and its arguments, without filler words. */
-  ScenarioStep.Action read(List<String> words) throws NotUnderstoodException {
+  ScenarioStep.Action read(List<String> words) throws InvalidCommandException {
     String verb = words.getFirst();
     if (words.size() < 2) {
-      throw new NotUnderstoodException(verb + " what? " + targets(verb));
+      throw new InvalidCommandException(verb + " what? " + targets(verb));
     }
     String target = words.get(1);
     boolean isNode = spec.node(target).isPresent();
@@ -119,20 +119,20 @@ final class FaultCommandParser {
       case "resume" -> new ScenarioStep.Resume(node(words), service(target));
       case "fail", "let" -> fail(words);
       case "heal" -> new ScenarioStep.Heal(node(words), service(target));
-      default -> throw new NotUnderstoodException(verb + " is not known");
+      default -> throw new InvalidCommandException(verb + " is not known");
     };
   }
 
-  private ScenarioStep.Cloud cloud(String word) throws NotUnderstoodException {
+  private ScenarioStep.Cloud cloud(String word) throws InvalidCommandException {
     for (CloudApi.Condition condition : CloudApi.Condition.values()) {
       if (Kebab.of(condition).equals(word)) {
         return new ScenarioStep.Cloud(condition);
       }
     }
-    throw new NotUnderstoodException("the cloud cannot be " + word + "; " + targets("cloud"));
+    throw new InvalidCommandException("the cloud cannot be " + word + "; " + targets("cloud"));
   }
 
-  private ScenarioStep.Fail fail(List<String> words) throws NotUnderstoodException {
+  private ScenarioStep.Fail fail(List<String> words) throws InvalidCommandException {
     boolean hasStatus = words.size() > 2 && words.getLast().matches("[2-5][0-9][0-9]");
     return new ScenarioStep.Fail(
         node(hasStatus ? words.subList(0, words.size() - 1) : words),
@@ -140,26 +140,26 @@ final class FaultCommandParser {
         hasStatus ? Integer.parseInt(words.getLast()) : WRONG_STATUS);
   }
 
-  private String nodeOnly(String verb, String target) throws NotUnderstoodException {
+  private String nodeOnly(String verb, String target) throws InvalidCommandException {
     if (spec.node(target).isEmpty()) {
-      throw new NotUnderstoodException("unknown node " + target + "; " + targets(verb));
+      throw new InvalidCommandException("unknown node " + target + "; " + targets(verb));
     }
     return target;
   }
 
-  private String service(String name) throws NotUnderstoodException {
+  private String service(String name) throws InvalidCommandException {
     boolean known = services().contains(name);
     if (!known) {
       List<String> all = new ArrayList<>(services());
       all.addAll(nodes());
-      throw new NotUnderstoodException(
+      throw new InvalidCommandException(
           "unknown service or node " + name + "; " + Suggestion.instead(name, all));
     }
     return name;
   }
 
   /** Returns the named node, or else the owner of the service's group. */
-  private String node(List<String> words) throws NotUnderstoodException {
+  private String node(List<String> words) throws InvalidCommandException {
     String target = words.get(1);
     if (words.size() > 2) {
       return nodeOnly(words.getFirst(), words.get(2));
@@ -168,18 +168,18 @@ final class FaultCommandParser {
     return owner
         .apply(group)
         .orElseThrow(() ->
-            new NotUnderstoodException(target + " runs nowhere; name the node: " + words(nodes())));
+            new InvalidCommandException(target + " runs nowhere; name the node: " + words(nodes())));
   }
 
-  private static Duration delay(List<String> words) throws NotUnderstoodException {
+  private static Duration delay(List<String> words) throws InvalidCommandException {
     return Optional.ofNullable(Durations.parse(words.getLast()))
         .filter(by -> by.isPositive() && by.compareTo(Duration.ofHours(1)) <= 0)
         .orElseThrow(() ->
-            new NotUnderstoodException(
+            new InvalidCommandException(
                 "by how much? 1ms to 1h, as in: delay " + words.get(1) + " 300ms"));
   }
 
-  private static LabLink from(List<String> words) throws NotUnderstoodException {
+  private static LabLink from(List<String> words) throws InvalidCommandException {
     String word = words.size() > 2 ? words.getLast() : "store";
     return switch (word) {
       case "store" -> LabLink.STORE;
@@ -187,7 +187,7 @@ final class FaultCommandParser {
       case "gateway" -> LabLink.GATEWAY;
       case "clients" -> LabLink.CLIENTS;
       default ->
-          throw new NotUnderstoodException(
+          throw new InvalidCommandException(
               "from " + word + "? a node can be cut from store, peers, gateway, clients");
     };
   }

@@ -10,7 +10,7 @@ import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.scenario.ScenarioTarget.ActionFailedException;
-import dev.handoff.lab.screen.FaultCommandParser.NotUnderstoodException;
+import dev.handoff.lab.screen.FaultCommandParser.InvalidCommandException;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.operator.OperatorLine;
 import dev.handoff.ui.status.ExplanationText;
@@ -118,7 +118,7 @@ final class Prompt {
               + (actions.size() == 1
                   ? actions.getFirst().describe()
                   : "join " + words.get(1) + ": every cut is undone"));
-    } catch (NotUnderstoodException | ActionFailedException e) {
+    } catch (InvalidCommandException | ActionFailedException e) {
       out.accept(String.valueOf(e.getMessage()));
     }
   }
@@ -127,7 +127,7 @@ final class Prompt {
     List<String> ownVerbs = new ArrayList<>(FaultCommandParser.VERBS);
     ownVerbs.addAll(List.of("status", "explain", "history", "help", "quit"));
     switch (OperatorLine.read(line, ownVerbs)) {
-      case OperatorLine.Result.NotUnderstoodException no -> out.accept(no.why());
+      case OperatorLine.Result.ParseError no -> out.accept(no.why());
       case OperatorLine.Result.Understood yes -> {
         try {
           OperatorCommand command = yes.verb().command(Path.of(""));

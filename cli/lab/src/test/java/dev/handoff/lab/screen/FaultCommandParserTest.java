@@ -10,7 +10,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.cloud.CloudApi;
 import dev.handoff.lab.net.LabLink;
 import dev.handoff.lab.scenario.ScenarioStep;
-import dev.handoff.lab.screen.FaultCommandParser.NotUnderstoodException;
+import dev.handoff.lab.screen.FaultCommandParser.InvalidCommandException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,7 @@ final class FaultCommandParserTest {
   @ParameterizedTest
   @MethodSource("actions")
   void parsesFaultCommands(String line, ScenarioStep.Action expected)
-      throws NotUnderstoodException {
+      throws InvalidCommandException {
     assertEquals(expected, lines.read(List.of(line.split(" ", -1))));
   }
 
@@ -80,13 +80,13 @@ final class FaultCommandParserTest {
         "cut node-a moon | a node can be cut from store, peers",
       })
   void saysWhatCouldBeMeant(String line, String hint) {
-    NotUnderstoodException no =
-        assertThrows(NotUnderstoodException.class, () -> lines.read(List.of(line.split(" ", -1))));
+    InvalidCommandException no =
+        assertThrows(InvalidCommandException.class, () -> lines.read(List.of(line.split(" ", -1))));
     assertTrue(String.valueOf(no.getMessage()).contains(hint), no.getMessage());
   }
 
   @Test
-  void parsesPrintedSteps() throws FaultCommandParser.NotUnderstoodException {
+  void parsesPrintedSteps() throws FaultCommandParser.InvalidCommandException {
     for (ScenarioStep.Action action :
         List.of(
             new ScenarioStep.StopNode("node-b"),
@@ -100,7 +100,7 @@ final class FaultCommandParserTest {
   }
 
   @Test
-  void joinUndoesEveryCut() throws FaultCommandParser.NotUnderstoodException {
+  void joinUndoesEveryCut() throws FaultCommandParser.InvalidCommandException {
     assertEquals(
         Stream.of(LabLink.values()).map(from -> new ScenarioStep.Join("node-a", from)).toList(),
         lines.readAll(List.of("join", "node-a")));

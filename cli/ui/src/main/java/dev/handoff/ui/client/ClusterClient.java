@@ -52,7 +52,7 @@ public interface ClusterClient extends AutoCloseable {
   Answer explain(String group) throws ClusterClientException;
 
   /** Returns each node's newest beat. Safe to call many times a minute. */
-  BeatSnapshot pulse() throws ClusterClientException;
+  BeatSnapshot newestBeats() throws ClusterClientException;
 
   /** Returns the cluster record. */
   ClusterRecord record() throws ClusterClientException;

@@ -21,7 +21,7 @@ final class Assets {
           Map.entry("page.js", SCRIPT),
           Map.entry("feed.js", SCRIPT),
           Map.entry("picture.js", SCRIPT),
-          Map.entry("pulse.js", SCRIPT),
+          Map.entry("traces.js", SCRIPT),
           Map.entry("timeline.js", SCRIPT),
           Map.entry("panel.js", SCRIPT),
           Map.entry("dom.js", SCRIPT));

@@ -1,6 +1,6 @@
 package dev.handoff.ui.dashboard;
 
-import dev.handoff.ui.status.BeatSnapshot.NodePulse;
+import dev.handoff.ui.status.BeatSnapshot.NodeBeat;
 import dev.handoff.ui.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record BeatTrace(
     String node,
     NodeState presence,
-    NodePulse latest,
+    NodeBeat latest,
     Instant quietSince,
     List<Tick> ticks,
     Instant booted) {
@@ -57,7 +57,7 @@ record BeatTrace(
   }
 
   /** Returns the trace of the first poll. */
-  static BeatTrace first(NodePulse node, Instant now) {
+  static BeatTrace first(NodeBeat node, Instant now) {
     Instant since = Objects.requireNonNullElse(node.noted(), now);
     return new BeatTrace(
         node.node(), node.presence(), node, since, List.of(), now.minus(node.uptime()));
@@ -69,7 +69,7 @@ record BeatTrace(
    *
    * @param before time of the previous poll
    */
-  BeatTrace next(NodePulse node, Instant before, Instant now) {
+  BeatTrace next(NodeBeat node, Instant before, Instant now) {
     List<Tick> all = new ArrayList<>(ticks);
     boolean reboot = node.boot() != null && !node.boot().equals(latest.boot());
     boolean moved = reboot || (node.boot() != null && node.sequence() > latest.sequence());
@@ -88,7 +88,7 @@ record BeatTrace(
   }
 
   /** Estimates the boot time from the poll with the least lag, allowing for drift. */
-  private Instant estimateBootTime(NodePulse node, Instant before, Instant now) {
+  private Instant estimateBootTime(NodeBeat node, Instant before, Instant now) {
     Instant seen = now.minus(node.uptime());
     Instant drifted = booted.plus(Duration.between(before, now).dividedBy(DRIFT));
     return node.sequence() > latest.sequence() && seen.isBefore(drifted) ? seen : drifted;

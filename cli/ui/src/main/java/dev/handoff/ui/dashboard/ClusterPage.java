@@ -60,10 +60,10 @@ final class ClusterPage implements AutoCloseable {
 
   private DashboardResponse state() throws ClusterClientException {
     DashboardSnapshot snapshot = new ClusterPoller(client, time).poll();
-    if (snapshot.scene() == null) {
-      throw new ClusterClientException(String.valueOf(snapshot.trouble()), false);
+    if (snapshot.state() == null) {
+      throw new ClusterClientException(String.valueOf(snapshot.error()), false);
     }
-    return DashboardResponse.json(Json.write(snapshot.scene()));
+    return DashboardResponse.json(Json.write(snapshot.state()));
   }
 
   private DashboardResponse report(Query query) throws ClusterClientException {

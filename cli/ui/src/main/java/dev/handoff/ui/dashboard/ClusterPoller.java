@@ -5,7 +5,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
-import dev.handoff.ui.status.BeatSnapshot.NodePulse;
+import dev.handoff.ui.status.BeatSnapshot.NodeBeat;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.GroupState;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class ClusterPoller {
 
   private final ClusterClient client;
   private final Time time;
-  private final Map<String, BeatTrace> strips = new LinkedHashMap<>();
+  private final Map<String, BeatTrace> beatTraces = new LinkedHashMap<>();
   private DashboardSnapshot last;
   private @Nullable BeatSnapshot read;
   private long readAt;
@@ -58,24 +58,24 @@ final class ClusterPoller {
   DashboardSnapshot poll() {
     Instant before = last.at();
     try {
-      BeatSnapshot pulse = client.pulse();
+      BeatSnapshot beats = client.newestBeats();
       Instant now = time.now();
-      advance(pulse, before, now);
-      DashboardState scene = last.scene();
+      advance(beats, before, now);
+      DashboardState state = last.state();
       long number = last.number() + 1;
-      boolean due = scene == null || isDue(pulse);
+      boolean due = state == null || isDue(beats);
       if (due) {
-        scene = read(pulse);
+        state = read(beats);
       }
       last =
           new DashboardSnapshot(
               number,
               now,
-              scene,
-              due ? number : last.sceneNumber(),
-              new ArrayList<>(strips.values()),
+              state,
+              due ? number : last.stateNumber(),
+              new ArrayList<>(beatTraces.values()),
               null,
-              pollInterval(pulse));
+              pollInterval(beats));
     } catch (ClusterClientException e) {
       last = failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
@@ -85,51 +85,51 @@ final class ClusterPoller {
     return last;
   }
 
-  private void advance(BeatSnapshot pulse, Instant before, Instant now) {
+  private void advance(BeatSnapshot beats, Instant before, Instant now) {
     boolean restart = last.number() == 0 || Duration.between(before, now).compareTo(MAX_GAP) > 0;
     Map<String, BeatTrace> next = new LinkedHashMap<>();
-    for (NodePulse node : pulse.nodes()) {
-      BeatTrace known = strips.get(node.node());
+    for (NodeBeat node : beats.nodes()) {
+      BeatTrace known = beatTraces.get(node.node());
       next.put(
           node.node(),
           known == null || restart ? BeatTrace.first(node, now) : known.next(node, before, now));
     }
-    strips.clear();
-    strips.putAll(next);
+    beatTraces.clear();
+    beatTraces.putAll(next);
   }
 
-  private boolean isDue(BeatSnapshot pulse) {
+  private boolean isDue(BeatSnapshot beats) {
     BeatSnapshot former = read;
     if (former == null
         || moving
-        || !former.revision().equals(pulse.revision())
-        || former.newestEntry() != pulse.newestEntry()) {
+        || !former.revision().equals(beats.revision())
+        || former.newestEntry() != beats.newestEntry()) {
       return true;
     }
     Duration age = Duration.ofNanos(time.nanos() - readAt);
     return age.compareTo(MAX_AGE) >= 0
-        || age.compareTo(pulse.beat().timeout()) >= 0
-        || (newestRead() < pulse.newestEntry() && age.compareTo(JOURNAL_LAG) >= 0);
+        || age.compareTo(beats.beat().timeout()) >= 0
+        || (newestRead() < beats.newestEntry() && age.compareTo(JOURNAL_LAG) >= 0);
   }
 
-  private DashboardState read(BeatSnapshot pulse) throws ClusterClientException {
+  private DashboardState read(BeatSnapshot beats) throws ClusterClientException {
     ClusterView view = client.status();
-    if (newestRead() != pulse.newestEntry()) {
+    if (newestRead() != beats.newestEntry()) {
       journal = client.history(DashboardState.MAX_ENTRIES);
     }
-    read = pulse;
+    read = beats;
     readAt = time.nanos();
 
     moving = view.groups().stream().anyMatch(group -> group.state() == GroupState.MOVING);
-    return DashboardState.of(client.where(), view, pulse.beat(), journal);
+    return DashboardState.of(client.where(), view, beats.beat(), journal);
   }
 
   private long newestRead() {
     return journal.isEmpty() ? 0 : journal.getLast().number();
   }
 
-  private static Duration pollInterval(BeatSnapshot pulse) {
-    Duration half = pulse.beat().interval().dividedBy(2);
+  private static Duration pollInterval(BeatSnapshot beats) {
+    Duration half = beats.beat().interval().dividedBy(2);
     return half.compareTo(MIN_INTERVAL) < 0
         ? MIN_INTERVAL
         : half.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : half;
@@ -139,10 +139,10 @@ final class ClusterPoller {
     return new DashboardSnapshot(
         last.number() + 1,
         time.now(),
-        last.scene(),
-        last.sceneNumber(),
-        last.strips(),
+        last.state(),
+        last.stateNumber(),
+        last.beatTraces(),
         why,
-        last.trouble() == null ? MAX_INTERVAL : ERROR_INTERVAL);
+        last.error() == null ? MAX_INTERVAL : ERROR_INTERVAL);
   }
 }

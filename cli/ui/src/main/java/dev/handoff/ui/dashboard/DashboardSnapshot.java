@@ -10,23 +10,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number counts polls
  * @param at time of the poll on the local clock
- * @param scene the newest state; null if there is none yet
- * @param sceneNumber the poll that read it; zero if none
- * @param strips the beats of each node
- * @param trouble why this poll failed; null on success
- * @param pace delay until the next poll
+ * @param state the newest state; null if there is none yet
+ * @param stateNumber the poll that read it; zero if none
+ * @param beatTraces the beats of each node
+ * @param error why this poll failed; null on success
+ * @param pollInterval delay until the next poll
  */
 record DashboardSnapshot(
     long number,
     Instant at,
-    @Nullable DashboardState scene,
-    long sceneNumber,
-    List<BeatTrace> strips,
-    @Nullable String trouble,
-    Duration pace) {
+    @Nullable DashboardState state,
+    long stateNumber,
+    List<BeatTrace> beatTraces,
+    @Nullable String error,
+    Duration pollInterval) {
 
   DashboardSnapshot {
-    strips = List.copyOf(strips);
+    beatTraces = List.copyOf(beatTraces);
   }
 
   /** Returns the initial snapshot. */

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server-sent events for one browser: {@code scene} for a new state, {@code pulse} after a
- * successful poll, {@code trouble} after a failed one. Each connection starts with the full state,
+ * Server-sent events for one browser: {@code state} for a new state, {@code newestBeats} after a
+ * successful poll, {@code error} after a failed one. Each connection starts with the full state,
  * so a browser can simply reconnect.
  */
 final class EventStream {
@@ -28,7 +28,7 @@ final class EventStream {
 
   private final SnapshotPublisher publisher;
   private long number;
-  private long sceneNumber;
+  private long stateNumber;
   private @Nullable Instant sentUntil;
 
   EventStream(SnapshotPublisher publisher) {
@@ -36,10 +36,10 @@ final class EventStream {
   }
 
   /** The beats since the previous event, with some overlap. */
-  record Beats(Instant at, long paceMillis, List<BeatTrace> strips) {}
+  record Beats(Instant at, long pollIntervalMillis, List<BeatTrace> beatTraces) {}
 
   /** The error of a failed poll. */
-  record PollError(Instant at, long paceMillis, String message) {}
+  record PollError(Instant at, long pollIntervalMillis, String message) {}
 
   /** Sends until the browser disconnects or the server closes. */
   void send(HttpExchange exchange) throws IOException {
@@ -63,23 +63,23 @@ final class EventStream {
   private String events(DashboardSnapshot snapshot) {
     StringBuilder events = new StringBuilder();
     number = snapshot.number();
-    DashboardState scene = snapshot.scene();
-    if (scene != null && snapshot.sceneNumber() != sceneNumber) {
-      sceneNumber = snapshot.sceneNumber();
-      events.append(event("scene", Json.write(scene)));
+    DashboardState state = snapshot.state();
+    if (state != null && snapshot.stateNumber() != stateNumber) {
+      stateNumber = snapshot.stateNumber();
+      events.append(event("state", Json.write(state)));
     }
-    long pace = snapshot.pace().toMillis();
-    String error = snapshot.trouble();
+    long pollInterval = snapshot.pollInterval().toMillis();
+    String error = snapshot.error();
     if (error != null) {
       return events
-          .append(event("trouble", Json.write(new PollError(snapshot.at(), pace, error))))
+          .append(event("poll-error", Json.write(new PollError(snapshot.at(), pollInterval, error))))
           .toString();
     }
-    List<BeatTrace> strips =
-        snapshot.strips().stream().map(strip -> strip.since(sentUntil)).toList();
+    List<BeatTrace> beatTraces =
+        snapshot.beatTraces().stream().map(trace -> trace.since(sentUntil)).toList();
     sentUntil = snapshot.at().minus(OVERLAP);
     return events
-        .append(event("pulse", Json.write(new Beats(snapshot.at(), pace, strips))))
+        .append(event("beats", Json.write(new Beats(snapshot.at(), pollInterval, beatTraces))))
         .toString();
   }
 

@@ -34,7 +34,7 @@ record Headline(Level level, String title, List<String> notes) {
   static Headline of(ClusterView view) {
     ClusterHealth health = ClusterHealth.of(view);
     List<String> problems =
-        health.troubles().stream().map(Problem::words).map(text -> text + ".").toList();
+        health.problems().stream().map(Problem::message).map(text -> text + ".").toList();
     boolean served = health.level().compareTo(Level.MOVING) < 0;
     Set<String> notes = new LinkedHashSet<>(served ? problems : rest(problems));
     notes.addAll(remedies(view));

@@ -69,7 +69,7 @@ final class SnapshotPublisher implements AutoCloseable {
           newest = snapshot;
           notifyAll();
         }
-        pause(snapshot.pace());
+        pause(snapshot.pollInterval());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The publisher was closed.

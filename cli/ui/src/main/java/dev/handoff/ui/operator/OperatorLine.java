@@ -22,7 +22,7 @@ public final class OperatorLine {
     record Understood(OperatorVerb verb) implements Result {}
 
     /** The line is invalid. The message says what is allowed. */
-    record NotUnderstoodException(String why) implements Result {}
+    record ParseError(String why) implements Result {}
   }
 
   @Command(name = "handoff")
@@ -43,11 +43,11 @@ public final class OperatorLine {
     CommandLine grammar = new CommandLine(new Root());
     OperatorVerbs.all().forEach(grammar::addSubcommand);
     if (words.isEmpty()) {
-      return new Result.NotUnderstoodException(
+      return new Result.ParseError(
           "no command; allowed: " + names(grammar, otherVerbs));
     }
     if (!grammar.getSubcommands().containsKey(words.getFirst())) {
-      return new Result.NotUnderstoodException(
+      return new Result.ParseError(
           "unknown command '" + words.getFirst() + "'; allowed: " + names(grammar, otherVerbs));
     }
     try {
@@ -56,7 +56,7 @@ public final class OperatorLine {
       return new Result.Understood((OperatorVerb) leaf);
     } catch (ParameterException e) {
       String synopsis = e.getCommandLine().getHelp().synopsis(0).strip();
-      return new Result.NotUnderstoodException(e.getMessage() + "; usage: " + synopsis);
+      return new Result.ParseError(e.getMessage() + "; usage: " + synopsis);
     }
   }
 

@@ -33,7 +33,7 @@ public record BeatSnapshot(
     String revision,
     long newestEntry,
     BeatSpec beat,
-    List<NodePulse> nodes) {
+    List<NodeBeat> nodes) {
 
   public BeatSnapshot {
     nodes = List.copyOf(nodes);
@@ -50,7 +50,7 @@ public record BeatSnapshot(
    * @param quietDelay how much later than usual the next beat may come, because the link is healthy
    * @param noted when the controller first saw this beat; null: it has not stored that
    */
-  public record NodePulse(
+  public record NodeBeat(
       String node,
       NodeState presence,
       @Nullable String boot,
@@ -83,10 +83,10 @@ public record BeatSnapshot(
             .toList());
   }
 
-  private static NodePulse of(NodeSpec node, ClusterRecord record, @Nullable NodeReading reading) {
+  private static NodeBeat of(NodeSpec node, ClusterRecord record, @Nullable NodeReading reading) {
     NodeState presence = NodeState.of(record.node(node.name()).presence());
     return reading instanceof NodeReading.Heard(Beat beat, _)
-        ? new NodePulse(
+        ? new NodeBeat(
             node.name(),
             presence,
             beat.boot(),
@@ -95,7 +95,7 @@ public record BeatSnapshot(
             beat.urgent(),
             beat.quietDelay(record.spec().beat()),
             noted(record.node(node.name()), beat))
-        : new NodePulse(node.name(), presence, null, 0, Duration.ZERO, false, Duration.ZERO, null);
+        : new NodeBeat(node.name(), presence, null, 0, Duration.ZERO, false, Duration.ZERO, null);
   }
 
   private static @Nullable Instant noted(NodeRecord node, Beat beat) {

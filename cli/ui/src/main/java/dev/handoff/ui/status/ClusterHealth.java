@@ -11,10 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Overall health of a cluster, and its problems, worst first. */
-public record ClusterHealth(Level level, List<Problem> troubles) {
+public record ClusterHealth(Level level, List<Problem> problems) {
 
   public ClusterHealth {
-    troubles = List.copyOf(troubles);
+    problems = List.copyOf(problems);
   }
 
   /** Ordered from best to worst. */
@@ -32,7 +32,7 @@ public record ClusterHealth(Level level, List<Problem> troubles) {
   }
 
   /** One problem. */
-  public record Problem(Level level, String words) {}
+  public record Problem(Level level, String message) {}
 
   /** Computes the health. */
   public static ClusterHealth of(ClusterView view) {

@@ -67,7 +67,7 @@ public final class ClusterListText {
     String where =
         view.groups().stream().map(ClusterListText::where).collect(Collectors.joining(", "));
     String problems =
-        health.troubles().stream().map(Problem::words).collect(Collectors.joining("; "));
+        health.problems().stream().map(Problem::message).collect(Collectors.joining("; "));
     return new Entry(
         view.cluster(), health.level(), problems.isEmpty() ? where : problems + " [" + where + "]");
   }

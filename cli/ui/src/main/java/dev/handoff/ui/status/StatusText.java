@@ -75,8 +75,8 @@ public final class StatusText {
                 .formatted(
                     view.cluster(),
                     health.level(),
-                    health.troubles().isEmpty() ? allClear() : "")));
-    health.troubles().forEach(t -> rows.add(row(mark(t.level()), 0, t.words())));
+                    health.problems().isEmpty() ? allClear() : "")));
+    health.problems().forEach(p -> rows.add(row(mark(p.level()), 0, p.message())));
     if (view.closing() != null) {
       rows.add(
           Row.heading("BEING DESTROYED: " + view.closing() + "; 'handoff apply' cancels this"));

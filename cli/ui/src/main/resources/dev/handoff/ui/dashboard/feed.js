@@ -1,35 +1,35 @@
 /** Receives server events and tracks connection health. */
 
 /** Minimum milliseconds without events before the data is stale. */
-const PATIENCE = 4000;
+const MIN_STALE_AFTER = 4000;
 
 /**
  * Connects for the lifetime of the page. The browser reconnects automatically.
  *
- * @param on has `scene`, `pulse` and `health`; health is {live, since, why}
+ * @param on has `state`, `beats` and `health`; health is {live, since, why}
  */
 export function connect(on) {
   const source = new EventSource("events");
-  let heard = 0;
-  let pace = 1000;
-  let trouble = null;
+  let receivedAt = 0;
+  let pollInterval = 1000;
+  let pollError = null;
   let open = false;
 
-  const hear = (event) => {
-    const said = JSON.parse(event.data);
-    heard = performance.now();
-    pace = said.paceMillis ?? pace;
-    return said;
+  const receive = (event) => {
+    const data = JSON.parse(event.data);
+    receivedAt = performance.now();
+    pollInterval = data.pollIntervalMillis ?? pollInterval;
+    return data;
   };
-  source.addEventListener("scene", (event) => on.scene(hear(event)));
-  source.addEventListener("pulse", (event) => {
-    trouble = null;
-    on.pulse(hear(event));
-    tell();
+  source.addEventListener("state", (event) => on.state(receive(event)));
+  source.addEventListener("beats", (event) => {
+    pollError = null;
+    on.beats(receive(event));
+    reportHealth();
   });
-  source.addEventListener("trouble", (event) => {
-    trouble = hear(event).message;
-    tell();
+  source.addEventListener("poll-error", (event) => {
+    pollError = receive(event).message;
+    reportHealth();
   });
   source.addEventListener("open", () => { open = true; });
   source.addEventListener("error", () => {
@@ -40,15 +40,15 @@ export function connect(on) {
       setTimeout(() => connect(on), 2000);
       clearInterval(timer);
     }
-    tell();
+    reportHealth();
   });
 
-  function tell() {
-    const quiet = performance.now() - heard;
-    const late = quiet > Math.max(PATIENCE, 4 * pace);
-    const why = trouble ?? (!open ? "the connection to 'handoff dashboard' is lost; retrying (its URL changes on restart)"
+  function reportHealth() {
+    const quiet = performance.now() - receivedAt;
+    const late = quiet > Math.max(MIN_STALE_AFTER, 4 * pollInterval);
+    const why = pollError ?? (!open ? "the connection to 'handoff dashboard' is lost; retrying (its URL changes on restart)"
       : late ? "no updates received" : null);
-    on.health({live: why === null && heard > 0, quiet: heard ? quiet : 0, why: heard || trouble ? why : null});
+    on.health({live: why === null && receivedAt > 0, quiet: receivedAt ? quiet : 0, why: receivedAt || pollError ? why : null});
   }
-  const timer = setInterval(tell, 500);
+  const timer = setInterval(reportHealth, 500);
 }

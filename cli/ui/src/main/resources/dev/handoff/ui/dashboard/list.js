@@ -22,7 +22,7 @@ function show({where, summary, clusters = []}) {
     });
 }
 
-function showTrouble(why) {
+function showError(why) {
   document.body.classList.toggle("stale", why !== null);
   byId("stale").hidden = why === null;
   if (why !== null) {
@@ -37,10 +37,10 @@ async function refresh() {
       if (!reply.ok) throw new Error(await reply.text());
       show(await reply.json());
       shownAt = Date.now();
-      showTrouble(null);
+      showError(null);
     }
   } catch (error) {
-    showTrouble(error.message);
+    showError(error.message);
   }
   setTimeout(refresh, PAUSE);
 }

@@ -4,7 +4,7 @@ import {SIGNS, at, byId, clock, html, keyed, millis, rows, set, span, stamp, tex
 import {connect} from "./feed.js";
 import * as panel from "./panel.js";
 import * as picture from "./picture.js";
-import {Strips, shown} from "./pulse.js";
+import {BeatTraces, shown} from "./traces.js";
 import * as timeline from "./timeline.js";
 
 const RANGES = [600, 3600, 21_600, 86_400];
@@ -12,28 +12,28 @@ const LOUD = new Set(["owner-changed", "held", "group-stopped", "group-partially
 const BAD = new Set(["node-silent", "resource-failed", "group-stopped", "group-partially-active", "start-failed", "address-move-refused", "held"]);
 const GOOD = new Set(["owner-changed", "node-returned", "hold-ended", "resource-recovered"]);
 
-const strips = new Strips(byId("strips"));
-let scene = null;
+const beatTraces = new BeatTraces(byId("traces"));
+let state = null;
 let chosen = null;
 let range = null;
 let cameFrom = null;
 let announced = null;
 
 connect({
-  scene: (next) => {
-    const first = scene === null;
-    scene = next;
-    strips.beat = {interval: millis(scene.beat.interval), timeout: millis(scene.beat.timeout)};
+  state: (next) => {
+    const first = state === null;
+    state = next;
+    beatTraces.beat = {interval: millis(state.beat.interval), timeout: millis(state.beat.timeout)};
     showAll();
     if (first) begin();
     else explainAgain();
   },
-  pulse: (beats) => strips.add(beats),
+  beats: (beats) => beatTraces.add(beats),
   health: showHealth,
 });
 
 function begin() {
-  const worst = (scene.view.groups ?? []).find((g) => g.service.state !== "served") ?? scene.view.groups?.[0];
+  const worst = (state.view.groups ?? []).find((g) => g.service.state !== "served") ?? state.view.groups?.[0];
   if (worst) choose({kind: "group", name: worst.name}, false);
 }
 
@@ -42,37 +42,37 @@ function showAll() {
   draw();
   showTables();
   showNews();
-  text(byId("cluster"), scene.view.cluster);
-  text(byId("where"), scene.where);
-  const byLink = scene.beat.link ? `, or ${span(2 * millis(scene.beat.link.timeout))} with the peer link up` : "";
-  text(byId("window"), `the last ${span(shown(millis(scene.beat.interval)))}; unreachable after ${span(millis(scene.beat.timeout))}${byLink}`);
-  byId("cut").hidden = !scene.cut;
+  text(byId("cluster"), state.view.cluster);
+  text(byId("where"), state.where);
+  const byLink = state.beat.link ? `, or ${span(2 * millis(state.beat.link.timeout))} with the peer link up` : "";
+  text(byId("window"), `the last ${span(shown(millis(state.beat.interval)))}; unreachable after ${span(millis(state.beat.timeout))}${byLink}`);
+  byId("cut").hidden = !state.cut;
 }
 
 function showHeadline() {
-  const {level, title, notes} = scene.headline;
+  const {level, title, notes} = state.headline;
   // Only a change of state is announced, not a growing age in the title.
-  const state = JSON.stringify([level, (scene.view.groups ?? []).map(
+  const summary = JSON.stringify([level, (state.view.groups ?? []).map(
     (g) => [g.name, g.state, g.service.state, g.service.node, g.service.outage])]);
-  if (state !== announced) {
-    announced = state;
+  if (summary !== announced) {
+    announced = summary;
     text(byId("announcer"), title);
   }
   set(byId("headline"), {class: `headline ${level}`});
   text(byId("sign"), SIGNS[level]);
   text(byId("title"), title);
   keyed(byId("notes"), notes ?? [], (note) => note, (note) => html("li", {}, note), () => {});
-  document.title = `${SIGNS[level]} ${scene.view.cluster} · handoff`;
+  document.title = `${SIGNS[level]} ${state.view.cluster} · handoff`;
 }
 
 function draw() {
-  if (!scene) return;
-  picture.draw(byId("picture"), scene.view, chosen, choose);
-  const reach = range ?? timeline.fitting(scene.timeline, RANGES);
+  if (!state) return;
+  picture.draw(byId("picture"), state.view, chosen, choose);
+  const reach = range ?? timeline.fitting(state.timeline, RANGES);
   for (const input of byId("ranges").querySelectorAll("input")) {
     input.checked = Number(input.value) === reach;
   }
-  timeline.draw(byId("timeline"), scene, strips.now(), reach, chosen,
+  timeline.draw(byId("timeline"), state, beatTraces.now(), reach, chosen,
     (handover) => choose({kind: "handover", entry: handover.entry}));
   keyed(byId("legend"), ["failover", "planned", "silent", "unknown", "failed"], (k) => k, legend, () => {});
 }
@@ -83,7 +83,7 @@ function legend(kind) {
 }
 
 function showTables() {
-  const {view} = scene;
+  const {view} = state;
   const inGroup = (name) => (view.groups ?? []).find((g) => (g.members ?? []).includes(name))?.name ?? "";
   rows(byId("resources"), [
     ...(view.groups ?? []).map((g) => [g.name, "group", "", `${picture.SERVICE[g.service.state]}; ` + g.state + (g.owner ? ` on ${g.owner}` : "")]),
@@ -95,22 +95,22 @@ function showTables() {
     n.name, picture.PRESENCE[n.presence] + (n.standby ? ", standby" : "")
       + picture.links(n).map((link) => `; link to ${link}`).join(""),
     Object.entries(n.attributes ?? {}).map(([k, v]) => `${k}: ${v}`).join(", ")]));
-  rows(byId("handovers"), (scene.handovers ?? []).map(({handover, text: words}) => {
+  rows(byId("handovers"), (state.handovers ?? []).map(({handover, text: words}) => {
     const time = (iso) => handover.course ? span(millis(iso)) : "";
     const link = panel.report(handover);
     set(link, {class: null, "aria-label": `Save the report: ${words}`});
     text(link, "save");
-    return [stamp(at(handover.begun), strips.now()), words, time(handover.course?.detect), time(handover.course?.move), time(handover.course?.total), link];
+    return [stamp(at(handover.begun), beatTraces.now()), words, time(handover.course?.detect), time(handover.course?.move), time(handover.course?.total), link];
   }));
 }
 
 function showNews() {
   const wanted = byId("find").value.trim().toLowerCase();
-  const lines = (scene.journal ?? []).filter((line) => line.text.toLowerCase().includes(wanted));
+  const lines = (state.journal ?? []).filter((line) => line.text.toLowerCase().includes(wanted));
   keyed(byId("news"), lines, (line) => `${line.number}-${line.at}`, (line) => {
     const classes = [LOUD.has(line.event) && "loud", BAD.has(line.event) && "bad", GOOD.has(line.event) && "good"];
     return html("li", {class: classes.filter(Boolean).join(" ")},
-      html("time", {datetime: line.at, title: line.at}, stamp(at(line.at), strips.now())), html("i"), html("span", {}, line.text));
+      html("time", {datetime: line.at, title: line.at}, stamp(at(line.at), beatTraces.now())), html("i"), html("span", {}, line.text));
   }, () => {});
 }
 
@@ -137,15 +137,15 @@ async function explainAgain() {
 }
 
 async function explanation(what) {
-  if (what.kind === "node") return panel.node(what.name, scene, strips.now());
+  if (what.kind === "node") return panel.node(what.name, state, beatTraces.now());
   if (what.kind === "handover") {
-    const told = (scene.handovers ?? []).find((t) => t.handover.entry === what.entry);
-    return told && panel.handover(told, strips.now());
+    const told = (state.handovers ?? []).find((t) => t.handover.entry === what.entry);
+    return told && panel.handover(told, beatTraces.now());
   }
   try {
     const reply = await fetch(`explain/${encodeURIComponent(what.name)}`);
     if (!reply.ok) throw new Error(await reply.text());
-    return panel.group(await reply.json(), scene);
+    return panel.group(await reply.json(), state);
   } catch (error) {
     return {title: `Why is ${what.name} where it is?`, body: [html("p", {}, `No explanation available: ${error.message}`)]};
   }
@@ -154,18 +154,18 @@ async function explanation(what) {
 function showHealth({live, quiet, why}) {
   set(byId("live"), {class: `live ${live ? "on" : why ? "off" : ""}`});
   text(byId("age"), live ? "live" : why ? `not live for ${span(Math.round(quiet / 1000) * 1000)}` : "connecting");
-  strips.live = why === null;
+  beatTraces.live = why === null;
   document.body.classList.toggle("stale", why !== null);
   const note = byId("stale");
   note.hidden = why === null;
   if (why !== null) {
-    text(note, scene ? `Not live: ${why}. Showing the state at ${clock(at(scene.view.at))}.` : `Nothing can be shown: ${why}.`);
+    text(note, state ? `Not live: ${why}. Showing the state at ${clock(at(state.view.at))}.` : `Nothing can be shown: ${why}.`);
   }
 }
 
 byId("all").hidden = !location.pathname.includes("/cluster/");
 text(byId("zone"), Intl.DateTimeFormat().resolvedOptions().timeZone);
-byId("find").addEventListener("input", () => scene && showNews());
+byId("find").addEventListener("input", () => state && showNews());
 byId("ranges").addEventListener("change", (event) => {
   range = Number(event.target.value);
   draw();

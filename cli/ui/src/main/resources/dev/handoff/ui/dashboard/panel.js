@@ -18,8 +18,8 @@ export const report = (handover) => html("a", {
 }, "Save the report");
 
 /** The answer of `handoff explain`. */
-export function group(answer, scene) {
-  const last = (scene.handovers ?? []).find((told) => told.handover.group === answer.group && told.failover);
+export function group(answer, state) {
+  const last = (state.handovers ?? []).find((told) => told.handover.group === answer.group && told.failover);
   return {
     title: answer.owner ? `Why is ${answer.group} on ${answer.owner}?` : `Why is ${answer.group} stopped?`,
     body: [
@@ -35,14 +35,14 @@ export function group(answer, scene) {
   };
 }
 
-export function node(name, scene, now) {
-  const found = (scene.view.nodes ?? []).find((n) => n.name === name);
+export function node(name, state, now) {
+  const found = (state.view.nodes ?? []).find((n) => n.name === name);
   if (!found) {
     return {title: name, body: [html("p", {}, "It is not in the spec any more.")]};
   }
-  const services = (scene.view.groups ?? []).flatMap((g) =>
+  const services = (state.view.groups ?? []).flatMap((g) =>
     (g.services ?? []).filter((s) => s.node === name).map((s) => ({...s, group: g.name})));
-  const constraints = (scene.view.manualPreferences ?? []).filter((b) => b.node === name)
+  const constraints = (state.view.manualPreferences ?? []).filter((b) => b.node === name)
     .map((b) => `${b.kind} of ${b.group}${b.until ? `, until ${clock(at(b.until))}` : ""}; undo: ${b.lift}`);
   return {
     title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}${found.member ? `, ${found.member}` : ""}`,

@@ -21,13 +21,13 @@ export function fitting(timeline, ranges) {
 }
 
 /** Computes the layout for a width. Pure. */
-export function layout(scene, now, range, width) {
+export function layout(state, now, range, width) {
   const from = now - range * 1000;
   const right = width - EDGE;
   const x = (moment) => LABEL + ((Math.max(from, Math.min(now, moment)) - from) / (now - from)) * (right - LABEL);
-  const colours = new Map((scene.view.nodes ?? []).map((n, i) => [n.name, `n${i % 6}`]));
+  const colours = new Map((state.view.nodes ?? []).map((n, i) => [n.name, `n${i % 6}`]));
   let y = AXIS;
-  const lanes = scene.timeline.lanes.map((lane) => {
+  const lanes = state.timeline.lanes.map((lane) => {
     const height = TALL[lane.kind];
     const placed = {
       key: `${lane.kind}-${lane.name}`, name: lane.name, kind: lane.kind, y, height,
@@ -36,7 +36,7 @@ export function layout(scene, now, range, width) {
         return {...s, x: begin, width: Math.max(1, x(s.to ? at(s.to) : now) - begin), colour: colours.get(s.node) ?? "", live: !s.to};
       }),
       marks: (lane.marks ?? []).filter((m) => at(m.at) > from).map((m) => ({...m, x: x(at(m.at))})),
-      handovers: lane.kind !== "group" ? [] : (scene.handovers ?? [])
+      handovers: lane.kind !== "group" ? [] : (state.handovers ?? [])
         .filter((told) => told.handover.group === lane.name && at(told.handover.begun) > from)
         .map((told) => {
           const begin = x(at(told.handover.begun));
@@ -57,9 +57,9 @@ export function layout(scene, now, range, width) {
 }
 
 /** Draws the timeline. Calls `choose` with the clicked handover. */
-export function draw(root, scene, now, range, chosen, choose) {
+export function draw(root, state, now, range, chosen, choose) {
   const width = Math.max(320, root.clientWidth || 640);
-  const placed = layout(scene, now, range, width);
+  const placed = layout(state, now, range, width);
   set(root, {viewBox: `0 0 ${width} ${placed.height}`, height: placed.height});
   if (!root.firstElementChild) {
     root.append(svg("g", {class: "axis", "aria-hidden": "true"}), svg("g"));

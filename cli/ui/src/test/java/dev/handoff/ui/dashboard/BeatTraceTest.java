@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.ui.dashboard.BeatTrace.Kind;
 import dev.handoff.ui.dashboard.BeatTrace.Tick;
-import dev.handoff.ui.status.BeatSnapshot.NodePulse;
+import dev.handoff.ui.status.BeatSnapshot.NodeBeat;
 import dev.handoff.ui.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,47 +18,47 @@ final class BeatTraceTest {
 
   @Test
   void firstPollHasNoTicks() {
-    BeatTrace strip = BeatTrace.first(beat("boot", 900, 5_000), NOON);
+    BeatTrace trace = BeatTrace.first(beat("boot", 900, 5_000), NOON);
 
-    assertEquals(List.of(), strip.ticks());
-    assertEquals(NOON, strip.quietSince());
+    assertEquals(List.of(), trace.ticks());
+    assertEquals(NOON, trace.quietSince());
   }
 
   @Test
   void spacingFollowsTheNodeClock() {
-    BeatTrace strip = BeatTrace.first(beat("boot", 10, 1_000), NOON);
-    strip = strip.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(1_000));
-    strip = strip.next(beat("boot", 12, 3_000), NOON.plusMillis(1_000), NOON.plusMillis(2_400));
+    BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
+    trace = trace.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(1_000));
+    trace = trace.next(beat("boot", 12, 3_000), NOON.plusMillis(1_000), NOON.plusMillis(2_400));
 
-    Duration apart = Duration.between(strip.ticks().get(0).at(), strip.ticks().get(1).at());
+    Duration apart = Duration.between(trace.ticks().get(0).at(), trace.ticks().get(1).at());
     assertTrue(apart.minusSeconds(1).abs().toMillis() < 5, apart::toString);
   }
 
   @Test
   void pollWithLeastLagSetsTheTime() {
-    BeatTrace strip = BeatTrace.first(beat("boot", 10, 1_000), NOON);
-    strip = strip.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(700));
+    BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
+    trace = trace.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(700));
 
-    assertEquals(NOON.plusMillis(700), strip.quietSince());
-    assertEquals(List.of(new Tick(NOON.plusMillis(700), Kind.ORDINARY)), strip.ticks());
+    assertEquals(NOON.plusMillis(700), trace.quietSince());
+    assertEquals(List.of(new Tick(NOON.plusMillis(700), Kind.ORDINARY)), trace.ticks());
   }
 
   @Test
   void missedBeatsAreSpreadEvenly() {
-    BeatTrace strip =
+    BeatTrace trace =
         BeatTrace.first(beat("boot", 10, 1_000), NOON)
             .next(beat("boot", 13, 4_000), NOON, NOON.plusMillis(3_000));
 
     assertEquals(
         List.of(1_000L, 2_000L, 3_000L),
-        strip.ticks().stream().map(t -> Duration.between(NOON, t.at()).toMillis()).toList());
+        trace.ticks().stream().map(t -> Duration.between(NOON, t.at()).toMillis()).toList());
   }
 
   @Test
   void unchangedBeatAddsNoTick() {
-    BeatTrace strip = BeatTrace.first(beat("boot", 10, 1_000), NOON);
+    BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
 
-    BeatTrace later = strip.next(beat("boot", 10, 1_000), NOON, NOON.plusSeconds(9));
+    BeatTrace later = trace.next(beat("boot", 10, 1_000), NOON, NOON.plusSeconds(9));
 
     assertEquals(List.of(), later.ticks());
     assertEquals(NOON, later.quietSince());
@@ -66,25 +66,25 @@ final class BeatTraceTest {
 
   @Test
   void rebootAddsABootTickDespiteSequenceReset() {
-    BeatTrace strip =
+    BeatTrace trace =
         BeatTrace.first(beat("old", 10, 9_000), NOON)
             .next(beat("new", 1, 100), NOON, NOON.plusSeconds(5));
 
-    assertEquals(List.of(new Tick(NOON.plusSeconds(5), Kind.BOOT)), strip.ticks());
+    assertEquals(List.of(new Tick(NOON.plusSeconds(5), Kind.BOOT)), trace.ticks());
   }
 
   @Test
   void firstBeatOfAnUnseenNodeIsABoot() {
-    BeatTrace strip =
+    BeatTrace trace =
         BeatTrace.first(beat(null, 0, 0), NOON).next(beat("b", 1, 50), NOON, NOON.plusSeconds(1));
 
-    assertEquals(Kind.BOOT, strip.ticks().getFirst().kind());
+    assertEquals(Kind.BOOT, trace.ticks().getFirst().kind());
   }
 
   @Test
   void anUrgentBeatIsSeen() {
-    NodePulse urgent =
-        new NodePulse(
+    NodeBeat urgent =
+        new NodeBeat(
             "a",
             NodeState.PRESENT,
             "boot",
@@ -94,34 +94,34 @@ final class BeatTraceTest {
             Duration.ZERO,
             null);
 
-    BeatTrace strip =
+    BeatTrace trace =
         BeatTrace.first(beat("boot", 10, 1_000), NOON).next(urgent, NOON, NOON.plusMillis(400));
 
-    assertEquals(Kind.URGENT, strip.ticks().getFirst().kind());
+    assertEquals(Kind.URGENT, trace.ticks().getFirst().kind());
   }
 
   @Test
   void traceStaysBoundedAndOrdered() {
-    BeatTrace strip = BeatTrace.first(beat("boot", 0, 0), NOON);
+    BeatTrace trace = BeatTrace.first(beat("boot", 0, 0), NOON);
     Instant before = NOON;
     for (int i = 1; i < 5_000; i++) {
       // The node's clock runs a little slower than ours.
       Instant now = NOON.plusMillis(i * 1_000L + i / 20);
-      strip = strip.next(beat("boot", i, i * 1_000L), before, now);
+      trace = trace.next(beat("boot", i, i * 1_000L), before, now);
       before = now;
     }
 
-    List<Tick> ticks = strip.ticks();
+    List<Tick> ticks = trace.ticks();
     assertTrue(ticks.size() <= BeatTrace.RETENTION.toSeconds() + 1, "kept " + ticks.size());
     for (int i = 1; i < ticks.size(); i++) {
       assertTrue(ticks.get(i).at().isAfter(ticks.get(i - 1).at()), "out of order at " + i);
     }
-    Duration behind = Duration.between(strip.quietSince(), before);
+    Duration behind = Duration.between(trace.quietSince(), before);
     assertTrue(behind.toMillis() < 100, "the last beat seems to be " + behind + " old");
   }
 
-  private static NodePulse beat(@Nullable String boot, long sequence, long uptimeMillis) {
-    return new NodePulse(
+  private static NodeBeat beat(@Nullable String boot, long sequence, long uptimeMillis) {
+    return new NodeBeat(
         "a",
         NodeState.PRESENT,
         boot,

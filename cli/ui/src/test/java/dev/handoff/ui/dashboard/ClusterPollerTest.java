@@ -33,7 +33,7 @@ final class ClusterPollerTest {
       clock.passes(Duration.ofSeconds(1));
     }
 
-    assertEquals(60, contact.pulses.get());
+    assertEquals(60, contact.beatReads.get());
     assertEquals(8, contact.statuses.get());
     assertEquals(0, contact.histories.get());
   }
@@ -47,7 +47,7 @@ final class ClusterPollerTest {
     DashboardSnapshot after = poller.poll();
 
     assertEquals(2, contact.statuses.get());
-    assertEquals(before.number() + 1, after.sceneNumber());
+    assertEquals(before.number() + 1, after.stateNumber());
   }
 
   @Test
@@ -55,7 +55,7 @@ final class ClusterPollerTest {
     poller.poll();
     clock.passes(Duration.ofSeconds(1));
 
-    assertEquals(1, poller.poll().sceneNumber());
+    assertEquals(1, poller.poll().stateNumber());
   }
 
   @Test
@@ -85,7 +85,7 @@ final class ClusterPollerTest {
     clock.passes(Duration.ofSeconds(1));
     poller.poll();
 
-    assertEquals(1, Objects.requireNonNull(caughtUp.scene()).journal().size());
+    assertEquals(1, Objects.requireNonNull(caughtUp.state()).journal().size());
     assertEquals(2, contact.statuses.get());
   }
 
@@ -97,32 +97,32 @@ final class ClusterPollerTest {
     DashboardSnapshot first = poller.poll();
     DashboardSnapshot second = poller.poll();
 
-    assertEquals("the store does not answer", first.trouble());
-    assertSame(good.scene(), first.scene());
-    assertTrue(second.pace().compareTo(first.pace()) > 0);
+    assertEquals("the store does not answer", first.error());
+    assertSame(good.state(), first.state());
+    assertTrue(second.pollInterval().compareTo(first.pollInterval()) > 0);
     contact.failure = null;
-    assertNull(poller.poll().trouble());
+    assertNull(poller.poll().error());
   }
 
   @Test
   void internalErrorDoesNotStopPolling() {
     contact.fault = new IllegalStateException("broken");
 
-    assertEquals("IllegalStateException: broken", poller.poll().trouble());
+    assertEquals("IllegalStateException: broken", poller.poll().error());
 
     contact.fault = null;
-    assertNotNull(poller.poll().scene());
+    assertNotNull(poller.poll().state());
   }
 
   @Test
   void pollingGapAddsNoTicks() {
     poller.poll();
     clock.passes(Duration.ofSeconds(1));
-    assertEquals(1, poller.poll().strips().getFirst().ticks().size());
+    assertEquals(1, poller.poll().beatTraces().getFirst().ticks().size());
 
     clock.passes(Duration.ofMinutes(5));
 
-    assertEquals(0, poller.poll().strips().getFirst().ticks().size());
+    assertEquals(0, poller.poll().beatTraces().getFirst().ticks().size());
   }
 
   /** A manually advanced clock. */

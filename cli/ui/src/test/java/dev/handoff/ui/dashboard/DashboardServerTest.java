@@ -73,7 +73,7 @@ final class DashboardServerTest {
         "page.js",
         "feed.js",
         "picture.js",
-        "pulse.js",
+        "traces.js",
         "timeline.js",
         "panel.js",
         "dom.js"
@@ -192,11 +192,11 @@ final class DashboardServerTest {
     get("");
     get("page.js");
 
-    assertEquals(0, contact.pulses.get() + contact.statuses.get());
+    assertEquals(0, contact.beatReads.get() + contact.statuses.get());
     try (Events events = new Events()) {
-      events.next("pulse");
+      events.next("beats");
     }
-    assertTrue(contact.pulses.get() > 0);
+    assertTrue(contact.beatReads.get() > 0);
   }
 
   @Test
@@ -210,21 +210,21 @@ final class DashboardServerTest {
   @Test
   void streamSendsFullStateThenChanges() throws Exception {
     try (Events events = new Events()) {
-      assertEquals("web is served by a.", title(events.next("scene")));
-      JsonObject first = events.next("pulse");
-      assertEquals(2, first.getAsJsonArray("strips").size());
-      assertTrue(first.get("paceMillis").getAsLong() > 0);
+      assertEquals("web is served by a.", title(events.next("state")));
+      JsonObject first = events.next("beats");
+      assertEquals(2, first.getAsJsonArray("beatTraces").size());
+      assertTrue(first.get("pollIntervalMillis").getAsLong() > 0);
 
       contact.view =
           SampleViews.view(
               SampleViews.group(GroupState.ACTIVE, "b", null, 2), contact.view.nodes());
       contact.revision = "2";
 
-      assertEquals("web is served by b.", title(events.next("scene")));
-      JsonObject beats = events.next("pulse");
+      assertEquals("web is served by b.", title(events.next("state")));
+      JsonObject beats = events.next("beats");
       assertFalse(
           beats
-              .getAsJsonArray("strips")
+              .getAsJsonArray("beatTraces")
               .get(0)
               .getAsJsonObject()
               .getAsJsonArray("ticks")
@@ -235,13 +235,13 @@ final class DashboardServerTest {
   @Test
   void streamReportsReadErrorAndRecovery() throws Exception {
     try (Events events = new Events()) {
-      events.next("scene");
+      events.next("state");
       contact.failure = new ClusterClientException("the store does not answer", false);
 
       assertEquals(
-          "the store does not answer", events.next("trouble").get("message").getAsString());
+          "the store does not answer", events.next("poll-error").get("message").getAsString());
       contact.failure = null;
-      events.next("pulse");
+      events.next("beats");
     }
   }
 
@@ -249,16 +249,16 @@ final class DashboardServerTest {
   void laterBrowserGetsTheState() throws Exception {
     try (Events first = new Events();
         Events second = new Events()) {
-      first.next("pulse");
+      first.next("beats");
 
-      assertEquals("web is served by a.", title(second.next("scene")));
+      assertEquals("web is served by a.", title(second.next("state")));
     }
   }
 
   @Test
   void closeEndsStreamsAndClosesTheClient() throws Exception {
     try (Events events = new Events()) {
-      events.next("pulse");
+      events.next("beats");
       page.close();
 
       events.drain();
@@ -279,8 +279,8 @@ final class DashboardServerTest {
     assertEquals(400, get("report?group=web&epoch=four").statusCode());
   }
 
-  private static String title(JsonObject scene) {
-    return scene.getAsJsonObject("headline").get("title").getAsString();
+  private static String title(JsonObject state) {
+    return state.getAsJsonObject("headline").get("title").getAsString();
   }
 
   private HttpResponse<String> get(String path) throws IOException, InterruptedException {

@@ -11,7 +11,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
-import dev.handoff.ui.status.BeatSnapshot.NodePulse;
+import dev.handoff.ui.status.BeatSnapshot.NodeBeat;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.NodeState;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class FakeClient implements ClusterClient {
   volatile @Nullable ClusterClientException failure;
   volatile @Nullable RuntimeException fault;
   volatile boolean closed;
-  final AtomicInteger pulses = new AtomicInteger();
+  final AtomicInteger beatReads = new AtomicInteger();
   final AtomicInteger statuses = new AtomicInteger();
   final AtomicInteger histories = new AtomicInteger();
 
@@ -54,9 +54,9 @@ final class FakeClient implements ClusterClient {
   }
 
   @Override
-  public BeatSnapshot pulse() throws ClusterClientException {
+  public BeatSnapshot newestBeats() throws ClusterClientException {
     failIfItShould();
-    long sequence = pulses.incrementAndGet();
+    long sequence = beatReads.incrementAndGet();
     Duration uptime = Duration.ofSeconds(sequence);
     return new BeatSnapshot(
         "shop",
@@ -65,9 +65,9 @@ final class FakeClient implements ClusterClient {
         newestEntry,
         new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8)),
         List.of(
-            new NodePulse(
+            new NodeBeat(
                 "a", NodeState.PRESENT, "boot-a", sequence, uptime, false, Duration.ZERO, null),
-            new NodePulse(
+            new NodeBeat(
                 "b", NodeState.PRESENT, "boot-b", sequence, uptime, false, Duration.ZERO, null)));
   }
 

@@ -33,15 +33,15 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
     ClusterPoller poller = new ClusterPoller(this, cluster.ports().time());
     return () -> {
       DashboardSnapshot moment = poller.poll();
-      DashboardState scene = moment.scene();
-      return scene == null || moment.trouble() != null ? "" : scene.headline().title();
+      DashboardState state = moment.state();
+      return state == null || moment.error() != null ? "" : state.headline().title();
     };
   }
 
   /** Returns the page's title and the notes under it. */
   public String headline() {
     ClusterPoller poller = new ClusterPoller(this, cluster.ports().time());
-    Headline headline = Objects.requireNonNull(poller.poll().scene()).headline();
+    Headline headline = Objects.requireNonNull(poller.poll().state()).headline();
     return headline.title() + " " + String.join(" ", headline.notes());
   }
 
@@ -77,7 +77,7 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
   }
 
   @Override
-  public BeatSnapshot pulse() throws ClusterClientException {
+  public BeatSnapshot newestBeats() throws ClusterClientException {
     return BeatSnapshot.of(found(), beats(), now());
   }
 

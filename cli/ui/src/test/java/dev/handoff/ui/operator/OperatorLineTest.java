@@ -75,7 +75,7 @@ final class OperatorLineTest {
       })
   void saysWhatItWouldUnderstand(String line, String hint) {
     String why =
-        assertInstanceOf(OperatorLine.Result.NotUnderstoodException.class, OperatorLine.read(line))
+        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.read(line))
             .why();
 
     assertTrue(why.contains(hint), why);
@@ -110,7 +110,7 @@ final class OperatorLineTest {
 
     var unknown =
         assertInstanceOf(
-            OperatorLine.Result.NotUnderstoodException.class, OperatorLine.read("kil", others));
+            OperatorLine.Result.ParseError.class, OperatorLine.read("kil", others));
 
     assertTrue(unknown.why().endsWith(", kill, quit"), unknown.why());
     assertEquals(OperatorLine.read("standby"), OperatorLine.read("standby", others));

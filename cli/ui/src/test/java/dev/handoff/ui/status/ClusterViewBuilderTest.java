@@ -127,7 +127,7 @@ class ClusterViewBuilderTest {
     assertEquals(ClusterHealth.Level.DEGRADED, ClusterHealth.of(view).level());
     assertEquals(
         "front: worker waits: node-b has not reported yet whether it runs there",
-        ClusterHealth.of(view).troubles().getFirst().words());
+        ClusterHealth.of(view).problems().getFirst().message());
   }
 
   @Test

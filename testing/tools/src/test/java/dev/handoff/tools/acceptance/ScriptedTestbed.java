@@ -180,7 +180,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   }
 
   @Override
-  public BeatSnapshot pulse() {
+  public BeatSnapshot newestBeats() {
     throw new UnsupportedOperationException();
   }
 

@@ -1,4 +1,4 @@
-/** Draws each node's beats as a scrolling strip. */
+/** Draws each node's beats as a scrolling trace. */
 
 import {at, fit, html, keyed, millis, set, span, svg, text} from "./dom.js";
 
@@ -6,10 +6,10 @@ const HEIGHT = 40;
 const BASE = 26;
 const STILL = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** Returns the time window of a strip: forty beats, clamped. */
+/** Returns the time window of a trace: forty beats, clamped. */
 export const shown = (beat) => Math.min(110_000, Math.max(20_000, 40 * beat));
 
-export class Strips {
+export class BeatTraces {
   #list;
   #nodes = new Map();
   #beat = {interval: 2000, timeout: 8000};
@@ -34,7 +34,7 @@ export class Strips {
     this.#beat = beat;
   }
 
-  /** Scrolling stops without data, so that the strip does not appear live. */
+  /** Scrolling stops without data, so that the trace does not appear live. */
   set live(live) {
     this.#frozen = live ? null : this.#frozen ?? this.now();
   }
@@ -45,22 +45,22 @@ export class Strips {
   }
 
   /** Adds newly received beats. */
-  add({at: moment, strips}) {
+  add({at: moment, beatTraces}) {
     this.#ahead = at(moment) - Date.now();
     const oldest = this.now() - shown(this.#beat.interval) - 5000;
-    for (const strip of strips) {
-      const known = this.#nodes.get(strip.node) ?? {ticks: []};
+    for (const trace of beatTraces) {
+      const known = this.#nodes.get(trace.node) ?? {ticks: []};
       const last = known.ticks.at(-1)?.at ?? 0;
-      const more = (strip.ticks ?? [])
+      const more = (trace.ticks ?? [])
         .map((tick) => ({at: at(tick.at), kind: tick.kind}))
         .filter((tick) => tick.at > last);
-      this.#nodes.set(strip.node, {
-        ...strip,
-        quietSince: at(strip.quietSince),
+      this.#nodes.set(trace.node, {
+        ...trace,
+        quietSince: at(trace.quietSince),
         ticks: [...known.ticks, ...more].filter((tick) => tick.at > oldest),
       });
     }
-    const names = new Set(strips.map((s) => s.node));
+    const names = new Set(beatTraces.map((s) => s.node));
     [...this.#nodes.keys()].filter((name) => !names.has(name)).forEach((n) => this.#nodes.delete(n));
     keyed(this.#list, [...this.#nodes.values()], (n) => n.node, create, (row, n) => this.#draw(row, n));
   }
@@ -88,7 +88,7 @@ export class Strips {
     set(line, {d: `M0 ${BASE}H${width}`});
     const quiet = this.#isQuiet(node) && node.latest.boot != null;
     const end = quiet ? x(node.quietSince) : (+x(origin) + width).toFixed(1);
-    set(ordinary, {d: trace(node.ticks.map((t) => ({x: +x(t.at), kind: t.kind})), end)});
+    set(ordinary, {d: tracePath(node.ticks.map((t) => ({x: +x(t.at), kind: t.kind})), end)});
     for (const [path, kind] of [[urgent, "urgent"], [boot, "boot"]]) {
       set(path, {d: node.ticks.filter((t) => t.kind === kind).map((t) => `M${+x(t.at) - 3} ${BASE}${TALL}`).join("")});
     }
@@ -98,7 +98,7 @@ export class Strips {
     text(name, fit(node.node, name.clientWidth, 17));
     set(name, {title: node.node});
     text(words, this.#words(node));
-    set(row, {class: `strip ${this.#isQuiet(node) ? "quiet" : ""}`});
+    set(row, {class: `trace ${this.#isQuiet(node) ? "quiet" : ""}`});
     set(picture, {"aria-label": `beats of ${node.node}: ${this.#isQuiet(node) ? "missing" : "regular"}`});
     this.#slide();
   }
@@ -129,7 +129,7 @@ const SMALL = "l1.5 -3l1.5 -12l2 19l1.5 -6l1 2";
 const TALL = "l1.5 -5l1.5 -18l2 32l1.5 -12l1 3";
 
 /** Draws an ECG-style line, with a taller spike for a change. */
-function trace(ticks, end) {
+function tracePath(ticks, end) {
   if (ticks.length === 0) return "";
   const beats = ticks.map((t) => `H${(t.x - 3).toFixed(1)}${t.kind === "ordinary" ? SMALL : TALL}`);
   return `M${(ticks[0].x - 3).toFixed(1)} ${BASE}${beats.join("")}V${BASE}H${end}`;
@@ -143,7 +143,7 @@ function rhythm(ticks) {
 }
 
 function create() {
-  return html("li", {class: "strip"},
+  return html("li", {class: "trace"},
     html("b"),
     svg("svg", {role: "img", preserveAspectRatio: "none"},
       svg("path", {class: "line"}),
