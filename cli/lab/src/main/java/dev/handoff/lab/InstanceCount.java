@@ -5,6 +5,6 @@ package dev.handoff.lab;
  *
  * @param most the maximum of all samples
  * @param now the last sample
- * @param looks the number of samples
+ * @param samples the number of samples
  */
-public record InstanceCount(int most, int now, long looks) {}
+public record InstanceCount(int most, int now, long samples) {}

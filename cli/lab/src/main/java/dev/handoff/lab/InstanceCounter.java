@@ -48,7 +48,7 @@ public final class InstanceCounter implements AutoCloseable {
     for (LabMachine machine : machines.get()) {
       running += machine.runs(service) ? 1 : 0;
     }
-    return new InstanceCount(Math.max(before.most(), running), running, before.looks() + 1);
+    return new InstanceCount(Math.max(before.most(), running), running, before.samples() + 1);
   }
 
   @Override

@@ -78,8 +78,7 @@ final class FailoverPriming {
    */
   static int play(ClusterRecord served, Time time) {
     var settings =
-        new AwsSettings(
-            Region.US_EAST_1, "0".repeat(12), "priming", AwsSettings.Endpoints.OF_AWS);
+        new AwsSettings(Region.US_EAST_1, "0".repeat(12), "priming", AwsSettings.Endpoints.OF_AWS);
     var credentials = StaticCredentialsProvider.create(AwsBasicCredentials.create("no", "key"));
     PrimingCloud cloud = new PrimingCloud();
     AwsClients clients = new AwsClients(settings, credentials, cloud);

@@ -20,8 +20,8 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.utils.StringInputStream;
 
 /**
- * A fake of DynamoDB, EC2 and SNS for the {@link FailoverPriming}, in place of the SDK's HTTP client. It
- * has no network. It knows only the calls of a failover, and checks no condition.
+ * A fake of DynamoDB, EC2 and SNS for the {@link FailoverPriming}, in place of the SDK's HTTP
+ * client. It has no network. It knows only the calls of a failover, and checks no condition.
  */
 final class PrimingCloud implements SdkHttpClient {
 

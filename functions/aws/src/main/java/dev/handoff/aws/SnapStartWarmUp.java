@@ -18,8 +18,8 @@ import org.crac.Context;
 import org.crac.Resource;
 
 /**
- * Warms the function before the SnapStart snapshot. It plays the {@link FailoverPriming}, and uses the
- * real ports only to read a cluster that does not exist. An unreachable service only makes the
+ * Warms the function before the SnapStart snapshot. It plays the {@link FailoverPriming}, and uses
+ * the real ports only to read a cluster that does not exist. An unreachable service only makes the
  * snapshot less warm.
  *
  * @see <a
@@ -49,7 +49,8 @@ final class SnapStartWarmUp implements Resource {
     Ec2WarmUp.prime(ports.time());
     warmUp(
         "failovers",
-        () -> log.info("rehearsed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
+        () ->
+            log.info("rehearsed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
   }
 
   /** Does nothing: open connections have expired by now. */

@@ -45,7 +45,7 @@ enum AcceptedCalls {
   /** Whether a call of this kind is accepted. */
   boolean include(FunctionEvent event) {
     return switch (event) {
-      case FunctionEvent.Schedule _, FunctionEvent.Look _ -> this == EVENTS;
+      case FunctionEvent.Schedule _, FunctionEvent.Evaluate _ -> this == EVENTS;
       case FunctionEvent.Operator _, FunctionEvent.Doctor _ -> this == COMMANDS;
     };
   }

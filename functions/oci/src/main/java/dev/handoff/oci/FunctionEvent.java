@@ -35,9 +35,9 @@ sealed interface FunctionEvent {
    * @param trigger urgent beat or periodic call
    * @param unreadable the error for each message that is not a beat
    */
-  record Look(Set<String> clusters, Trigger trigger, List<String> unreadable)
+  record Evaluate(Set<String> clusters, Trigger trigger, List<String> unreadable)
       implements FunctionEvent {
-    public Look {
+    public Evaluate {
       clusters = Set.copyOf(clusters);
       unreadable = List.copyOf(unreadable);
     }
@@ -63,10 +63,10 @@ sealed interface FunctionEvent {
       return new Schedule();
     }
     if (event.has("beat")) {
-      return new Look(Set.of(cluster(event, "beat")), Trigger.BEAT, List.of());
+      return new Evaluate(Set.of(cluster(event, "beat")), Trigger.BEAT, List.of());
     }
     if (event.has("tick")) {
-      return new Look(Set.of(cluster(event, "tick")), Trigger.SCHEDULE, List.of());
+      return new Evaluate(Set.of(cluster(event, "tick")), Trigger.SCHEDULE, List.of());
     }
     if (event.has("operator")) {
       return new Operator(OperatorEvent.parse(event.get("operator")));
@@ -117,7 +117,7 @@ sealed interface FunctionEvent {
         unreadable.add(String.valueOf(e.getMessage()));
       }
     }
-    return new Look(clusters, Trigger.BEAT, unreadable);
+    return new Evaluate(clusters, Trigger.BEAT, unreadable);
   }
 
   private static Beat beat(JsonElement message) throws MalformedMessageException {

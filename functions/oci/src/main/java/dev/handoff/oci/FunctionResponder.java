@@ -36,7 +36,7 @@ record FunctionResponder(
     return switch (event) {
       case FunctionEvent.Schedule _ ->
           dispatcher.schedule(log, summary -> health.accept(summary, log));
-      case FunctionEvent.Look request -> evaluate(request, log);
+      case FunctionEvent.Evaluate request -> evaluate(request, log);
       case FunctionEvent.Operator(var asked) -> dispatcher.operate(asked, log);
       case FunctionEvent.Doctor _ -> dispatcher.selfTest(log);
     };
@@ -57,7 +57,7 @@ record FunctionResponder(
   }
 
   /** Malformed messages belong to no cluster, and a retry would not help. */
-  private String evaluate(FunctionEvent.Look request, EventLog log) {
+  private String evaluate(FunctionEvent.Evaluate request, EventLog log) {
     for (String detail : request.unreadable()) {
       log.error("bad-record", Map.of("detail", detail));
     }

@@ -25,14 +25,14 @@ class FunctionEventTest {
   @Test
   void aBeaconNamesItsCluster() throws MalformedMessageException {
     assertEquals(
-        new FunctionEvent.Look(Set.of("web"), Trigger.BEAT, List.of()),
+        new FunctionEvent.Evaluate(Set.of("web"), Trigger.BEAT, List.of()),
         FunctionEvent.parse("{\"beat\": {\"cluster\": \"web\"}}"));
   }
 
   @Test
   void parsesPeriodicBeaconCall() throws MalformedMessageException {
     assertEquals(
-        new FunctionEvent.Look(Set.of("web"), Trigger.SCHEDULE, List.of()),
+        new FunctionEvent.Evaluate(Set.of("web"), Trigger.SCHEDULE, List.of()),
         FunctionEvent.parse("{\"tick\": {\"cluster\": \"web\"}}"));
   }
 
@@ -87,7 +87,7 @@ class FunctionEventTest {
     batch.add(message(Json.write(Samples.beat("other", "n1", 3)))); // an ordinary one
 
     assertEquals(
-        new FunctionEvent.Look(Set.of("web"), Trigger.BEAT, List.of()),
+        new FunctionEvent.Evaluate(Set.of("web"), Trigger.BEAT, List.of()),
         FunctionEvent.parse(batch.toString()));
   }
 
@@ -101,8 +101,8 @@ class FunctionEventTest {
     batch.add(bare);
     batch.add(message(Json.write(Samples.beat("web", "n1", 2))));
 
-    FunctionEvent.Look beats =
-        assertInstanceOf(FunctionEvent.Look.class, FunctionEvent.parse(batch.toString()));
+    FunctionEvent.Evaluate beats =
+        assertInstanceOf(FunctionEvent.Evaluate.class, FunctionEvent.parse(batch.toString()));
     assertEquals(Set.of("web"), beats.clusters());
     assertEquals(3, beats.unreadable().size(), () -> beats.unreadable().toString());
   }

@@ -96,7 +96,7 @@ class FunctionResponderTest {
 
   @Test
   void logsMalformedBeat() {
-    responder.answer(new FunctionEvent.Look(Set.of(), Trigger.BEAT, List.of("no beat")), log);
+    responder.answer(new FunctionEvent.Evaluate(Set.of(), Trigger.BEAT, List.of("no beat")), log);
 
     assertTrue(lines.getFirst().contains("\"bad-record\""), lines::toString);
   }
@@ -144,8 +144,8 @@ class FunctionResponderTest {
     return new FunctionEvent.Operator(new OperatorEvent.Operation(cluster, "ann", command));
   }
 
-  private static FunctionEvent.Look beats(String cluster) {
-    return new FunctionEvent.Look(Set.of(cluster), Trigger.BEAT, List.of());
+  private static FunctionEvent.Evaluate beats(String cluster) {
+    return new FunctionEvent.Evaluate(Set.of(cluster), Trigger.BEAT, List.of());
   }
 
   private void apply(String cluster) {

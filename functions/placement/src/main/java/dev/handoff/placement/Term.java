@@ -29,40 +29,43 @@ public sealed interface Term {
   }
 
   /** A location constraint that names the node: configured, a move, or a ban. */
-  record Location(PlacementConstraint.OnNode wish) implements Term {
+  record Location(PlacementConstraint.OnNode constraint) implements Term {
     @Override
     public Score score() {
-      return wish.score();
+      return constraint.score();
     }
 
     @Override
     public String describe() {
-      String until = wish.until() == null ? "" : " until " + TimeText.moment(wish.until());
-      return switch (wish.origin()) {
-        case CONFIGURED -> "location %s %s".formatted(wish.node(), wish.score().describe());
-        case PREFER -> "move %s%s %s".formatted(wish.id(), until, wish.score().describe());
-        case BAN -> "ban %s%s".formatted(wish.id(), until);
-        case AWAY -> "moved away (%s)%s".formatted(wish.id(), until);
+      String until =
+          constraint.until() == null ? "" : " until " + TimeText.moment(constraint.until());
+      return switch (constraint.origin()) {
+        case CONFIGURED ->
+            "location %s %s".formatted(constraint.node(), constraint.score().describe());
+        case PREFER ->
+            "move %s%s %s".formatted(constraint.id(), until, constraint.score().describe());
+        case BAN -> "ban %s%s".formatted(constraint.id(), until);
+        case AWAY -> "moved away (%s)%s".formatted(constraint.id(), until);
         case DRAINING -> "the cloud will take it away, so it is only tried last";
-        case NOT_READY -> wish.id();
+        case NOT_READY -> constraint.id();
         case ADDRESS_REFUSED ->
             "the cloud refused to move an address there, so it is only tried last";
         case NOT_REACHED -> "its outside-check failed there, so it is only tried last";
-        case START_FAILED -> "did not start there (%s)%s".formatted(wish.id(), until);
+        case START_FAILED -> "did not start there (%s)%s".formatted(constraint.id(), until);
       };
     }
   }
 
   /** A location constraint whose rule holds on the node. */
-  record RuleHolds(PlacementConstraint.ByRule wish) implements Term {
+  record RuleHolds(PlacementConstraint.ByRule constraint) implements Term {
     @Override
     public Score score() {
-      return wish.score();
+      return constraint.score();
     }
 
     @Override
     public String describe() {
-      return "%s %s".formatted(text(wish.rule()), wish.score().describe());
+      return "%s %s".formatted(text(constraint.rule()), constraint.score().describe());
     }
 
     /** The rule syntax cannot express every rule of a CIB. */
@@ -168,7 +171,7 @@ public sealed interface Term {
    *
    * @param primaryNode null: it is stopped
    */
-  record Follows(String wish, String primary, @Nullable String primaryNode, Score score)
+  record Follows(String constraint, String primary, @Nullable String primaryNode, Score score)
       implements Term {
     @Override
     public String describe() {

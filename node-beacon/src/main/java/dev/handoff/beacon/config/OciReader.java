@@ -49,7 +49,10 @@ final class OciReader {
             transport.store("invoke"),
             ocid("function", "fnfunc"),
             fields.duration(
-                "evaluation-interval", DEFAULT_EVALUATION_INTERVAL, Duration.ZERO, Duration.ofDays(1)));
+                "evaluation-interval",
+                DEFAULT_EVALUATION_INTERVAL,
+                Duration.ZERO,
+                Duration.ofDays(1)));
     URI[] stores = {bucket.endpoint(), stream.endpoint(), function.endpoint()};
     Identity identity = identity(service("auth", region, messages), stores);
     return new OciConfig(stream, bucket, function, identity, transport.paths(stores));

@@ -28,7 +28,7 @@ public final class RenewedCredentials<T> {
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
   /** How long a caller without credentials waits for them. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
   /** Asks an SDK for its current credentials. It may block, and is interrupted after the limit. */
   @FunctionalInterface
@@ -94,7 +94,7 @@ public final class RenewedCredentials<T> {
 
   private static void await(CountDownLatch ended) {
     try {
-      boolean _ = ended.await(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      boolean _ = ended.await(MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -98,17 +98,17 @@ record PoolChecks(ClusterSpec spec, PoolSpec pool, String installation) {
               "aws autoscaling delete-warm-pool --auto-scaling-group-name '%s'"
                   .formatted(pool.autoScalingGroup())));
     }
-    List<String> strangers =
+    List<String> unknown =
         group.instances().stream()
             .filter(instance -> "InService".equals(instance.lifecycleStateAsString()))
             .map(instance -> instance.instanceId())
             .filter(id -> !spec.hasMachine(id))
             .toList();
-    if (!strangers.isEmpty()) {
+    if (!unknown.isEmpty()) {
       checks.add(
           Check.warn(
               AREA,
-              about("has instances that are no nodes: " + String.join(", ", strangers)),
+              about("has instances that are no nodes: " + String.join(", ", unknown)),
               "run 'handoff enroll', or give them the tag handoff = "
                   + installation
                   + "; the controller looks every minute, and takes at most "

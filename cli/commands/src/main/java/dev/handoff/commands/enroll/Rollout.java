@@ -11,9 +11,9 @@ import java.util.function.BiConsumer;
  * Changes the nodes of a cluster one at a time, so that a mistake reaches at most one of them, and
  * that one is a standby if the cluster has any.
  *
- * @param complain gets a node's name, and what went wrong there
+ * @param reportError gets a node's name, and what went wrong there
  */
-record Rollout(List<Enrollment> nodes, BiConsumer<String, String> complain) {
+record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
 
   private interface Step {
     void run() throws IOException;
@@ -75,12 +75,12 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> complain) {
       step.run();
       return true;
     } catch (IOException e) {
-      complain.accept(node.node().name(), "failed: " + e.getMessage());
+      reportError.accept(node.node().name(), "failed: " + e.getMessage());
       return false;
     }
   }
 
   private void skip(List<Enrollment.Inspected> rest, String why) {
-    rest.forEach(each -> complain.accept(each.enrollment().node().name(), why));
+    rest.forEach(each -> reportError.accept(each.enrollment().node().name(), why));
   }
 }

@@ -1,10 +1,10 @@
 package dev.handoff.commands.status;
 
 import com.google.gson.JsonObject;
-import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
@@ -149,7 +149,10 @@ public final class StatusCommand extends BaseCommand {
   /** Returns the view as JSON, health first. See docs/reference/status.md. */
   public static JsonObject line(ClusterView view) {
     ClusterHealth health = ClusterHealth.of(view);
-    List<JsonBuilder> problems = health.problems().stream().map(p -> JsonBuilder.of("level", p.level()).with("words", p.message())).toList();
+    List<JsonBuilder> problems =
+        health.problems().stream()
+            .map(p -> JsonBuilder.of("level", p.level()).with("words", p.message()))
+            .toList();
     return JsonLine.of("status", view.at())
         .with("level", health.level())
         .with("troubles", problems)

@@ -56,11 +56,11 @@ public final class Values {
     };
   }
 
-  static long integer(String what, Setting setting, String complaint)
+  static long integer(String what, Setting setting, String message)
       throws MalformedConfigurationException {
     Matcher matcher = INTEGER.matcher(setting.value().strip());
     if (!matcher.matches()) {
-      throw invalid(what, setting, complaint);
+      throw invalid(what, setting, message);
     }
     return Long.parseLong(matcher.group(1));
   }
@@ -104,9 +104,9 @@ public final class Values {
   }
 
   private static MalformedConfigurationException invalid(
-      String what, Setting setting, String complaint) {
+      String what, Setting setting, String message) {
     String value = Texts.shortened(setting.value());
     return new MalformedConfigurationException(
-        setting.line(), 0, "%s: '%s' is %s".formatted(what, value, complaint));
+        setting.line(), 0, "%s: '%s' is %s".formatted(what, value, message));
   }
 }

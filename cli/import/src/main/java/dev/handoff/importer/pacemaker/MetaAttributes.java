@@ -231,7 +231,8 @@ final class MetaAttributes {
       case "migration-threshold" -> meta.threshold().toString();
       default ->
           setting != null
-              ? SettingValues.within(Range.OF_FORGIVING, meta.id() + ": " + name, setting, remarks)
+              ? SettingValues.within(
+                  Range.OF_FAILURE_TIMEOUT, meta.id() + ": " + name, setting, remarks)
               : "0s";
     };
   }

@@ -65,6 +65,6 @@ final class SettingValues {
     static final Range OF_ACTION = new Range(Duration.ofMillis(100), Duration.ofHours(1));
     static final Range OF_MONITOR = new Range(Duration.ofMillis(100), Duration.ofHours(24));
     static final Range OF_DAMPENING = new Range(Duration.ZERO, Duration.ofHours(1));
-    static final Range OF_FORGIVING = new Range(Duration.ZERO, Duration.ofDays(365));
+    static final Range OF_FAILURE_TIMEOUT = new Range(Duration.ZERO, Duration.ofDays(365));
   }
 }

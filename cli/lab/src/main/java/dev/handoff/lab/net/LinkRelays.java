@@ -36,7 +36,7 @@ public final class LinkRelays implements AutoCloseable {
   private final Map<String, InetSocketAddress> beacons = new ConcurrentHashMap<>();
   private final Map<String, Duration> delays = new ConcurrentHashMap<>();
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
-  private final Set<String> jammed = ConcurrentHashMap.newKeySet();
+  private final Set<String> corrupting = ConcurrentHashMap.newKeySet();
 
   /** Where a beacon listens, and the address of its relay. */
   public record Route(InetSocketAddress listen, InetSocketAddress advertise) {}
@@ -66,14 +66,14 @@ public final class LinkRelays implements AutoCloseable {
 
   /** Replaces each of the node's datagrams with damaged copies and a replay. */
   public void jam(String node) {
-    jammed.add(node);
+    corrupting.add(node);
   }
 
   /** Ends all faults of the node. */
   public void restore(String node) {
     cut.remove(node);
     delays.remove(node);
-    jammed.remove(node);
+    corrupting.remove(node);
   }
 
   private void run(String to, DatagramSocket relay) {
@@ -91,7 +91,7 @@ public final class LinkRelays implements AutoCloseable {
       if (cut.contains(from) || cut.contains(to)) {
         continue;
       }
-      if (jammed.contains(from) || jammed.contains(to)) {
+      if (corrupting.contains(from) || corrupting.contains(to)) {
         sendNoise(relay, to, datagram);
         send(relay, to, previous);
         continue;

@@ -213,9 +213,9 @@ final class ExpectationChecker {
             + " ran on "
             + count.most()
             + " at once, in "
-            + count.looks()
+            + count.samples()
             + " samples";
-    return new StepResult(count.most() <= 1 && count.looks() > 0, message);
+    return new StepResult(count.most() <= 1 && count.samples() > 0, message);
   }
 
   private StepResult nowhere(Expectation.Nowhere expected) {
@@ -227,7 +227,7 @@ final class ExpectationChecker {
     }
     InstanceCount count = target.instanceCount(name);
     String message = name + " runs on " + count.now() + (count.now() == 1 ? " node" : " nodes");
-    return new StepResult(count.now() == 0 && count.looks() > 0, message);
+    return new StepResult(count.now() == 0 && count.samples() > 0, message);
   }
 
   private StepResult gone() {

@@ -58,7 +58,7 @@ public final class StoryReporter implements LabReporter {
   public synchronized void onEvent(JournalEntry entry) {
     if (entry.details() instanceof ClusterEvent.ResourceFailed
         || entry.details() instanceof ClusterEvent.NodeSilent) {
-      tell(JournalMessages.of(entry), line -> line);
+      print(JournalMessages.of(entry), line -> line);
     }
   }
 
@@ -66,25 +66,25 @@ public final class StoryReporter implements LabReporter {
   public synchronized void onAlert(Alert alert) {
     if ("true".equals(alert.attributes().get("resolves"))
         || "owner-changed".equals(alert.attributes().get("event"))) {
-      tell("Mail: " + alert.subject(), colors::yellow);
+      print("Mail: " + alert.subject(), colors::yellow);
     }
   }
 
   @Override
   public synchronized void gap(String address, Duration longest) {
-    tell("The client waited " + TimeText.span(longest) + ".", colors::green);
+    print("The client waited " + TimeText.span(longest) + ".", colors::green);
   }
 
   @Override
   public synchronized void onError(String what) {
-    tell("(" + what + ")", colors::dim);
+    print("(" + what + ")", colors::dim);
   }
 
   @Override
   public synchronized void onStepEnd(
       Scenario.Placed step, boolean ok, String detail, Duration took) {
     if (!ok) {
-      tell("FAILED: " + step.step().describe() + ": " + detail, colors::red);
+      print("FAILED: " + step.step().describe() + ": " + detail, colors::red);
       out.accept(INDENT + step.place());
     }
   }
@@ -102,7 +102,7 @@ public final class StoryReporter implements LabReporter {
             + ". Add --verbose to see each step.");
   }
 
-  private void tell(String text, UnaryOperator<String> style) {
+  private void print(String text, UnaryOperator<String> style) {
     LineWrapper.lines(INDENT, INDENT + "  ", text, WIDTH).stream().map(style).forEach(out);
   }
 }

@@ -168,7 +168,8 @@ final class FaultCommandParser {
     return owner
         .apply(group)
         .orElseThrow(() ->
-            new InvalidCommandException(target + " runs nowhere; name the node: " + words(nodes())));
+            new InvalidCommandException(
+                target + " runs nowhere; name the node: " + words(nodes())));
   }
 
   private static Duration delay(List<String> words) throws InvalidCommandException {

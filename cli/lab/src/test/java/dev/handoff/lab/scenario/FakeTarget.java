@@ -156,7 +156,8 @@ final class FakeTarget implements ScenarioTarget {
   }
 
   void runsOn(int nodes) {
-    headcount = new InstanceCount(Math.max(headcount.most(), nodes), nodes, headcount.looks() + 1);
+    headcount =
+        new InstanceCount(Math.max(headcount.most(), nodes), nodes, headcount.samples() + 1);
   }
 
   @Override

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Server-sent events for one browser: {@code state} for a new state, {@code newestBeats} after a
- * successful poll, {@code error} after a failed one. Each connection starts with the full state,
- * so a browser can simply reconnect.
+ * successful poll, {@code error} after a failed one. Each connection starts with the full state, so
+ * a browser can simply reconnect.
  */
 final class EventStream {
 
@@ -72,7 +72,8 @@ final class EventStream {
     String error = snapshot.error();
     if (error != null) {
       return events
-          .append(event("poll-error", Json.write(new PollError(snapshot.at(), pollInterval, error))))
+          .append(
+              event("poll-error", Json.write(new PollError(snapshot.at(), pollInterval, error))))
           .toString();
     }
     List<BeatTrace> beatTraces =

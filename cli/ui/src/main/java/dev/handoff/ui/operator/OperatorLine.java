@@ -43,8 +43,7 @@ public final class OperatorLine {
     CommandLine grammar = new CommandLine(new Root());
     OperatorVerbs.all().forEach(grammar::addSubcommand);
     if (words.isEmpty()) {
-      return new Result.ParseError(
-          "no command; allowed: " + names(grammar, otherVerbs));
+      return new Result.ParseError("no command; allowed: " + names(grammar, otherVerbs));
     }
     if (!grammar.getSubcommands().containsKey(words.getFirst())) {
       return new Result.ParseError(

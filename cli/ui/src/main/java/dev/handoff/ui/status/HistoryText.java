@@ -48,9 +48,9 @@ public final class HistoryText {
           ClusterEvent.FallbackEnded _,
           ClusterEvent.WarningCleared _,
           ClusterEvent.ResourceRecovered _ ->
-          Mark.WELL;
+          Mark.HEALTHY;
       case ClusterEvent.MemberChanged h ->
-          h.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.LOOK : Mark.NONE;
+          h.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.WARNING : Mark.NONE;
       case ClusterEvent.HandoverBegun _ -> Mark.MOVING;
       case ClusterEvent.ResourceFailed _,
           ClusterEvent.NodeSilent _,
@@ -59,7 +59,7 @@ public final class HistoryText {
           ClusterEvent.StartFailed _,
           ClusterEvent.WarningRaised _,
           ClusterEvent.ConstraintExpiring _ ->
-          Mark.LOOK;
+          Mark.WARNING;
       case ClusterEvent.GroupStopped h -> h.cause().isWantedStop() ? Mark.NONE : Mark.BROKEN;
       case ClusterEvent.GroupPartiallyActive _,
           ClusterEvent.AddressMoveRefused _,

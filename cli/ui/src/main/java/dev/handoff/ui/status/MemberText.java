@@ -50,7 +50,7 @@ final class MemberText {
     if (address.isPresent()) {
       boolean there = owner.equals(address.get().node());
       boolean asked = address.get().known();
-      return there ? Mark.WELL : active ? (asked ? Mark.BROKEN : Mark.LOOK) : Mark.MOVING;
+      return there ? Mark.HEALTHY : active ? (asked ? Mark.BROKEN : Mark.WARNING) : Mark.MOVING;
     }
     State state =
         services(group, name).stream()
@@ -59,10 +59,10 @@ final class MemberText {
             .findFirst()
             .orElse(State.STOPPED);
     return switch (state) {
-      case RUNNING -> Mark.WELL;
+      case RUNNING -> Mark.HEALTHY;
       case FAILED -> Mark.BROKEN;
       case STARTING, STOPPING -> Mark.MOVING;
-      case STOPPED, UNKNOWN -> active ? Mark.LOOK : Mark.NONE;
+      case STOPPED, UNKNOWN -> active ? Mark.WARNING : Mark.NONE;
     };
   }
 

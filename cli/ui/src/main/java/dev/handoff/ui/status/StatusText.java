@@ -117,8 +117,8 @@ public final class StatusText {
 
   static Mark mark(ClusterHealth.Level level) {
     return switch (level) {
-      case OK -> Mark.WELL;
-      case DEGRADED, UNKNOWN -> Mark.LOOK;
+      case OK -> Mark.HEALTHY;
+      case DEGRADED, UNKNOWN -> Mark.WARNING;
       case MOVING -> Mark.MOVING;
       case DOWN -> Mark.BROKEN;
     };
@@ -143,9 +143,9 @@ public final class StatusText {
         };
     Mark mark =
         switch (node.presence()) {
-          case PRESENT -> node.standby() ? Mark.LOOK : Mark.WELL;
+          case PRESENT -> node.standby() ? Mark.WARNING : Mark.HEALTHY;
           case SILENT -> Mark.BROKEN;
-          default -> Mark.LOOK;
+          default -> Mark.WARNING;
         };
     return named(
         mark,
@@ -221,10 +221,10 @@ public final class StatusText {
 
     if (group.standbyCandidates().isEmpty()) {
       String none = others == 0 ? "none: there is no other node" : "none";
-      all.add(named(others == 0 ? Mark.NONE : Mark.LOOK, "  takeover", none));
+      all.add(named(others == 0 ? Mark.NONE : Mark.WARNING, "  takeover", none));
     } else {
       String names = String.join(", ", group.standbyCandidates());
-      all.add(named(Mark.WELL, "  takeover", names + " can take over"));
+      all.add(named(Mark.HEALTHY, "  takeover", names + " can take over"));
     }
     group.ineligible().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + ineligible(bar))));
     return all;
@@ -243,7 +243,7 @@ public final class StatusText {
   private Row incident(IncidentView incident) {
     String often = incident.times() > 1 ? ", " + incident.times() + " times in a row" : "";
     return row(
-        incident.times() == 0 ? Mark.NONE : Mark.LOOK,
+        incident.times() == 0 ? Mark.NONE : Mark.WARNING,
         0,
         "%s since %s%s (%s)"
             .formatted(incident.about(), since(incident.since(), view.at()), often, incident.id()));
@@ -267,7 +267,7 @@ public final class StatusText {
     return named(
         fatal || Meta.isAtThreshold(service.failCount(), service.threshold().value())
             ? Mark.BROKEN
-            : Mark.LOOK,
+            : Mark.WARNING,
         service.node(),
         service.name() + ": " + count + last + end);
   }
@@ -308,7 +308,7 @@ public final class StatusText {
     String end = until == null ? "no end" : left(view.at(), until) + " left";
     boolean against = preference.kind() == Kind.BAN || preference.kind().isFailure();
     return named(
-        against ? Mark.LOOK : Mark.NONE,
+        against ? Mark.WARNING : Mark.NONE,
         preference.group(),
         description + ", " + end + "; undo: " + preference.lift());
   }

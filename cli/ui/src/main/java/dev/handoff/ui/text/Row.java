@@ -15,9 +15,9 @@ public record Row(Mark mark, int indent, int hanging, String text) {
   /** The status of a line. */
   public enum Mark {
     NONE(' '),
-    WELL('+'),
+    HEALTHY('+'),
     MOVING('~'),
-    LOOK('!'),
+    WARNING('!'),
     BROKEN('x');
 
     private final char sign;
@@ -52,8 +52,8 @@ public record Row(Mark mark, int indent, int hanging, String text) {
   private String colorize(String margin, String content, AnsiColors colors) {
     return switch (mark) {
       case NONE -> (margin + content).stripTrailing();
-      case WELL -> (margin.isEmpty() ? "" : colors.green(margin)) + content;
-      case MOVING, LOOK -> colors.yellow(margin + content);
+      case HEALTHY -> (margin.isEmpty() ? "" : colors.green(margin)) + content;
+      case MOVING, WARNING -> colors.yellow(margin + content);
       case BROKEN -> colors.red(margin + content);
     };
   }

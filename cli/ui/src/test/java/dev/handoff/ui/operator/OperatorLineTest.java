@@ -75,8 +75,7 @@ final class OperatorLineTest {
       })
   void saysWhatItWouldUnderstand(String line, String hint) {
     String why =
-        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.read(line))
-            .why();
+        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.read(line)).why();
 
     assertTrue(why.contains(hint), why);
   }
@@ -109,8 +108,7 @@ final class OperatorLineTest {
     List<String> others = List.of("kill", "quit");
 
     var unknown =
-        assertInstanceOf(
-            OperatorLine.Result.ParseError.class, OperatorLine.read("kil", others));
+        assertInstanceOf(OperatorLine.Result.ParseError.class, OperatorLine.read("kil", others));
 
     assertTrue(unknown.why().endsWith(", kill, quit"), unknown.why());
     assertEquals(OperatorLine.read("standby"), OperatorLine.read("standby", others));

@@ -65,8 +65,8 @@ record AlertContent(
   }
 
   /** Returns a copy whose subjects directly follow these addresses. */
-  AlertContent saidOf(List<String> these) {
-    return new AlertContent(severity, group, node, subjects, these, summary, why, timeline, next);
+  AlertContent withAddresses(List<String> named) {
+    return new AlertContent(severity, group, node, subjects, named, summary, why, timeline, next);
   }
 
   /** Returns a copy with shorter alternative subjects, for long names. */

@@ -30,7 +30,7 @@ Open connections break, and new ones have the gateway's public address. The rout
 once a node has been healthy for a minute.\
 """,
             new Command("explain " + begun.group(), "shows why no node has them"))
-        .saidOf(List.copyOf(begun.gateways().keySet()))
+        .withAddresses(List.copyOf(begun.gateways().keySet()))
         .about(begun.group(), null)
         .because(why);
   }

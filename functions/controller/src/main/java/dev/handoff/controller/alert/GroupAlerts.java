@@ -47,7 +47,7 @@ final class GroupAlerts {
             "Handoff carries out this failover by itself. You need to act only if a critical alert follows.",
             new Command("status --watch", "shows the progress"))
         .orShorter("is failing over" + why)
-        .saidOf(List.of())
+        .withAddresses(List.of())
         .about(begun.group(), null)
         .because(List.of(cause(begun.cause())));
   }
@@ -75,7 +75,7 @@ final class GroupAlerts {
             summary(changed),
             commands(changed))
         .orShorter(way + why, "is on " + changed.to() + why)
-        .saidOf(changed.addresses().isEmpty() ? List.of(group) : changed.addresses())
+        .withAddresses(changed.addresses().isEmpty() ? List.of(group) : changed.addresses())
         .about(group, changed.to())
         .because(because(changed))
         .when(timeline(entry, changed));
@@ -186,7 +186,7 @@ final class GroupAlerts {
               "is stopped" + why,
               "The stop was requested.",
               new Command("explain " + group, "shows what would start it"))
-          .saidOf(List.of())
+          .withAddresses(List.of())
           .about(group, null);
     }
     List<String> reasons =

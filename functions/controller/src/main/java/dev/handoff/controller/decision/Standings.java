@@ -30,7 +30,7 @@ import java.util.TreeMap;
 public final class Standings {
 
   /** The least time that the cloud gets for a planned move. The owner serves meanwhile. */
-  private static final Duration MIN_PATIENCE = Duration.ofSeconds(10);
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
 
   private Standings() {}
 
@@ -94,11 +94,11 @@ public final class Standings {
   private static boolean isOverdue(Snapshot snapshot, GroupSpec group, Assignment assignment) {
     // A busy API server needs 2 s to answer, although none of its calls lands late. The late bound
     // alone would call off a move that is about to succeed.
-    Duration patience = Collections.max(List.of(MIN_PATIENCE, snapshot.lateBound()));
+    Duration timeout = Collections.max(List.of(MIN_TIMEOUT, snapshot.lateBound()));
     if (!(assignment.phase() instanceof Phase.Moving moving)
         || moving.retryAt() == null
         || moving.refusal() != null
-        || snapshot.now().isBefore(moving.handover().begun().plus(patience))) {
+        || snapshot.now().isBefore(moving.handover().begun().plus(timeout))) {
       return false;
     }
     Place target = new Place.AtNode(Objects.requireNonNull(assignment.destination()));

@@ -45,7 +45,7 @@ public final class Handovers {
   static final Duration FENCE_POLL_INTERVAL = Duration.ofSeconds(1);
 
   /** How long a power-off may stay unconfirmed without an alert. */
-  private static final Duration FENCE_PATIENCE = Duration.ofMinutes(1);
+  private static final Duration FENCE_TIMEOUT = Duration.ofMinutes(1);
 
   private Handovers() {}
 
@@ -202,7 +202,7 @@ public final class Handovers {
         !c.verdict(node).isOffline() && now.phase() instanceof Phase.Releasing releasing
             ? releasing.deadline()
             : handover.begun();
-    return !c.now().isBefore(asked.plus(FENCE_PATIENCE));
+    return !c.now().isBefore(asked.plus(FENCE_TIMEOUT));
   }
 
   /** Each round sends the standby orders again, and the next round reads whether they arrived. */

@@ -98,8 +98,8 @@ public final class Holders {
     readings.forEach((node, reading) -> {
       // The record was lost. Its successor cannot know which orders the node has carried out.
       Orders orders = reading.orders();
-      boolean isStranger = assignment.isNew() || record.node(node).presence() == Presence.UNSEEN;
-      if (isStranger
+      boolean isUnknown = assignment.isNew() || record.node(node).presence() == Presence.UNSEEN;
+      if (isUnknown
           && orders != null
           && !orders.areLast()
           && !record.hasIssued(orders)

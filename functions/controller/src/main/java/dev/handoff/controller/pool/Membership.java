@@ -130,7 +130,7 @@ public final class Membership {
     if (hook == Hook.LAUNCH && member.awaitsLaunchHook()) {
       // The pool now counts on this member, so placement must accept it too. An owner's failures
       // still count towards a failover.
-      record = record.isInTransit(node) ? Readiness.withoutStumbles(record, node) : record;
+      record = record.isInTransit(node) ? Readiness.withoutFirstFailures(record, node) : record;
       member = member.in(Stage.READY).upSince(null);
       report(member, node, Change.READY, null);
     } else if (member.stage() == Stage.JOINING

@@ -92,9 +92,9 @@ public final class Readiness {
       return Optional.empty();
     }
     Optional<Lack> obstacle = obstacle(record, beat);
-    if (obstacle(withoutStumbles(record, node), beat).isPresent()) {
+    if (obstacle(withoutFirstFailures(record, node), beat).isPresent()) {
       return obstacle.map(
-          lack -> hasStumbledOnce(node) ? new Lack(lack.detail(), Kind.PASSING) : lack);
+          lack -> hasFailedOnce(node) ? new Lack(lack.detail(), Kind.PASSING) : lack);
     }
     return obstacle
         .map(Lack::detail)
@@ -107,7 +107,7 @@ public final class Readiness {
    * Returns the record with a member's failures forgiven, for the services that the beacon restarts
    * by itself. A first start that fails would otherwise bar the node for the failure-timeout.
    */
-  static ClusterRecord withoutStumbles(ClusterRecord record, String node) {
+  static ClusterRecord withoutFirstFailures(ClusterRecord record, String node) {
     Map<String, Failures> failures = new TreeMap<>(record.node(node).failures());
     failures.replaceAll(
         (service, known) -> isRetried(record, service, known) ? known.forgive() : known);
@@ -125,7 +125,7 @@ public final class Readiness {
   }
 
   /** The beacon tries again, so the first failed start is no reason for an alert yet. */
-  private boolean hasStumbledOnce(String node) {
+  private boolean hasFailedOnce(String node) {
     return record.node(node).failures().entrySet().stream()
         .anyMatch(known ->
             isRetried(record, known.getKey(), known.getValue())
@@ -202,7 +202,7 @@ public final class Readiness {
   private boolean isIntended(Term term) {
     return term instanceof Term.NotNamed
         || (term instanceof Term.RuleHolds rule
-            && AttributeCondition.in(rule.wish().rule())
+            && AttributeCondition.in(rule.constraint().rule())
                 .noneMatch(test ->
                     record.spec().probes().stream()
                         .anyMatch(probe -> probe.name().equals(test.attribute()))));

@@ -35,10 +35,10 @@ public final class IneligibilityReasons {
    *
    * @param remedy the command line that fixes it; null: there is none
    */
-  record Reason(String words, @Nullable String remedy) {
+  record Reason(String message, @Nullable String remedy) {
 
     String describe() {
-      return remedy == null ? words : words + " (fix: " + remedy + ")";
+      return remedy == null ? message : message + " (fix: " + remedy + ")";
     }
   }
 
@@ -150,7 +150,7 @@ public final class IneligibilityReasons {
   private static @Nullable String remedy(String group, String node, Term term) {
     return switch (term) {
       case Term.Location at ->
-          switch (at.wish().origin()) {
+          switch (at.constraint().origin()) {
             case BAN, AWAY -> "handoff clear " + group + " " + node;
             case START_FAILED, ADDRESS_REFUSED, NOT_REACHED -> cleanup(group, node);
             case CONFIGURED, PREFER, DRAINING, NOT_READY -> null;

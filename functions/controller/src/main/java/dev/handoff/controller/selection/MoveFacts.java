@@ -80,9 +80,11 @@ public record MoveFacts(
       case null -> "the nodes are equally good, and " + to + " comes first";
       case Term.RuleHolds _ -> "a location rule prefers " + to;
       case Term.Follows _, Term.Pulled _ -> "a colocation prefers " + to;
-      case Term.Location(var wish) when wish.origin() == PlacementConstraint.Origin.CONFIGURED ->
+      case Term.Location(var constraint)
+          when constraint.origin() == PlacementConstraint.Origin.CONFIGURED ->
           "the spec prefers " + to;
-      case Term.Location(var wish) when wish.origin() == PlacementConstraint.Origin.PREFER ->
+      case Term.Location(var constraint)
+          when constraint.origin() == PlacementConstraint.Origin.PREFER ->
           "a manual move prefers " + to;
       default -> term.describe();
     };
@@ -99,7 +101,7 @@ public record MoveFacts(
   }
 
   private @Nullable String probe(Term.RuleHolds rule, String from, String to) {
-    return AttributeCondition.in(rule.wish().rule())
+    return AttributeCondition.in(rule.constraint().rule())
         .filter(test -> test.distinguishes(measured(from), measured(to)))
         .map(AttributeCondition::attribute)
         .findFirst()

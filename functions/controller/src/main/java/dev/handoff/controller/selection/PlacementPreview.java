@@ -116,7 +116,7 @@ public final class PlacementPreview {
 
   /** Describes all that keeps a group off a node that was not chosen. */
   public List<String> obstacles(String group, String node) {
-    return found(group, node).stream().map(IneligibilityReasons.Reason::words).toList();
+    return found(group, node).stream().map(IneligibilityReasons.Reason::message).toList();
   }
 
   /** Returns the commands, if any, that remove what keeps a group off a node. */

@@ -127,7 +127,7 @@ public record Reachability(
 
   private Optional<String> failure() {
     return reports().entrySet().stream()
-        .filter(report -> !report.getValue().passes() && ownerClaimsToBeWell())
+        .filter(report -> !report.getValue().passes() && ownerReportsHealthy())
         .map(report ->
             "%s reports that it runs, but %s finds: %s"
                 .formatted(assignment().owner(), report.getKey(), report.getValue().detail()))
@@ -135,7 +135,7 @@ public record Reachability(
   }
 
   /** A failure that the owner knows of is handled, and alerted, as a failure of its service. */
-  private boolean ownerClaimsToBeWell() {
+  private boolean ownerReportsHealthy() {
     return !record.maintenance()
         && verdicts.get(assignment().owner()) instanceof LivenessVerdict.Alive alive
         && alive

@@ -47,9 +47,10 @@ public final class OcfDriver implements ServiceDriver {
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     Answer answer = probe(service, task);
     return switch (answer.exit()) {
-      case null -> new InspectionResult.Unclear(answer.words());
+      case null -> new InspectionResult.Unclear(answer.message());
       case NOT_RUNNING, NOT_INSTALLED -> new InspectionResult.IsStopped();
-      case OcfExit exit when exit.isInconclusive() -> new InspectionResult.Unclear(answer.words());
+      case OcfExit exit when exit.isInconclusive() ->
+          new InspectionResult.Unclear(answer.message());
       case OcfExit _ -> new InspectionResult.Runs();
     };
   }
@@ -63,7 +64,7 @@ public final class OcfDriver implements ServiceDriver {
     }
     return answer.exit() == OcfExit.NOT_RUNNING
         ? new InspectionResult.IsStopped()
-        : new InspectionResult.Unclear(answer.words());
+        : new InspectionResult.Unclear(answer.message());
   }
 
   private Answer probe(Service service, Task task) throws InterruptedException {
@@ -84,7 +85,7 @@ public final class OcfDriver implements ServiceDriver {
     List<Advice> advice = new ArrayList<>(OcfParameters.compare(metadata.output(), given));
     Answer valid = invoke(service, "validate-all", Duration.ZERO, service.startTimeout(), task);
     if (!valid.works() && valid.exit() != OcfExit.UNIMPLEMENTED) {
-      advice.add(Advice.warning("validate-all: " + valid.words()));
+      advice.add(Advice.warning("validate-all: " + valid.message()));
     }
     return advice;
   }
@@ -106,7 +107,7 @@ public final class OcfDriver implements ServiceDriver {
     if (answer.exit() == OcfExit.NOT_INSTALLED) {
       notInstalled.add(service.name());
     }
-    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.words());
+    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.message());
   }
 
   /** If the stop action fails or is killed, the monitor action decides. */
@@ -121,7 +122,7 @@ public final class OcfDriver implements ServiceDriver {
     Answer after = invoke(service, "monitor", Duration.ZERO, limit, new Task(0));
     boolean gone =
         after.exit() == OcfExit.NOT_RUNNING || (neverRan && after.exit() == OcfExit.NOT_INSTALLED);
-    return gone ? TaskResult.OK : new TaskResult.Failed(answer.words());
+    return gone ? TaskResult.OK : new TaskResult.Failed(answer.message());
   }
 
   @Override
@@ -129,9 +130,9 @@ public final class OcfDriver implements ServiceDriver {
     Monitor monitor = OcfAgent.monitor(service);
     Answer answer = invoke(service, "monitor", monitor.interval(), monitor.timeout(), task);
     if (answer.exit() == null) {
-      return new TaskResult.Unknown(answer.words());
+      return new TaskResult.Unknown(answer.message());
     }
-    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.words());
+    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.message());
   }
 
   /**
@@ -139,7 +140,7 @@ public final class OcfDriver implements ServiceDriver {
    *
    * @param exit null: it was not run
    */
-  private record Answer(@Nullable OcfExit exit, String words) {
+  private record Answer(@Nullable OcfExit exit, String message) {
     boolean works() {
       return exit != null && exit.works();
     }

@@ -240,8 +240,8 @@ final class AutoScaling {
     machine(instance).notice(notice);
   }
 
-  private void tell(Entry instance, String words) {
-    cloud.history().emit(new Fact.Scaled(spec.cluster(), instance.node().name(), words));
+  private void tell(Entry instance, String message) {
+    cloud.history().emit(new Fact.Scaled(spec.cluster(), instance.node().name(), message));
   }
 
   private NodeFaultInjector injector(Entry instance) {

@@ -77,12 +77,12 @@ public record Report(
     private long digest;
 
     void add(Result result) {
-      last = result.scene().seed();
+      last = result.scenario().seed();
       first = worlds == 0 ? last : first;
       worlds++;
       Duration lasted = Duration.ofNanos(result.nanos());
       simulated = simulated.plus(lasted);
-      clusterTime = clusterTime.plus(lasted.multipliedBy(result.scene().specs().size()));
+      clusterTime = clusterTime.plus(lasted.multipliedBy(result.scenario().specs().size()));
       digest = digest * 31 + result.digest();
       tally.add(result.tally());
       bySettings

@@ -14,7 +14,7 @@ import java.util.List;
  * @param lines the timeline, if it was asked for
  */
 public record Result(
-    ChaosScenario scene,
+    ChaosScenario scenario,
     long nanos,
     long digest,
     List<Violation> violations,

@@ -25,7 +25,7 @@ public final class Trace {
 
   /** Shrinks the scenario of a violation, and returns its timeline. */
   public static List<String> of(Chaos chaos, Result result, Violation violation) {
-    ChaosScenario smallest = Shrinker.shrink(chaos, result.scene(), violation);
+    ChaosScenario smallest = Shrinker.shrink(chaos, result.scenario(), violation);
     Result again = chaos.simulate(smallest, true);
     Violation found =
         again.violations().stream()
@@ -36,11 +36,11 @@ public final class Trace {
     lines.add("BROKEN      " + violation.invariant());
     lines.add("seed        " + smallest.seed());
     lines.add("replay      " + replay(smallest.seed(), smallest.provider()));
-    lines.add("in full     %s: %s".formatted(time(violation.atNanos()), cut(violation.words())));
+    lines.add("in full     %s: %s".formatted(time(violation.atNanos()), cut(violation.message())));
     lines.add(
         "shrunk to   %d of %d faults: %s"
             .formatted(
-                smallest.faults().size(), result.scene().faults().size(), cut(found.words())));
+                smallest.faults().size(), result.scenario().faults().size(), cut(found.message())));
     smallest.specs().stream()
         .filter(spec -> spec.cluster().equals(found.cluster()))
         .forEach(spec -> lines.addAll(described(spec)));
@@ -93,7 +93,7 @@ public final class Trace {
           output.add("              (%,d lines left out)".formatted(leftOut));
         }
         leftOut = 0;
-        output.add("%12s  %s".formatted(time(line.atNanos()), cut(line.words())));
+        output.add("%12s  %s".formatted(time(line.atNanos()), cut(line.message())));
       } else {
         leftOut++;
       }

@@ -72,12 +72,12 @@ final class Blame {
           when runs && isOfGroup(service) ->
           stopping.remove(node);
       case Fact.PowerOffRequested call -> fencedNanos.put(call.node(), queue.nowNanos());
-      case Fact.MachineLogged(_, String node, String words) when words.startsWith("boots") -> {
+      case Fact.MachineLogged(_, String node, String message) when message.startsWith("boots") -> {
         switchedOff.remove(node);
         bootedNanos.put(node, queue.nowNanos());
       }
-      case Fact.MachineLogged(_, String node, String words)
-          when words.startsWith("reboots by itself") ->
+      case Fact.MachineLogged(_, String node, String message)
+          when message.startsWith("reboots by itself") ->
           switchedOff.put(node, OutageCause.ISOLATION);
       case Fact.FaultBegan began when began.fault().kind() == FaultKind.ADDRESS_STRAYS ->
           strayedNanos = queue.nowNanos();

@@ -29,25 +29,25 @@ public sealed interface Fact {
     Fault fault();
   }
 
-  record FaultBegan(String cluster, Fault fault, String words) implements FaultChange {
+  record FaultBegan(String cluster, Fault fault, String message) implements FaultChange {
     @Override
     public String line() {
-      return "FAULT  " + words;
+      return "FAULT  " + message;
     }
   }
 
-  record FaultEnded(String cluster, Fault fault, String words) implements FaultChange {
+  record FaultEnded(String cluster, Fault fault, String message) implements FaultChange {
     @Override
     public String line() {
-      return "over   " + words;
+      return "over   " + message;
     }
   }
 
   /** A pool has launched an instance, or is taking one away. */
-  record Scaled(String cluster, String node, String words) implements Fact {
+  record Scaled(String cluster, String node, String message) implements Fact {
     @Override
     public String line() {
-      return "pool   " + node + " " + words;
+      return "pool   " + node + " " + message;
     }
   }
 
@@ -60,10 +60,10 @@ public sealed interface Fact {
   }
 
   /** All faults have stopped. */
-  record Healed(String cluster, String words) implements Fact {
+  record Healed(String cluster, String message) implements Fact {
     @Override
     public String line() {
-      return "HEALED " + words;
+      return "HEALED " + message;
     }
   }
 
@@ -172,10 +172,10 @@ public sealed interface Fact {
   }
 
   /** Something happened to a machine, or its beacon decided something. */
-  record MachineLogged(String cluster, String node, String words) implements Fact {
+  record MachineLogged(String cluster, String node, String message) implements Fact {
     @Override
     public String line() {
-      return "node   " + node + ": " + words;
+      return "node   " + node + ": " + message;
     }
   }
 
@@ -266,11 +266,11 @@ public sealed interface Fact {
   }
 
   /** An operator gave a command to the function with this number. */
-  record Commanded(String cluster, long function, OperatorCommand command, String words)
+  record Commanded(String cluster, long function, OperatorCommand command, String message)
       implements Fact {
     @Override
     public String line() {
-      return "person " + words;
+      return "person " + message;
     }
   }
 

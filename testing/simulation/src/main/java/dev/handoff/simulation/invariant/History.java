@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public final class History {
 
   /** A line of the timeline. A shortened timeline keeps the headlines. */
-  public record Line(long atNanos, String cluster, String words, boolean headline) {}
+  public record Line(long atNanos, String cluster, String message, boolean headline) {}
 
   private final EventQueue queue;
   private final boolean recording;
@@ -123,7 +123,7 @@ public final class History {
           new Line(
               violation.atNanos(),
               violation.cluster(),
-              "BROKEN " + violation.invariant() + ": " + violation.words(),
+              "BROKEN " + violation.invariant() + ": " + violation.message(),
               true));
     }
   }

@@ -109,7 +109,7 @@ final class NeverTwice implements Invariant {
     return Stream.of(overlap.first(), overlap.second())
         .filter(one -> one.node().equals(log.node()))
         .flatMap(one -> spec.groupOf(one.service()).stream())
-        .anyMatch(group -> log.words().equals(group.name() + ": left as it is, epoch 0"));
+        .anyMatch(group -> log.message().equals(group.name() + ": left as it is, epoch 0"));
   }
 
   private static @Nullable Excuse whyUntracked(GroundTruth truth, Overlap overlap) {

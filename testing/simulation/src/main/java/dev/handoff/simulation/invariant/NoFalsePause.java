@@ -21,8 +21,8 @@ final class NoFalsePause implements Invariant {
 
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
-    if (fact instanceof Fact.MachineLogged logged && logged.words().startsWith(REPORT)) {
-      Duration reported = Durations.parse(logged.words().substring(REPORT.length()));
+    if (fact instanceof Fact.MachineLogged logged && logged.message().startsWith(REPORT)) {
+      Duration reported = Durations.parse(logged.message().substring(REPORT.length()));
       Duration real =
           Duration.ofNanos(
               truth.node(logged.node()).beaconPaused().justEndedAfterNanos(violations.nowNanos()));
@@ -30,7 +30,7 @@ final class NoFalsePause implements Invariant {
       if (reported == null || real.isZero() || reported.compareTo(real.plus(error)) > 0) {
         violations.report(
             "%s logs '%s' after a pause of %s"
-                .formatted(logged.node(), logged.words(), Durations.format(real)));
+                .formatted(logged.node(), logged.message(), Durations.format(real)));
       }
     }
   }

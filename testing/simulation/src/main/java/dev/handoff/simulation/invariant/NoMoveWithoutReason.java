@@ -44,7 +44,8 @@ final class NoMoveWithoutReason implements Invariant {
     switch (fact) {
       case Fact.FaultBegan _, Fact.FaultEnded _, Fact.Healed _, Fact.Scaled _, Fact.Commanded _ ->
           reasonsNanos.add(violations.nowNanos());
-      case Fact.MachineLogged(_, _, String words) when words.contains("is not defined any more") ->
+      case Fact.MachineLogged(_, _, String message)
+          when message.contains("is not defined any more") ->
           reasonsNanos.add(violations.nowNanos()); // The last value of a broken probe has expired.
       case Fact.ServiceChanged(_, String node, String service, _)
           when !truth.node(node).isExclusive(service) ->

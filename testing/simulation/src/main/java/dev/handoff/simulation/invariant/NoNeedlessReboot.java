@@ -15,7 +15,7 @@ final class NoNeedlessReboot implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     if (fact instanceof Fact.MachineLogged logged
-        && logged.words().startsWith("reboots by itself")) {
+        && logged.message().startsWith("reboots by itself")) {
       List<String> everywhere =
           truth.spec().groups().stream()
               .map(GroupSpec::services)

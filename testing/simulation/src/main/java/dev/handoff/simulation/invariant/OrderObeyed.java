@@ -48,8 +48,8 @@ final class OrderObeyed implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.Stored stored -> note(stored, truth, violations.nowNanos());
-      case Fact.MachineLogged(_, String node, String words) when !handovers.isEmpty() -> {
-        Matcher order = ORDER.matcher(words);
+      case Fact.MachineLogged(_, String node, String message) when !handovers.isEmpty() -> {
+        Matcher order = ORDER.matcher(message);
         if (order.matches()) {
           orders.put(
               new Placed(order.group(1), node),

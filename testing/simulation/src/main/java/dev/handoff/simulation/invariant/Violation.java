@@ -6,4 +6,4 @@ package dev.handoff.simulation.invariant;
  * @param invariant the name of its checker in docs/explanation/guarantees.md
  * @param atNanos when, in nanoseconds of virtual time
  */
-public record Violation(String invariant, long atNanos, String cluster, String words) {}
+public record Violation(String invariant, long atNanos, String cluster, String message) {}

@@ -30,7 +30,7 @@ final class ChaosTrial {
           first.violations().getFirst().invariant(),
           report.worlds(),
           cpuSeconds(),
-          first.scene().seed());
+          first.scenario().seed());
       System.out.flush();
       Runtime.getRuntime().halt(1);
     }

@@ -60,7 +60,7 @@ class PeriodicCallTest {
   }
 
   /** Returns the time of the first line of the timeline that has these words. */
-  private static long firstLine(String words, Fault... faults) {
+  private static long firstLine(String message, Fault... faults) {
     SpecResult read = SpecReader.read("spec", SPEC);
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
     ChaosScenario scenario =
@@ -69,7 +69,7 @@ class PeriodicCallTest {
     Result result = new Chaos(Provider.OCI, Set.of(), 1).simulate(scenario, true);
     assertEquals(List.of(), result.violations());
     return result.lines().stream()
-        .filter(line -> line.words().contains(words))
+        .filter(line -> line.message().contains(message))
         .mapToLong(History.Line::atNanos)
         .findFirst()
         .orElseThrow();

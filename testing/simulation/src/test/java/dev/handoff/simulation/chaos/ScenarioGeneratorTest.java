@@ -62,9 +62,9 @@ class ScenarioGeneratorTest {
     List<History.Line> lines = new Chaos(Set.of(), 1).simulate(scenario, true).lines();
 
     History.Line began =
-        lines.stream().filter(l -> l.words().startsWith("FAULT  the cloud")).findFirst().get();
+        lines.stream().filter(l -> l.message().startsWith("FAULT  the cloud")).findFirst().get();
     History.Line before = lines.get(lines.indexOf(began) - 1);
-    assertTrue(before.words().contains("HandoverBegun"), before::words);
+    assertTrue(before.message().contains("HandoverBegun"), before::message);
     assertEquals(before.atNanos(), began.atNanos());
     assertFalse(began.atNanos() < crash.atNanos());
   }

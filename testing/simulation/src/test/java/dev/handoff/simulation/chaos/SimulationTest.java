@@ -100,7 +100,7 @@ class SimulationTest {
   private static void assertReported(Result result, String invariant, String text) {
     assertTrue(
         result.violations().stream()
-            .anyMatch(v -> v.invariant().equals(invariant) && v.words().contains(text)),
+            .anyMatch(v -> v.invariant().equals(invariant) && v.message().contains(text)),
         result.violations()::toString);
   }
 }

@@ -25,9 +25,9 @@ class OutsideCausesTest {
     cluster.commits(new ClusterEvent.HandoverBegun("web", from, to, 3, new Cause.NotReached(from)));
   }
 
-  private void assertBroken(String words) {
+  private void assertBroken(String message) {
     assertEquals(1, cluster.broken().size(), cluster.broken()::toString);
-    assertTrue(cluster.broken().getFirst().contains(words), cluster.broken()::toString);
+    assertTrue(cluster.broken().getFirst().contains(message), cluster.broken()::toString);
   }
 
   @Test

@@ -165,16 +165,16 @@ public final class ChaosCommand extends BaseCommand {
     if (!result.violations().isEmpty()) {
       broken++;
       // Report it now, because traces are printed only at the end.
-      err().println("... broken at seed " + result.scene().seed());
+      err().println("... broken at seed " + result.scenario().seed());
     }
     progress.report(() ->
         "at seed %d: %,d hours so far, %d simulations failed"
-            .formatted(result.scene().seed(), simulated.toHours(), broken));
+            .formatted(result.scenario().seed(), simulated.toHours(), broken));
   }
 
   private void printTraces(Chaos chaos, Result result) {
     for (Violation violation : result.violations()) {
-      err().println("... shrinking seed " + result.scene().seed() + "; this can take minutes");
+      err().println("... shrinking seed " + result.scenario().seed() + "; this can take minutes");
       List<String> trace = Trace.of(chaos, result, violation);
       if (json) {
         out().println(violation(result, violation, trace));
@@ -192,7 +192,7 @@ public final class ChaosCommand extends BaseCommand {
         out().println(violation(result, violation, List.of()));
       } else {
         out().println("BROKEN      " + violation.invariant());
-        out().println("replay      " + Trace.replay(result.scene().seed(), cloud));
+        out().println("replay      " + Trace.replay(result.scenario().seed(), cloud));
         out().println();
       }
     }
@@ -200,11 +200,11 @@ public final class ChaosCommand extends BaseCommand {
 
   private JsonBuilder violation(Result result, Violation violation, List<String> trace) {
     return JsonLine.now("violation")
-        .with("seed", result.scene().seed())
+        .with("seed", result.scenario().seed())
         .with("invariant", violation.invariant())
         .with("cluster", violation.cluster())
-        .with("detail", violation.words())
-        .with("replay", Trace.replay(result.scene().seed(), cloud))
+        .with("detail", violation.message())
+        .with("replay", Trace.replay(result.scenario().seed(), cloud))
         .with("story", trace);
   }
 
