@@ -33,7 +33,8 @@ import software.amazon.awssdk.services.ec2.model.Tag;
  * the launch template and the hooks. Every change can be repeated, and none replaces or restarts an
  * instance. An {@link IOException} has a message for the user.
  *
- * @param scaling makes a client, which is closed after use; so does {@code store}
+ * @param scaling creates a client of Auto Scaling, which is closed after each use
+ * @param store creates a client of DynamoDB, which is closed after each use
  */
 public record PoolSetup(
     Ec2Client ec2, Supplier<AutoScalingClient> scaling, Supplier<DynamoDbClient> store) {
@@ -41,22 +42,22 @@ public record PoolSetup(
   /**
    * A running instance of a pool.
    *
-   * @param address its primary private IP
-   * @param machine its architecture, as {@code uname -m} prints it
+   * @param address the instance's primary private IP
+   * @param machine the instance's architecture, as {@code uname -m} prints it
    */
   public record Member(NodeSpec node, String address, String machine) {}
 
-  private interface Calls<T> {
+  private interface Call<T> {
     T run() throws IOException;
   }
 
-  /** Returns today's members, the oldest first. */
+  /** Returns the running instances of a pool, the oldest first. */
   public List<Member> members(PoolSpec pool) throws IOException {
     List<Filter> running =
         List.of(
             filter("tag:" + Ec2Pools.GROUP_TAG, pool.autoScalingGroup()),
             filter("instance-state-name", "running"));
-    return calling(() ->
+    return callAws(() ->
         ec2.describeInstancesPaginator(r -> r.filters(running)).reservations().stream()
             .flatMap(reservation -> reservation.instances().stream())
             .sorted(Comparator.comparing(Instance::launchTime))
@@ -78,43 +79,61 @@ public record PoolSetup(
                 instance.architecture() == ArchitectureValues.ARM64 ? "aarch64" : "x86_64"));
   }
 
-  /** Gives a running member the tags and the security group that later ones are launched with. */
+  /** Gives a running member the tags and the security group that new members are launched with. */
   public void join(NodeSpec member, MemberNeeds needs) throws IOException {
-    setLink(member, needs, true);
-    calling(() ->
-        ec2.createTags(
-            r -> r.resources(member.name(), member.networkInterface()).tags(tag(needs))));
+    if (needs.securityGroup() != null) {
+      addSecurityGroup(member.networkInterface(), needs.securityGroup());
+    }
+    callAws(() ->
+        ec2.createTags(r ->
+            r.resources(member.name(), member.networkInterface()).tags(installationTag(needs))));
   }
 
-  /** Takes the tags and the security group off a member, however it got them. */
+  /**
+   * Removes the tags and the security group from a member, whether it joined or was launched with
+   * them.
+   */
   public void leave(NodeSpec member, MemberNeeds needs) throws IOException {
-    setLink(member, needs, false);
-    calling(() ->
-        ec2.deleteTags(
-            r -> r.resources(member.name(), member.networkInterface()).tags(tag(needs))));
+    if (needs.securityGroup() != null) {
+      removeSecurityGroup(member.networkInterface(), needs.securityGroup());
+    }
+    callAws(() ->
+        ec2.deleteTags(r ->
+            r.resources(member.name(), member.networkInterface()).tags(installationTag(needs))));
   }
 
-  private void setLink(NodeSpec member, MemberNeeds needs, boolean wanted) throws IOException {
-    String link = needs.securityGroup();
-    String eni = member.networkInterface();
-    List<String> groups =
-        new ArrayList<>(
-            calling(() ->
-                ec2
-                    .describeNetworkInterfaces(r -> r.networkInterfaceIds(eni))
-                    .networkInterfaces()
-                    .stream()
-                    .flatMap(found -> found.groups().stream())
-                    .map(GroupIdentifier::groupId)
-                    .toList()));
-    if (link != null
-        && (wanted ? !groups.contains(link) && groups.add(link) : groups.remove(link))) {
-      calling(
-          () -> ec2.modifyNetworkInterfaceAttribute(r -> r.networkInterfaceId(eni).groups(groups)));
+  private void addSecurityGroup(String eni, String securityGroup) throws IOException {
+    List<String> groups = new ArrayList<>(securityGroupsOf(eni));
+    if (!groups.contains(securityGroup)) {
+      groups.add(securityGroup);
+      setSecurityGroups(eni, groups);
     }
   }
 
-  /** Whether the controller follows this pool, and so completes its hooks. */
+  private void removeSecurityGroup(String eni, String securityGroup) throws IOException {
+    List<String> groups = new ArrayList<>(securityGroupsOf(eni));
+    if (groups.contains(securityGroup)) {
+      groups.remove(securityGroup);
+      setSecurityGroups(eni, groups);
+    }
+  }
+
+  private List<String> securityGroupsOf(String eni) throws IOException {
+    return callAws(() -> ec2.describeNetworkInterfaces(r -> r.networkInterfaceIds(eni)))
+        .networkInterfaces()
+        .stream()
+        .flatMap(found -> found.groups().stream())
+        .map(GroupIdentifier::groupId)
+        .toList();
+  }
+
+  /** EC2 has no call that adds or removes one security group; this replaces the whole list. */
+  private void setSecurityGroups(String eni, List<String> groups) throws IOException {
+    callAws(
+        () -> ec2.modifyNetworkInterfaceAttribute(r -> r.networkInterfaceId(eni).groups(groups)));
+  }
+
+  /** Returns whether the pool is in the live spec, so that the controller completes its hooks. */
   public boolean isFollowed(String cluster, PoolSpec pool, MemberNeeds needs) throws IOException {
     try (DynamoDbClient client = store.get()) {
       return switch (new DynamoDbClusterStore(client, new Tables(needs.installation()))
@@ -129,30 +148,31 @@ public record PoolSetup(
   }
 
   /**
-   * Lets the group launch instances that become nodes, and then adds the hooks.
+   * Changes the launch template so that new instances become nodes, and then adds the lifecycle
+   * hooks.
    *
-   * @param report gets a line about each part
+   * @param report gets a line for the user about each step
    * @throws InvalidInputException if the user has to change the launch template first
    */
   public void prepareLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
       throws InvalidInputException, IOException {
     try (AutoScalingClient client = scaling.get()) {
-      AutoScalingGroup group = group(client, pool);
+      AutoScalingGroup group = describeGroup(client, pool);
       LaunchTemplate template =
-          calling(() -> LaunchTemplate.of(ec2, client, group))
+          callAws(() -> LaunchTemplate.of(ec2, client, group))
               .orElseThrow(() ->
                   new InvalidInputException(
                       pool.autoScalingGroup()
                           + " has a launch configuration. Give it a launch template first; EC2's console can copy one to the other."));
-      String defaultGroup = calling(() -> defaultGroup(group));
-      Calls<TemplateData> prepared = () -> template.content().with(needs, defaultGroup);
-      report.accept(change(template, prepared, true, "installs the beacon"));
+      String defaultSecurityGroup = callAws(() -> defaultSecurityGroup(group));
+      Call<TemplateData> prepared = () -> template.content().with(needs, defaultSecurityGroup);
+      report.accept(editTemplate(template, prepared, true, "installs the beacon"));
       if (template.content().userData().own().content().contains("associate-address")) {
         report.accept(
             "warning: your user data runs 'associate-address'. If that is for the shared address, remove it, or each new member takes the address before it can serve.");
       }
       for (Hook hook : Hook.values()) {
-        calling(() -> client.putLifecycleHook(Ec2Pools.definition(pool, hook)));
+        callAws(() -> client.putLifecycleHook(Ec2Pools.definition(pool, hook)));
       }
       report.accept("the hooks handoff-launch and handoff-terminate are in place");
     }
@@ -163,60 +183,67 @@ public record PoolSetup(
       throws InvalidInputException, IOException {
     try (AutoScalingClient client = scaling.get()) {
       String name = pool.autoScalingGroup();
-      AutoScalingGroup group = group(client, pool);
+      AutoScalingGroup group = describeGroup(client, pool);
       List<String> hooks =
-          calling(() -> client.describeLifecycleHooks(r -> r.autoScalingGroupName(name)))
+          callAws(() -> client.describeLifecycleHooks(r -> r.autoScalingGroupName(name)))
               .lifecycleHooks()
               .stream()
               .map(LifecycleHook::lifecycleHookName)
               .toList();
       for (Hook hook : Hook.values()) {
         if (hooks.contains(Ec2Pools.nameOf(hook))) {
-          calling(() ->
+          callAws(() ->
               client.deleteLifecycleHook(
                   r -> r.autoScalingGroupName(name).lifecycleHookName(Ec2Pools.nameOf(hook))));
         }
       }
-      LaunchTemplate template = calling(() -> LaunchTemplate.of(ec2, client, group)).orElse(null);
+      LaunchTemplate template = callAws(() -> LaunchTemplate.of(ec2, client, group)).orElse(null);
       if (template != null) {
-        Calls<TemplateData> restored = () -> template.content().without(needs);
-        report.accept(change(template, restored, false, "needs nothing of Handoff"));
+        Call<TemplateData> restored = () -> template.content().without(needs);
+        report.accept(editTemplate(template, restored, false, "needs nothing of Handoff"));
       }
     }
   }
 
-  private static String change(
-      LaunchTemplate template, Calls<TemplateData> edit, boolean onlyAdds, String effect)
+  /**
+   * Publishes the edited template as a new version, unless the edit changes nothing.
+   *
+   * @param onlyAdds see {@link LaunchTemplate#publish}
+   * @param effect what the edited template does, such as "installs the beacon"
+   * @return a line for the user
+   */
+  private static String editTemplate(
+      LaunchTemplate template, Call<TemplateData> edit, boolean onlyAdds, String effect)
       throws InvalidInputException, IOException {
     TemplateData next;
     try {
       next = edit.run();
     } catch (IOException e) {
-      throw refusal(template, String.valueOf(e.getMessage()));
+      throw cannotChange(template, String.valueOf(e.getMessage()));
     }
     long version = template.current().versionNumber();
     if (!next.equals(template.content())) {
-      Optional<String> objection = calling(template::objection);
+      Optional<String> objection = callAws(template::objection);
       if (objection.isPresent()) {
-        throw refusal(template, objection.get());
+        throw cannotChange(template, objection.get());
       }
       String description =
           "Version %d, changed by 'handoff enroll': it %s.".formatted(version, effect);
-      version = calling(() -> template.publish(next, description, onlyAdds));
+      version = callAws(() -> template.publish(next, description, onlyAdds));
     }
     return "new members get version %d of the launch template %s, which %s"
         .formatted(version, template.name(), effect);
   }
 
-  private static InvalidInputException refusal(LaunchTemplate template, String why) {
+  private static InvalidInputException cannotChange(LaunchTemplate template, String why) {
     return new InvalidInputException(
         "cannot change the launch template %s: %s".formatted(template.name(), why));
   }
 
-  private static AutoScalingGroup group(AutoScalingClient client, PoolSpec pool)
+  private static AutoScalingGroup describeGroup(AutoScalingClient client, PoolSpec pool)
       throws IOException {
     String name = pool.autoScalingGroup();
-    return calling(() -> client.describeAutoScalingGroups(r -> r.autoScalingGroupNames(name)))
+    return callAws(() -> client.describeAutoScalingGroups(r -> r.autoScalingGroupNames(name)))
         .autoScalingGroups()
         .stream()
         .findFirst()
@@ -225,7 +252,8 @@ public record PoolSetup(
                 "there is no such Auto Scaling group. Check the account, the region and cluster.yaml."));
   }
 
-  private String defaultGroup(AutoScalingGroup group) {
+  /** Returns the ID of the default security group of the VPC that the instances start in. */
+  private String defaultSecurityGroup(AutoScalingGroup group) {
     String subnet = group.vpcZoneIdentifier().split(",", -1)[0];
     String vpc = ec2.describeSubnets(r -> r.subnetIds(subnet)).subnets().getFirst().vpcId();
     return ec2.describeSecurityGroups(
@@ -235,7 +263,7 @@ public record PoolSetup(
         .groupId();
   }
 
-  private static Tag tag(MemberNeeds needs) {
+  private static Tag installationTag(MemberNeeds needs) {
     return Tag.builder().key("handoff").value(needs.installation()).build();
   }
 
@@ -243,9 +271,10 @@ public record PoolSetup(
     return Filter.builder().name(name).values(value).build();
   }
 
-  private static <T> T calling(Calls<T> calls) throws IOException {
+  /** Runs calls of the SDK, and turns their unchecked exceptions into an {@link IOException}. */
+  private static <T> T callAws(Call<T> call) throws IOException {
     try {
-      return calls.run();
+      return call.run();
     } catch (SdkException | UncheckedIOException e) {
       throw new IOException(e.getMessage(), e);
     }

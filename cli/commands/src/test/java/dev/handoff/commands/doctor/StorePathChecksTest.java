@@ -61,7 +61,7 @@ final class StorePathChecksTest {
 
     Stream<Check> checks =
         new StorePathChecks(spec, "dynamodb")
-            .judge(List.of(node), List.of(table), List.of(store)).stream();
+            .check(List.of(node), List.of(table), List.of(store)).stream();
 
     assertEquals(List.of(expected), checks.map(Check::outcome).toList());
   }

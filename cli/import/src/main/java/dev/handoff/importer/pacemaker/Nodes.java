@@ -12,12 +12,16 @@ import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Converts the nodes. The operator must fill in their machines. */
+/**
+ * Converts Pacemaker's nodes to the {@code nodes} of a spec. Pacemaker does not know which cloud
+ * instance a node is, so those fields are placeholders that the operator fills in.
+ */
 final class Nodes {
 
   private final Conversion conversion;
@@ -29,16 +33,17 @@ final class Nodes {
   }
 
   /**
-   * Returns the fields of each node by name.
+   * Returns the fields of each node, by the node's name in the spec.
    *
-   * @param published attributes that probes publish
+   * @param published the names of attributes that probes publish; these must not also be static
    */
   Map<String, List<Field>> byName(Set<String> published) throws MalformedConfigurationException {
     Map<String, List<Field>> byName = new LinkedHashMap<>();
-    for (Node node : nodes()) {
+    List<Node> listed = conversion.from().nodes();
+    for (Node node : listed.isEmpty() ? inferNodes() : listed) {
       String name = conversion.names().declareNode(node.name(), node.line());
       List<Field> fields = new ArrayList<>(conversion.cloud().placeholders(name));
-      List<Field> attributes = attributes(node, published);
+      List<Field> attributes = convertAttributes(node, published);
       if (!attributes.isEmpty()) {
         fields.add(Field.of("attributes", attributes));
       }
@@ -47,11 +52,11 @@ final class Nodes {
     return byName;
   }
 
-  /** Falls back to the nodes named in locations, because a spec needs at least one. */
-  private List<Node> nodes() {
-    if (!conversion.from().nodes().isEmpty()) {
-      return conversion.from().nodes();
-    }
+  /**
+   * Returns the nodes for a configuration that lists none: those that location constraints name,
+   * and made-up ones until there are two.
+   */
+  private List<Node> inferNodes() {
     Map<String, Node> named = new LinkedHashMap<>();
     for (ConfiguredConstraint constraint : conversion.from().constraints()) {
       if (constraint instanceof Location location) {
@@ -67,7 +72,10 @@ final class Nodes {
     return List.copyOf(named.values());
   }
 
-  private List<Field> attributes(Node node, Set<String> published)
+  /**
+   * Returns the static attributes of a node, sorted by name, and remarks on each that is left out.
+   */
+  private List<Field> convertAttributes(Node node, Set<String> published)
       throws MalformedConfigurationException {
     List<Field> attributes = new ArrayList<>();
     for (Map.Entry<String, Setting> entry : node.attributes().byName().entrySet()) {
@@ -76,7 +84,10 @@ final class Nodes {
       String what =
           "node %s: %s=%s".formatted(node.name(), name, Quoting.redacted(name, setting.value()));
       if (name.equals("standby") || name.equals("maintenance")) {
-        state(node, name, what, setting);
+        // Pacemaker stores these two states as attributes. Nothing is lost if they are off.
+        if (Values.bool("node " + node.name() + ": " + name, setting)) {
+          remarks.leftOut(setting.line(), what, adviceOnState(name, node));
+        }
       } else if (published.contains(name)) {
         remarks.leftOut(setting.line(), what, "a probe publishes this attribute");
       } else if (!Formats.ATTRIBUTE.matches(name)) {
@@ -85,19 +96,13 @@ final class Nodes {
         attributes.add(Field.of(name, Quoting.yaml(setting.value())));
       }
     }
-    attributes.sort(java.util.Comparator.comparing(Field::key));
+    attributes.sort(Comparator.comparing(Field::key));
     return attributes;
   }
 
-  private void state(Node node, String name, String what, Setting setting)
-      throws MalformedConfigurationException {
-    if (Values.bool("node " + node.name() + ": " + name, setting)) {
-      remarks.leftOut(
-          setting.line(),
-          what,
-          name.equals("standby")
-              ? "a state, not a setting: after 'handoff apply', handoff standby " + node.name()
-              : "there is no per-node maintenance: use standby, or cluster-wide maintenance");
-    }
+  private static String adviceOnState(String state, Node node) {
+    return state.equals("standby")
+        ? "a state, not a setting: after 'handoff apply', handoff standby " + node.name()
+        : "there is no per-node maintenance: use standby, or cluster-wide maintenance";
   }
 }
