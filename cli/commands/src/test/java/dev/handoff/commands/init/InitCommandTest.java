@@ -37,10 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/**
- * Tests without an account. The console tests the account readers, and testing/system the
- * Terraform.
- */
+/** Tests without an account. {@code testing/system} tests the account readers and the Terraform. */
 final class InitCommandTest {
 
   private static final String AWS = "--cloud aws --node a --node b --service haproxy ";

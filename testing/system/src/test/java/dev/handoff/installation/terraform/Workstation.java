@@ -73,7 +73,7 @@ final class Workstation implements AutoCloseable {
 
   private void installHandoff(String variables) throws IOException {
     Path root = Policies.root().toAbsolutePath().normalize();
-    Path console = root.resolve("cli/commands/target");
+    Path commands = root.resolve("cli/commands/target");
     install(
         "handoff",
         String.join(
@@ -84,7 +84,7 @@ final class Workstation implements AutoCloseable {
             // Java ignores HOME, and the command refuses to guess while a lab of this user runs.
             "-Duser.home=" + directory.getParent(),
             "-cp \"$(ls %1$s/commands-*.jar | grep -v tests.jar):$(cat %1$s/class-path)\""
-                .formatted(console),
+                .formatted(commands),
             "dev.handoff.commands.Handoff"));
   }
 
