@@ -69,6 +69,7 @@
     <micronaut.version>5.2.25</micronaut.version>
     <nullaway.version>0.14.3</nullaway.version>
     <fn.version>1.0.212</fn.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <oci.version>3.77.2</oci.version>
     <!-- Not published with the others of 3.77.2. -->
     <oci-core.version>3.78.0</oci-core.version>
@@ -234,6 +235,16 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-model</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

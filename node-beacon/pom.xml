@@ -38,6 +38,16 @@
       <artifactId>dnsjava</artifactId>
     </dependency>
     <dependency>
+      <!-- The registry of the metrics. -->
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-model</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Their text format, without Protobuf and without an HTTP server. -->
+      <groupId>io.prometheus</groupId>
+      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+    </dependency>
+    <dependency>
       <!-- The log of the beacon and of the clouds' SDKs. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.metrics;
 
+import dev.handoff.beacon.metrics.OpenMetrics.Family;
 import dev.handoff.beacon.metrics.ServiceCount.MonitorCount;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
@@ -42,15 +43,15 @@ final class Exposition {
     services();
     monitors();
     process();
-    return out.end();
+    return out.text();
   }
 
   private void info() {
     out.gauge("handoff_beacon_info", "Node identity and beacon version.")
         .value(1, "cluster", meter.self.cluster(), "node", meter.self.node(), "version", version);
-    out.gauge("handoff_plan_info", "Current plan of this node; absent before the first.");
+    Family plan = out.gauge("handoff_plan_info", "Current plan of this node; absent before the first.");
     if (meter.status != null && !meter.status.planVersion().isEmpty()) {
-      out.value(1, "version", meter.status.planVersion());
+      plan.value(1, "version", meter.status.planVersion());
     }
   }
 
@@ -67,11 +68,11 @@ final class Exposition {
   }
 
   private void peers() {
-    out.gauge(
+    Family age = out.gauge(
         "handoff_peer_beat_age_seconds",
         "Time since a watched peer's newest beat was first seen; absent if it never "
             + "sent one.");
-    meter.peers.forEach((peer, sight) -> out.seconds(sinceNanos(sight.sinceNanos()), "peer", peer));
+    meter.peers.forEach((peer, sight) -> age.seconds(sinceNanos(sight.sinceNanos()), "peer", peer));
     out.counter("handoff_peer_readings", "Reads of the peers' beats.")
         .value(meter.peersRead, "result", "ok")
         .value(meter.peersUnreadable, "result", "failed");
@@ -80,12 +81,12 @@ final class Exposition {
   private void link() {
     LinkReport link = meter.status == null ? null : meter.status.link();
     List<LinkReport.Peer> peers = link == null ? List.of() : link.peers();
-    out.gauge("handoff_link_up", "Whether datagrams pass to and from a peer: 1 yes, 0 no.");
-    peers.forEach(peer -> out.value(peer.state().isUp() ? 1 : 0, "peer", peer.node()));
-    out.gauge(
+    Family up = out.gauge("handoff_link_up", "Whether datagrams pass to and from a peer: 1 yes, 0 no.");
+    peers.forEach(peer -> up.value(peer.state().isUp() ? 1 : 0, "peer", peer.node()));
+    Family failsafe = out.gauge(
         "handoff_link_failsafe", "Whether a peer says that it has lost the store: 1 yes, 0 no.");
     peers.forEach(
-        peer -> out.value(peer.state() == LinkReport.State.FAILSAFE ? 1 : 0, "peer", peer.node()));
+        peer -> failsafe.value(peer.state() == LinkReport.State.FAILSAFE ? 1 : 0, "peer", peer.node()));
     out.counter("handoff_link_datagrams", "Datagrams of the peer link, by result.")
         .value(meter.datagramsSent, "result", "sent")
         .value(meter.datagramsRefused, "result", "refused")
@@ -98,18 +99,18 @@ final class Exposition {
   private void orders() {
     Orders orders = meter.orders;
     List<Order> all = orders == null ? List.of() : orders.orders();
-    out.gauge("handoff_group_epoch", "Epoch of this node's newest order for a group.");
-    all.forEach(order -> out.value(order.epoch(), "group", order.group()));
-    out.gauge("handoff_group_active", "Whether this node is ordered to run a group: 1 yes, 0 no.");
-    all.forEach(order -> out.value(order.role() == Role.ACTIVE ? 1 : 0, "group", order.group()));
+    Family epoch = out.gauge("handoff_group_epoch", "Epoch of this node's newest order for a group.");
+    all.forEach(order -> epoch.value(order.epoch(), "group", order.group()));
+    Family active = out.gauge("handoff_group_active", "Whether this node is ordered to run a group: 1 yes, 0 no.");
+    all.forEach(order -> active.value(order.role() == Role.ACTIVE ? 1 : 0, "group", order.group()));
   }
 
   private void services() {
     List<ResourceReport> reports = meter.status == null ? List.of() : meter.status.resources();
-    out.gauge("handoff_service_state", "1 for the service's current state, 0 for all others.");
+    Family states = out.gauge("handoff_service_state", "1 for the service's current state, 0 for all others.");
     for (ResourceReport report : reports) {
       for (State state : State.values()) {
-        out.value(
+        states.value(
             report.state() == state ? 1 : 0,
             "group",
             group(report.resource()),
@@ -120,31 +121,31 @@ final class Exposition {
       }
     }
     List<String> names = reports.stream().map(ResourceReport::resource).toList();
-    out.counter("handoff_service_failures", "Failures of a service since the machine's boot.");
-    names.forEach(name -> count(meter.failuresOf(name).otherFailures(), name));
-    out.counter("handoff_service_failed_starts", "Starts that failed, since the machine's boot.");
-    names.forEach(name -> count(meter.failuresOf(name).failedStarts(), name));
-    out.counter("handoff_service_starts", "Starts of a service by this beacon.");
-    meter.services.forEach((name, count) -> count(count.starts, name));
-    out.counter("handoff_service_restarts", "Starts that followed a failure on this node.");
-    meter.services.forEach((name, count) -> count(count.restarts, name));
+    Family failures = out.counter("handoff_service_failures", "Failures of a service since the machine's boot.");
+    names.forEach(name -> count(failures, meter.failuresOf(name).otherFailures(), name));
+    Family failedStarts = out.counter("handoff_service_failed_starts", "Starts that failed, since the machine's boot.");
+    names.forEach(name -> count(failedStarts, meter.failuresOf(name).failedStarts(), name));
+    Family starts = out.counter("handoff_service_starts", "Starts of a service by this beacon.");
+    meter.services.forEach((name, count) -> count(starts, count.starts, name));
+    Family restarts = out.counter("handoff_service_restarts", "Starts that followed a failure on this node.");
+    meter.services.forEach((name, count) -> count(restarts, count.restarts, name));
   }
 
-  private void count(long value, String service) {
-    out.value(value, "group", group(service), "service", service);
+  private void count(Family family, long value, String service) {
+    family.value(value, "group", group(service), "service", service);
   }
 
   private void monitors() {
-    out.counter("handoff_monitor_runs", "Runs of a service's monitor, by result.");
+    Family runs = out.counter("handoff_monitor_runs", "Runs of a service's monitor, by result.");
     everyMonitor((labels, count) -> {
-      out.value(count.ok, with(labels, "ok"));
-      out.value(count.failed, with(labels, "failed"));
-      out.value(count.unknown, with(labels, "unknown"));
+      runs.value(count.ok, with(labels, "ok"));
+      runs.value(count.failed, with(labels, "failed"));
+      runs.value(count.unknown, with(labels, "unknown"));
     });
-    out.gauge("handoff_monitor_last_duration_seconds", "How long a monitor's newest run took.");
+    Family duration = out.gauge("handoff_monitor_last_duration_seconds", "How long a monitor's newest run took.");
     everyMonitor((labels, count) -> {
       if (count.ok + count.failed + count.unknown > 0) {
-        out.seconds(count.last, labels);
+        duration.seconds(count.last, labels);
       }
     });
   }

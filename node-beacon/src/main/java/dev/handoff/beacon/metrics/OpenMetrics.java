@@ -1,9 +1,25 @@
 package dev.handoff.beacon.metrics;
 
-import java.math.BigDecimal;
+import io.prometheus.metrics.model.registry.Collector;
+import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.Unit;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.ObjDoubleConsumer;
+import java.util.stream.Stream;
 
 /**
- * Writes OpenMetrics 1.0 text, with counters and gauges only. node_exporter's textfile collector
+ * Collects the metrics of one scrape in a registry of the Prometheus client, which writes them as
+ * OpenMetrics 1.0 text. It offers counters and gauges only: node_exporter's textfile collector
  * reads the older Prometheus format, which supports both, treats units as comments and rejects the
  * newer types.
  *
@@ -13,73 +29,62 @@ import java.math.BigDecimal;
  */
 final class OpenMetrics {
 
-  private static final int NANO_DIGITS = 9;
+  private final PrometheusRegistry registry = new PrometheusRegistry();
 
-  private final StringBuilder text = new StringBuilder();
-
-  /** Sample name of the current family. */
-  private String sample = "";
-
-  /** Begins a counter family. Appends {@code _total} to its samples. */
-  OpenMetrics counter(String name, String help) {
-    begin(name, "counter", help);
-    sample = name + "_total";
-    return this;
+  /** Adds a counter family. Its samples end with {@code _total}. */
+  Family counter(String name, String help) {
+    CounterSnapshot.Builder counter = CounterSnapshot.builder();
+    register(counter, name, help);
+    return new Family((labels, value) ->
+        counter.dataPoint(CounterDataPointSnapshot.builder().labels(labels).value(value).build()));
   }
 
-  /** Begins a gauge family. */
-  OpenMetrics gauge(String name, String help) {
-    begin(name, "gauge", help);
-    sample = name;
-    return this;
+  /** Adds a gauge family. */
+  Family gauge(String name, String help) {
+    GaugeSnapshot.Builder gauge = GaugeSnapshot.builder();
+    register(gauge, name, help);
+    return new Family((labels, value) ->
+        gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
   }
 
-  private void begin(String name, String type, String help) {
-    text.append("# TYPE ").append(name).append(' ').append(type).append('\n');
-    for (String unit : new String[] {"seconds", "bytes"}) {
-      if (name.endsWith("_" + unit)) {
-        text.append("# UNIT ").append(name).append(' ').append(unit).append('\n');
-      }
+  private void register(MetricSnapshot.Builder<?> family, String name, String help) {
+    family.name(name).help(help);
+    Stream.of(Unit.SECONDS, Unit.BYTES)
+        .filter(unit -> name.endsWith("_" + unit))
+        .forEach(family::unit);
+    Collector collector = family::build;
+    registry.register(collector);
+  }
+
+  /** Returns the text of all families that have samples. */
+  String text() {
+    var text = new ByteArrayOutputStream();
+    try {
+      OpenMetricsTextFormatWriter.create().write(text, registry.scrape());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    text.append("# HELP ").append(name).append(' ').append(help).append('\n');
+    return text.toString(StandardCharsets.UTF_8);
   }
 
-  /** Adds a sample. {@code labels} alternates names and values. */
-  OpenMetrics value(long value, String... labels) {
-    return line(Long.toString(value), labels);
-  }
+  /** The samples of one metric. */
+  static final class Family {
 
-  /** Adds a sample in seconds. */
-  OpenMetrics seconds(long nanos, String... labels) {
-    String plain = BigDecimal.valueOf(nanos, NANO_DIGITS).stripTrailingZeros().toPlainString();
-    return line(plain, labels);
-  }
+    private final ObjDoubleConsumer<Labels> samples;
 
-  private OpenMetrics line(String value, String... labels) {
-    text.append(sample);
-    for (int i = 0; i < labels.length; i += 2) {
-      text.append(i == 0 ? '{' : ',').append(labels[i]).append("=\"");
-      escape(labels[i + 1]);
-      text.append('"');
+    private Family(ObjDoubleConsumer<Labels> samples) {
+      this.samples = samples;
     }
-    text.append(labels.length == 0 ? " " : "} ").append(value).append('\n');
-    return this;
-  }
 
-  private void escape(String value) {
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      switch (c) {
-        case '\\' -> text.append("\\\\");
-        case '"' -> text.append("\\\"");
-        case '\n' -> text.append("\\n");
-        default -> text.append(c);
-      }
+    /** Adds a sample. {@code labels} alternates names and values. */
+    Family value(long value, String... labels) {
+      samples.accept(Labels.of(labels), (double) value);
+      return this;
     }
-  }
 
-  /** Ends the text and returns it. */
-  String end() {
-    return text.append("# EOF\n").toString();
+    /** Adds a sample in seconds. */
+    void seconds(long nanos, String... labels) {
+      samples.accept(Labels.of(labels), Unit.nanosToSeconds(nanos));
+    }
   }
 }

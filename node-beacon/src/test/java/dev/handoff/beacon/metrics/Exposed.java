@@ -1,5 +1,6 @@
 package dev.handoff.beacon.metrics;
 
+import java.util.stream.Collectors;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,16 +55,23 @@ public final class Exposed {
     return exposed;
   }
 
-  /** The value of a sample, as {@code name{label="value",…}} in the order of its text. */
+  /** The value of a sample, as {@code name{label="value",…}} with its labels in any order. */
   public double value(String sample) {
-    Double value = values.get(sample);
+    Double value = values.get(withSortedLabels(sample));
     if (value == null) {
       throw new AssertionError("no " + sample + " in " + String.join("\n", values.keySet()));
     }
     return value;
   }
 
-  /** All samples. */
+  private static String withSortedLabels(String sample) {
+    int open = sample.indexOf('{');
+    return open < 0 ? sample : LABEL.matcher(sample.substring(open + 1, sample.length() - 1)).results()
+        .map(label -> label.group(1) + "=\"" + label.group(2) + "\"").sorted()
+        .collect(Collectors.joining(",", sample.substring(0, open + 1), "}"));
+  }
+
+  /** All samples, with their labels sorted by name. */
   public Set<String> samples() {
     return values.keySet();
   }
@@ -107,7 +115,7 @@ public final class Exposed {
       labels(labels.substring(1, labels.length() - 1));
     }
     sampled.add(current);
-    demand(values.put(name + labels, value) == null, "the same sample twice");
+    demand(values.put(withSortedLabels(name + labels), value) == null, "the same sample twice");
   }
 
   private static void labels(String labels) {

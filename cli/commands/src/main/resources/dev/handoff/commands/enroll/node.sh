@@ -37,7 +37,7 @@ installed_digest() {
 }
 
 active_groups() {
-  handoff-beacon metrics 2>/dev/null | grep -c '^handoff_group_active{.*} 1$' || :
+  handoff-beacon metrics 2>/dev/null | grep -c '^handoff_group_active{.*} 1\.0$' || :
 }
 
 inspect() {

@@ -132,10 +132,10 @@ class LinkInBeaconTest {
 
     List<String> expected =
         List.of(
-            "handoff_link_up{peer=\"b\"} 1",
-            "handoff_link_failsafe{peer=\"b\"} 0",
-            "handoff_link_datagrams_total{result=\"accepted\"} 1",
-            "handoff_link_datagrams_total{result=\"rejected\"} 1");
+            "handoff_link_up{peer=\"b\"} 1.0",
+            "handoff_link_failsafe{peer=\"b\"} 0.0",
+            "handoff_link_datagrams_total{result=\"accepted\"} 1.0",
+            "handoff_link_datagrams_total{result=\"rejected\"} 1.0");
     while (!metrics().containsAll(expected)) {
       receive();
     }
@@ -148,7 +148,7 @@ class LinkInBeaconTest {
     peer.send(
         ByteBuffer.wrap(codecs.outgoing().encode(echo)), LinkConfig.parse(endpoint.address()));
 
-    while (!metrics().contains("handoff_link_failsafe{peer=\"b\"} 1")) {
+    while (!metrics().contains("handoff_link_failsafe{peer=\"b\"} 1.0")) {
       receive();
     }
   }
