@@ -53,6 +53,7 @@
     <gson.version>2.15.0</gson.version>
     <httpclient.version>4.5.14</httpclient.version>
     <httpcore.version>4.4.16</httpcore.version>
+    <ipaddress.version>5.6.2</ipaddress.version>
     <jackson.version>2.21.9</jackson.version>
     <jersey.version>3.0.17</jersey.version>
     <jline.version>4.5.0</jline.version>
@@ -245,6 +246,12 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Arithmetic on IP addresses and CIDR blocks. -->
+        <groupId>com.github.seancfoley</groupId>
+        <artifactId>ipaddress</artifactId>
+        <version>${ipaddress.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

@@ -82,6 +82,10 @@
       <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>com.github.seancfoley</groupId>
+      <artifactId>ipaddress</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

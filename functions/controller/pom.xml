@@ -53,6 +53,7 @@
                     <include>com.google.errorprone:error_prone_annotations</include>
                     <include>org.jspecify:jspecify</include>
                     <include>org.yaml:snakeyaml</include>
+                    <include>com.github.seancfoley:ipaddress</include>
                     <include>dev.handoff:model</include>
                     <include>dev.handoff:config</include>
                     <include>dev.handoff:placement</include>

@@ -1,11 +1,12 @@
 package dev.handoff.config;
 
 import dev.handoff.events.spec.Monitor;
+import inet.ipaddr.IPAddress;
+import inet.ipaddr.IPAddressNetwork.IPAddressGenerator;
+import inet.ipaddr.IPAddressString;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,18 @@ final class Networks {
   private static final Pattern PREFIX_LIST = Pattern.compile("pl-\\S+");
   private static final Pattern ENDPOINT =
       Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):([0-9]{1,5})|([0-9]{1,5})");
+  private static final String GLOBAL_IPV6 = "2000::/3";
+
+  /** The private (RFC 1918), shared (RFC 6598), loopback and link-local blocks. */
+  private static final List<String> NOT_PUBLIC_IPV4 =
+      List.of(
+          "10.0.0.0/8",
+          "172.16.0.0/12",
+          "192.168.0.0/16",
+          "100.64.0.0/10",
+          "127.0.0.0/8",
+          "169.254.0.0/16");
+
   static final int MAX_PORT = 65_535;
 
   private final Problems problems;
@@ -38,20 +51,18 @@ final class Networks {
    */
   String destination(Fields fields, String key) {
     String text = fields.text(key, Formats.ANY);
-    Matcher block = BLOCK.matcher(text);
-    byte[] address = block.matches() ? bytes(block.group(1)) : null;
-    int prefix = address == null ? 0 : Integer.parseInt(block.group(2));
-    if (address == null || prefix > address.length * 8) {
+    Block block = Block.parse(text);
+    if (block == null) {
       return text;
     }
-    if (hasBitsBeyond(address, prefix)) {
+    if (block.hasBitsBeyondPrefix()) {
       problems.add(
           fields.placeOf(key),
           Problems.quoted(text) + " has bits set beyond its prefix, so no route table shows it",
-          "did you mean '" + canonical(address, prefix) + "'?");
+          "did you mean '" + block.canonical() + "'?");
       return text;
     }
-    return canonical(address, prefix);
+    return block.canonical();
   }
 
   /** Whether route tables can show exactly this text as a destination. */
@@ -59,28 +70,22 @@ final class Networks {
     if (PREFIX_LIST.matcher(text).matches()) {
       return true;
     }
-    Matcher block = BLOCK.matcher(text);
-    byte[] address = block.matches() ? bytes(block.group(1)) : null;
-    if (address == null) {
-      return false;
-    }
-    int prefix = Integer.parseInt(block.group(2));
-    return prefix <= address.length * 8 && canonical(address, prefix).equals(text);
+    Block block = Block.parse(text);
+    return block != null && block.canonical().equals(text);
   }
 
   /** Whether a destination is a single address. */
   static boolean isOneAddress(String destination) {
-    Matcher block = BLOCK.matcher(destination);
-    byte[] address = block.matches() ? bytes(block.group(1)) : null;
-    return address != null && Integer.parseInt(block.group(2)) == address.length * 8;
+    Block block = Block.parse(destination);
+    return block != null && block.prefix() == block.address().getBitCount();
   }
 
   /** Returns an IPv6 address as clouds print it. Any other text stays as it is. */
   static String canonical(String text) {
-    byte[] address = bytes(text);
-    return address == null || address.length == 4 || text.contains("%")
+    IPAddress address = address(text);
+    return address == null || address.isIPv4() || text.contains("%")
         ? text
-        : canonical(address, 128).replace("/128", "");
+        : address.toCanonicalString();
   }
 
   /** Whether a text is a global or unique local IPv6 address, written as clouds print it. */
@@ -90,69 +95,56 @@ final class Networks {
 
   /** Whether a host is on the internet, as far as its address or name tells. */
   static boolean isPublic(String host) {
-    byte[] bytes = bytes(host);
-    if (bytes == null) {
+    IPAddress address = address(host);
+    if (address == null) {
       return host.contains(".") && !PRIVATE_NAME.matcher(host).matches();
     }
-    if (bytes.length > 4) {
-      return (bytes[0] & 0xe0) == 0x20; // 2000::/3
-    }
-    InetAddress address = InetAddress.ofLiteral(host);
-    boolean shared = bytes[0] == 100 && (bytes[1] & 0xc0) == 64; // 100.64.0.0/10, RFC 6598
-    return !(shared
-        || address.isSiteLocalAddress()
-        || address.isLoopbackAddress()
-        || address.isLinkLocalAddress());
+    return address.isIPv6()
+        ? isIn(GLOBAL_IPV6, address)
+        : NOT_PUBLIC_IPV4.stream().noneMatch(block -> isIn(block, address));
   }
 
-  private static String canonical(byte[] address, int prefix) {
-    int[] first = new int[address.length];
-    for (int i = 0; i < address.length; i++) {
-      int kept = Math.clamp(prefix - 8L * i, 0, 8);
-      first[i] = address[i] & 0xff & (0xff << (8 - kept));
-    }
-    String text =
-        first.length == 4
-            ? "%d.%d.%d.%d".formatted(first[0], first[1], first[2], first[3])
-            : ipv6(first);
-    return text + "/" + prefix;
+  private static boolean isIn(String block, IPAddress address) {
+    return new IPAddressString(block).getAddress().contains(address);
   }
 
-  /** RFC 5952: no leading zeros, and "::" for the first of the longest runs of zeros. */
-  private static String ipv6(int[] bytes) {
-    List<String> groups = new ArrayList<>();
-    for (int i = 0; i < bytes.length; i += 2) {
-      groups.add(Integer.toHexString(bytes[i] << 8 | bytes[i + 1]));
-    }
-    for (int length = groups.size(); length > 1; length--) {
-      int from = Collections.indexOfSubList(groups, Collections.nCopies(length, "0"));
-      if (from >= 0) {
-        return String.join(":", groups.subList(0, from))
-            + "::"
-            + String.join(":", groups.subList(from + length, groups.size()));
-      }
-    }
-    return String.join(":", groups);
-  }
-
-  private static byte @Nullable [] bytes(String literal) {
+  /**
+   * Returns an address, or null if the text is none. The JDK parses it: the library's parser also
+   * takes ranges and wildcards, and reads {@code 010.0.0.1} as {@code 8.0.0.1}.
+   */
+  private static @Nullable IPAddress address(String literal) {
     if (!literal.contains(":") && !IPV4.matcher(literal).matches()) {
       return null;
     }
     try {
-      return InetAddress.ofLiteral(literal).getAddress();
+      return new IPAddressGenerator().from(InetAddress.ofLiteral(literal).getAddress());
     } catch (IllegalArgumentException e) {
       return null; // the caller reports it with its place
     }
   }
 
-  private static boolean hasBitsBeyond(byte[] address, int prefix) {
-    for (int bit = prefix; bit < address.length * 8; bit++) {
-      if ((address[bit / 8] >> (7 - bit % 8) & 1) != 0) {
-        return true;
+  /** A CIDR block as it was written. */
+  private record Block(IPAddress address, int prefix) {
+
+    /** Returns the block, or null if the text is none. */
+    static @Nullable Block parse(String text) {
+      Matcher parts = BLOCK.matcher(text);
+      IPAddress address = parts.matches() ? Networks.address(parts.group(1)) : null;
+      if (address == null) {
+        return null;
       }
+      int prefix = Integer.parseInt(parts.group(2));
+      return prefix > address.getBitCount() ? null : new Block(address, prefix);
     }
-    return false;
+
+    boolean hasBitsBeyondPrefix() {
+      return !address.includesZeroHost(prefix);
+    }
+
+    /** Returns the block without the bits beyond its prefix, and IPv6 as in RFC 5952. */
+    String canonical() {
+      return address.toPrefixBlock(prefix).toCanonicalString();
+    }
   }
 
   static boolean isUrl(String text) {

@@ -27,9 +27,53 @@ class NetworksTest {
     "10.9.0.0/16, true",
     "10.9.0.0/016, false",
     "10.9.0.1/16, false",
+    "10.9.0.1/32, true",
+    "0.0.0.0/0, true",
+    "10.9.0.0/33, false",
+    "10.9.0.0/255.255.0.0, false",
+    "010.9.0.0/16, false",
+    "10.9/16, false",
+    "10.9.*.*/16, false",
+    "10.9.0-3.0/24, false",
+    "0x0a.9.0.0/16, false",
+    "/16, false",
+    "fe80::%1/64, false",
+    "::ffff:a00:0/104, false",
     "pl-0123, true"
   })
   void aDestinationIsValidInItsCanonicalFormOnly(String text, boolean valid) {
     assertEquals(valid, Networks.isDestination(text));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8.8.8.8, true",
+    "10.0.0.1, false",
+    "172.31.255.255, false",
+    "172.32.0.0, true",
+    "192.168.0.1, false",
+    "100.127.255.255, false",
+    "100.128.0.0, true",
+    "127.0.0.1, false",
+    "169.254.169.254, false",
+    "2001:db8::1, true",
+    "fd00::1, false",
+    "::ffff:10.0.0.1, false",
+    "::ffff:8.8.8.8, true"
+  })
+  void anAddressIsPublicOutsideTheReservedBlocks(String host, boolean onTheInternet) {
+    assertEquals(onTheInternet, Networks.isPublic(host));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2001:0DB8:0:0:0:0:0:10, 2001:db8::10",
+    "2001:db8::1-5, 2001:db8::1-5",
+    "2001:DB8::*, 2001:DB8::*",
+    "2001:DB8::1/64, 2001:DB8::1/64",
+    "010.0.0.1, 010.0.0.1"
+  })
+  void onlyASingleIpv6AddressIsRespelled(String text, String canonical) {
+    assertEquals(canonical, Networks.canonical(text));
   }
 }

@@ -49,7 +49,8 @@ final class Exposition {
   private void info() {
     out.gauge("handoff_beacon_info", "Node identity and beacon version.")
         .value(1, "cluster", meter.self.cluster(), "node", meter.self.node(), "version", version);
-    Family plan = out.gauge("handoff_plan_info", "Current plan of this node; absent before the first.");
+    Family plan =
+        out.gauge("handoff_plan_info", "Current plan of this node; absent before the first.");
     if (meter.status != null && !meter.status.planVersion().isEmpty()) {
       plan.value(1, "version", meter.status.planVersion());
     }
@@ -68,10 +69,11 @@ final class Exposition {
   }
 
   private void peers() {
-    Family age = out.gauge(
-        "handoff_peer_beat_age_seconds",
-        "Time since a watched peer's newest beat was first seen; absent if it never "
-            + "sent one.");
+    Family age =
+        out.gauge(
+            "handoff_peer_beat_age_seconds",
+            "Time since a watched peer's newest beat was first seen; absent if it never "
+                + "sent one.");
     meter.peers.forEach((peer, sight) -> age.seconds(sinceNanos(sight.sinceNanos()), "peer", peer));
     out.counter("handoff_peer_readings", "Reads of the peers' beats.")
         .value(meter.peersRead, "result", "ok")
@@ -81,12 +83,15 @@ final class Exposition {
   private void link() {
     LinkReport link = meter.status == null ? null : meter.status.link();
     List<LinkReport.Peer> peers = link == null ? List.of() : link.peers();
-    Family up = out.gauge("handoff_link_up", "Whether datagrams pass to and from a peer: 1 yes, 0 no.");
+    Family up =
+        out.gauge("handoff_link_up", "Whether datagrams pass to and from a peer: 1 yes, 0 no.");
     peers.forEach(peer -> up.value(peer.state().isUp() ? 1 : 0, "peer", peer.node()));
-    Family failsafe = out.gauge(
-        "handoff_link_failsafe", "Whether a peer says that it has lost the store: 1 yes, 0 no.");
-    peers.forEach(
-        peer -> failsafe.value(peer.state() == LinkReport.State.FAILSAFE ? 1 : 0, "peer", peer.node()));
+    Family failsafe =
+        out.gauge(
+            "handoff_link_failsafe",
+            "Whether a peer says that it has lost the store: 1 yes, 0 no.");
+    peers.forEach(peer ->
+        failsafe.value(peer.state() == LinkReport.State.FAILSAFE ? 1 : 0, "peer", peer.node()));
     out.counter("handoff_link_datagrams", "Datagrams of the peer link, by result.")
         .value(meter.datagramsSent, "result", "sent")
         .value(meter.datagramsRefused, "result", "refused")
@@ -99,15 +104,19 @@ final class Exposition {
   private void orders() {
     Orders orders = meter.orders;
     List<Order> all = orders == null ? List.of() : orders.orders();
-    Family epoch = out.gauge("handoff_group_epoch", "Epoch of this node's newest order for a group.");
+    Family epoch =
+        out.gauge("handoff_group_epoch", "Epoch of this node's newest order for a group.");
     all.forEach(order -> epoch.value(order.epoch(), "group", order.group()));
-    Family active = out.gauge("handoff_group_active", "Whether this node is ordered to run a group: 1 yes, 0 no.");
+    Family active =
+        out.gauge(
+            "handoff_group_active", "Whether this node is ordered to run a group: 1 yes, 0 no.");
     all.forEach(order -> active.value(order.role() == Role.ACTIVE ? 1 : 0, "group", order.group()));
   }
 
   private void services() {
     List<ResourceReport> reports = meter.status == null ? List.of() : meter.status.resources();
-    Family states = out.gauge("handoff_service_state", "1 for the service's current state, 0 for all others.");
+    Family states =
+        out.gauge("handoff_service_state", "1 for the service's current state, 0 for all others.");
     for (ResourceReport report : reports) {
       for (State state : State.values()) {
         states.value(
@@ -121,13 +130,17 @@ final class Exposition {
       }
     }
     List<String> names = reports.stream().map(ResourceReport::resource).toList();
-    Family failures = out.counter("handoff_service_failures", "Failures of a service since the machine's boot.");
+    Family failures =
+        out.counter("handoff_service_failures", "Failures of a service since the machine's boot.");
     names.forEach(name -> count(failures, meter.failuresOf(name).otherFailures(), name));
-    Family failedStarts = out.counter("handoff_service_failed_starts", "Starts that failed, since the machine's boot.");
+    Family failedStarts =
+        out.counter(
+            "handoff_service_failed_starts", "Starts that failed, since the machine's boot.");
     names.forEach(name -> count(failedStarts, meter.failuresOf(name).failedStarts(), name));
     Family starts = out.counter("handoff_service_starts", "Starts of a service by this beacon.");
     meter.services.forEach((name, count) -> count(starts, count.starts, name));
-    Family restarts = out.counter("handoff_service_restarts", "Starts that followed a failure on this node.");
+    Family restarts =
+        out.counter("handoff_service_restarts", "Starts that followed a failure on this node.");
     meter.services.forEach((name, count) -> count(restarts, count.restarts, name));
   }
 
@@ -142,7 +155,8 @@ final class Exposition {
       runs.value(count.failed, with(labels, "failed"));
       runs.value(count.unknown, with(labels, "unknown"));
     });
-    Family duration = out.gauge("handoff_monitor_last_duration_seconds", "How long a monitor's newest run took.");
+    Family duration =
+        out.gauge("handoff_monitor_last_duration_seconds", "How long a monitor's newest run took.");
     everyMonitor((labels, count) -> {
       if (count.ok + count.failed + count.unknown > 0) {
         duration.seconds(count.last, labels);

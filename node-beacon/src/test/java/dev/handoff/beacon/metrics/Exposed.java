@@ -1,6 +1,5 @@
 package dev.handoff.beacon.metrics;
 
-import java.util.stream.Collectors;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A strict OpenMetrics 1.0 parser that follows the specification's grammar and prose. It rejects
@@ -66,9 +66,14 @@ public final class Exposed {
 
   private static String withSortedLabels(String sample) {
     int open = sample.indexOf('{');
-    return open < 0 ? sample : LABEL.matcher(sample.substring(open + 1, sample.length() - 1)).results()
-        .map(label -> label.group(1) + "=\"" + label.group(2) + "\"").sorted()
-        .collect(Collectors.joining(",", sample.substring(0, open + 1), "}"));
+    return open < 0
+        ? sample
+        : LABEL
+            .matcher(sample.substring(open + 1, sample.length() - 1))
+            .results()
+            .map(label -> label.group(1) + "=\"" + label.group(2) + "\"")
+            .sorted()
+            .collect(Collectors.joining(",", sample.substring(0, open + 1), "}"));
   }
 
   /** All samples, with their labels sorted by name. */

@@ -16,7 +16,7 @@ class OpenMetricsTest {
   void aCounterEndsWithTotalAndHasItsTypeAndHelpBeforeIt() {
     out.counter("beats_sent", "Beats.").value(3);
 
-String text = out.text();
+    String text = out.text();
 
     assertEquals(
         """
@@ -33,7 +33,7 @@ String text = out.text();
   void aNameThatEndsWithAUnitHasThatUnit() {
     out.gauge("age_seconds", "Age.").seconds(1_500_000_000L, "peer", "b");
 
-String text = out.text();
+    String text = out.text();
 
     assertEquals(
         """
@@ -75,7 +75,7 @@ String text = out.text();
   void labelsAreEscaped() {
     out.gauge("a", "A.").value(1, "name", "a\\b\"c\nd{,}=é");
 
-String text = out.text();
+    String text = out.text();
 
     assertEquals(1, Exposed.read(text).value("a{name=\"a\\\\b\\\"c\\nd{,}=é\"}"));
   }

@@ -1,9 +1,13 @@
 package dev.handoff.commands.account;
 
+import inet.ipaddr.IPAddress;
+import inet.ipaddr.IPAddressString;
+import inet.ipaddr.ipv4.IPv4Address;
 import java.net.Inet4Address;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The network interface that an instance was launched with.
@@ -23,19 +27,17 @@ public record PrimaryInterface(
 
   /** Returns the prefix length of the subnet, or empty if the text is no IPv4 address in it. */
   public Optional<Integer> prefixOf(String ip) {
-    for (String block : blocks) {
-      String[] parts = block.split("/", -1);
-      try {
-        if (parts.length == 2
-            && Integer.numberOfLeadingZeros(bits(parts[0]) ^ bits(ip))
-                >= Integer.parseInt(parts[1])) {
-          return Optional.of(Integer.parseInt(parts[1]));
-        }
-      } catch (IllegalArgumentException _) {
-        return Optional.empty();
-      }
+    IPAddress wanted;
+    try {
+      // The library's parser also takes ranges, and reads a leading zero as octal.
+      wanted = new IPv4Address(Inet4Address.ofLiteral(ip));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    return networks()
+        .filter(block -> block.contains(wanted))
+        .map(IPAddress::getPrefixLength)
+        .findFirst();
   }
 
   /**
@@ -43,21 +45,22 @@ public record PrimaryInterface(
    * of a block, and at most its first four.
    */
   Optional<String> lastFreeIp(List<String> used) {
-    for (String block : blocks) {
-      String[] parts = block.split("/", -1);
-      for (int host = (-1 >>> Integer.parseInt(parts[1])) - 1; host >= 4; host--) {
-        int ip = bits(parts[0]) + host;
-        String text =
-            (ip >>> 24) + "." + (ip >> 16 & 255) + "." + (ip >> 8 & 255) + "." + (ip & 255);
-        if (!used.contains(text)) {
-          return Optional.of(text);
-        }
-      }
-    }
-    return Optional.empty();
+    return networks()
+        .flatMap(PrimaryInterface::assignableFromTheTop)
+        .filter(ip -> !used.contains(ip))
+        .findFirst();
   }
 
-  private static int bits(String ip) {
-    return ByteBuffer.wrap(Inet4Address.ofLiteral(ip).getAddress()).getInt();
+  private static Stream<String> assignableFromTheTop(IPAddress block) {
+    IPAddress first = block.getLower().withoutPrefixLength();
+    return LongStream.iterate(block.getCount().longValue() - 2, host -> host >= 4, host -> host - 1)
+        .mapToObj(host -> first.increment(host).toCanonicalString());
+  }
+
+  private Stream<IPAddress> networks() {
+    return blocks.stream()
+        .map(IPAddressString::new)
+        .filter(IPAddressString::isPrefixed)
+        .map(block -> block.getAddress().toPrefixBlock());
   }
 }

@@ -1,5 +1,6 @@
 package dev.handoff.importer.draft;
 
+import inet.ipaddr.IPAddressString;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,16 +82,6 @@ public final class ImportedPrivateIps {
   }
 
   private static boolean contains(String network, String ip) {
-    String[] parts = network.split("/", 2);
-    return ((bits(parts[0]) ^ bits(ip)) >> (32 - Integer.parseInt(parts[1]))) == 0;
-  }
-
-  /** Returns the 32 bits of a text that matches {@link #IPV4}. */
-  public static long bits(String address) {
-    long bits = 0;
-    for (String octet : address.split("\\.", -1)) {
-      bits = (bits << 8) | Integer.parseInt(octet);
-    }
-    return bits;
+    return new IPAddressString(network).prefixContains(new IPAddressString(ip));
   }
 }

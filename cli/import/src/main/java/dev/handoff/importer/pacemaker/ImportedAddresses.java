@@ -12,6 +12,7 @@ import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
+import inet.ipaddr.IPAddressString;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -269,8 +270,7 @@ final class ImportedAddresses {
     if (!IPV4.matcher(mask).matches()) {
       return 0;
     }
-    long bits = ImportedPrivateIps.bits(mask);
-    int ones = Long.bitCount(bits);
-    return bits == (0xffff_ffffL << (32 - ones) & 0xffff_ffffL) ? ones : 0;
+    Integer prefix = new IPAddressString(mask).getAddress().getBlockMaskPrefixLength(true);
+    return prefix == null ? 0 : prefix;
   }
 }

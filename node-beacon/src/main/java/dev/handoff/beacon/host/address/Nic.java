@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host.address;
 
+import inet.ipaddr.IPAddressNetwork.IPAddressGenerator;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
@@ -50,13 +50,11 @@ record Nic(
 
     /** Whether the other address is in this one's network. */
     boolean contains(InetAddress other) {
-      byte[] here = address.getAddress();
-      byte[] there = other.getAddress();
-      int rest = here.length * Byte.SIZE - prefix;
-      return here.length == there.length
-          && new BigInteger(1, here)
-              .shiftRight(rest)
-              .equals(new BigInteger(1, there).shiftRight(rest));
+      var addresses = new IPAddressGenerator();
+      return addresses
+          .from(address.getAddress())
+          .toPrefixBlock(prefix)
+          .contains(addresses.from(other.getAddress()));
     }
   }
 

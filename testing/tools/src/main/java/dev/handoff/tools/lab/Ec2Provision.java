@@ -5,6 +5,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
+import inet.ipaddr.IPAddressString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -140,10 +141,13 @@ final class Ec2Provision {
     return reservation.instances().getFirst().networkInterfaces().getFirst().networkInterfaceId();
   }
 
+  private String blockWithPrefix(int prefix) {
+    return new IPAddressString(block).getAddress().toPrefixBlock(prefix).toCanonicalString();
+  }
+
   private String vpc() {
     if (vpc == null) {
-      String[] bytes = block.split("\\.", -1);
-      String cidr = bytes[0] + "." + bytes[1] + ".0.0/16";
+      String cidr = blockWithPrefix(16);
       vpc = ec2.createVpc(r -> r.cidrBlock(cidr)).vpc().vpcId();
       notes.add("network: " + vpc + " (" + cidr + ")");
     }
@@ -152,7 +156,7 @@ final class Ec2Provision {
 
   private String subnet() {
     if (subnet == null) {
-      String cidr = block.substring(0, block.lastIndexOf('.')) + ".0/24";
+      String cidr = blockWithPrefix(24);
       subnet = ec2.createSubnet(r -> r.vpcId(vpc()).cidrBlock(cidr)).subnet().subnetId();
     }
     return subnet;
