@@ -26,6 +26,9 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * Reads the certificates and keys of https checks. Each check reads them again, so a renewed file
  * needs no restart. An error names the file and never quotes it, because errors leave the node.
+ *
+ * <p>It uses no PEM library, because Bouncy Castle's makes the beacon 34 MB larger in memory.
+ * {@code docs/engineering/footprint.md} has the figures, and the reasons against other libraries.
  */
 final class PemFiles {
 

@@ -48,6 +48,7 @@ class ClientCertificateTest {
       }
       issue server "$ec" 1; issue client '-newkey rsa:2048' 1; issue expired "$ec" -1
       cat client.key client.pem ca.pem >both.pem
+      printf %s "$(cat other-ca.pem)" "$(cat ca.pem)" | sed 's/^/  /' >joined.pem
       openssl pkey -in client.key -traditional -out old.key
       """;
 
@@ -103,6 +104,12 @@ class ClientCertificateTest {
   @Test
   void findsTheKeyInTheFileOfTheCertificate() {
     assertEquals(TaskResult.OK, run("ca.pem", "both.pem", null));
+  }
+
+  /** A template indents a file, and {@code cat} joins files that lack their last line break. */
+  @Test
+  void findsACertificateInAFileThatIsIndentedAndJoined() {
+    assertEquals(TaskResult.OK, run("joined.pem", "both.pem", null));
   }
 
   @Test
