@@ -91,7 +91,7 @@
     <test.excluded>full,on-demand</test.excluded>
     <test.level>default</test.level>
     <!-- The packages, the SBOMs and the release folder are built only by the profiles "full" and "release". -->
-    <packages.skip>true</packages.skip>
+    <packages.phase>none</packages.phase>
 
     <pitest.version>1.20.4</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -528,7 +528,7 @@
           <executions>
             <execution>
               <id>sbom</id>
-              <phase>package</phase>
+              <phase>${packages.phase}</phase>
               <goals>
                 <goal>makeBom</goal>
               </goals>
@@ -542,7 +542,6 @@
             </execution>
           </executions>
           <configuration>
-            <skip>${packages.skip}</skip>
             <skipAttach>true</skipAttach>
           </configuration>
         </plugin>
@@ -673,12 +672,11 @@
         <executions>
           <execution>
             <id>test-class-path</id>
-            <phase>package</phase>
+            <phase>${packages.phase}</phase>
             <goals>
               <goal>build-classpath</goal>
             </goals>
             <configuration>
-              <skip>${packages.skip}</skip>
               <outputFile>${project.build.directory}/test-class-path</outputFile>
             </configuration>
           </execution>
@@ -692,6 +690,8 @@
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED ${test.jvm.flags}</argLine>
           <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Tests provoke errors, which are then logged. That output is in target/surefire-reports. -->
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- No test may find the developer's files, accounts or installation. See also Surroundings in testing/fixtures. -->
           <environmentVariables>
             <HOME>${project.basedir}/target/home</HOME>
@@ -721,6 +721,9 @@
           <excludedGroups>${test.excluded}</excludedGroups>
           <systemPropertyVariables>
             <handoff.level>${test.level}</handoff.level>
+            <!-- A test that JUnit warns about, for example one with two test annotations, fails the build. -->
+            <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
+            <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <!-- The beacon sets this at startup; the JDK reads it only once. -->
             <sun.net.http.allowRestrictedHeaders>true</sun.net.http.allowRestrictedHeaders>
           </systemPropertyVariables>
@@ -735,7 +738,7 @@
       <id>full</id>
       <properties>
         <test.excluded>on-demand</test.excluded>
-        <packages.skip>false</packages.skip>
+        <packages.phase>package</packages.phase>
         <test.level>full</test.level>
       </properties>
       <build>
@@ -816,7 +819,7 @@
       <!-- Collects all files of a release; see infra/release. -->
       <id>release</id>
       <properties>
-        <packages.skip>false</packages.skip>
+        <packages.phase>package</packages.phase>
       </properties>
     </profile>
     <profile>

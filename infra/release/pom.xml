@@ -81,15 +81,9 @@
   <build>
     <plugins>
       <plugin>
+        <!-- It runs before the files are laid out, which adds the Java runtime to the SBOM. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Before the files are laid out, which adds the Java runtime to it. -->
-            <id>sbom</id>
-            <phase>prepare-package</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -110,13 +104,14 @@
             <executions>
               <execution>
                 <id>class-path</id>
-                <phase>prepare-package</phase>
+                <phase>${packages.phase}</phase>
                 <goals>
                   <goal>build-classpath</goal>
                 </goals>
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <outputProperty>beacon.class.path</outputProperty>
+                  <outputFile>${project.build.directory}/class-path</outputFile>
                 </configuration>
               </execution>
             </executions>
@@ -129,12 +124,11 @@
             <executions>
               <execution>
                 <id>stage</id>
-                <phase>prepare-package</phase>
+                <phase>${packages.phase}</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${packages.skip}</skip>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>compile</classpathScope>
                   <arguments>
@@ -150,12 +144,11 @@
               </execution>
               <execution>
                 <id>release-folder</id>
-                <phase>package</phase>
+                <phase>${packages.phase}</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <skip>${packages.skip}</skip>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>compile</classpathScope>
                   <arguments>

@@ -3,7 +3,6 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
@@ -17,7 +16,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The address is moved to node-b, which is fit, or is not. */
 class EligibleTargetOnlyTest {
@@ -66,10 +64,6 @@ class EligibleTargetOnlyTest {
     assertEquals(List.of(CALL + ", but it is on standby"), cluster.broken());
   }
 
-  @ParameterizedTest
-  @EnumSource(
-      value = OperatorConstraint.Kind.class,
-      names = {"BAN", "START_FAILED"})
   @Test
   void aBannedNodeIsReported() {
     cluster.grants(new OperatorCommand.Ban("web", "node-b", null));

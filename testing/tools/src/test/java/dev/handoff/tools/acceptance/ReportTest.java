@@ -16,18 +16,16 @@ final class ReportTest {
     return new ScriptedTestbed().run();
   }
 
-  /** Prints the text, so it can be copied into the documentation. */
   @Test
   void documentationMatchesTextReport() throws Exception {
     String text = String.join("\n", ReportText.lines(report()));
-    System.out.println(text);
     Path page =
         Path.of(System.getProperty("basedir", ""))
             .toAbsolutePath()
             .resolve("../../docs/guides/acceptance.md");
 
     assertTrue(
-        Files.readString(page).contains("```\n" + text + "\n```"), "the page is out of date");
+        Files.readString(page).contains("```\n" + text + "\n```"), page + " must show:\n" + text);
   }
 
   @Test
