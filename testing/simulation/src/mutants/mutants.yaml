@@ -422,5 +422,5 @@ controller/warning/Reachability:
     becomes: "false"
 beacon/loop/probe/OutsideChecks:
   - name: outside check - reports a failure as a pass
-    was: "target.check().id(), watch.reports,"
-    becomes: "target.check().id(), 0,"
+    was: "watch.failure));"
+    becomes: "null));"

@@ -25,16 +25,16 @@ final class StoreCalls {
   static final @Nullable String VERSION = StoreCalls.class.getPackage().getImplementationVersion();
 
   private final Transport transport;
-  private final @Nullable String formerBoot;
+  private final @Nullable String previousBoot;
   private final Consumer<Event> events;
 
   /**
    * @param transport answers instead of throwing
-   * @param formerBoot the machine's boot before this one; null: not known
+   * @param previousBoot the machine's boot before this one; null: not known
    * @param events receives the answers, from many threads
    */
-  StoreCalls(Transport transport, @Nullable String formerBoot, Consumer<Event> events) {
-    this.formerBoot = formerBoot;
+  StoreCalls(Transport transport, @Nullable String previousBoot, Consumer<Event> events) {
+    this.previousBoot = previousBoot;
     this.transport = transport;
     this.events = events;
   }
@@ -90,7 +90,7 @@ final class StoreCalls {
   }
 
   private Beat stamped(Action.Publish action) {
-    Beat beat = action.draft().sentAt(Instant.now()).after(formerBoot);
+    Beat beat = action.draft().sentAt(Instant.now()).withPreviousBoot(previousBoot);
     return VERSION == null ? beat : beat.sentBy(VERSION);
   }
 

@@ -11,6 +11,7 @@ import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -39,7 +40,15 @@ class StoreCallsTest {
               Duration.ofSeconds(1),
               false,
               false,
-              new Status("", List.of(), List.of(), Map.of(), List.of(), null)));
+              new Status(
+                  "",
+                  BeaconReport.EMPTY,
+                  List.of(),
+                  List.of(),
+                  Map.of(),
+                  List.of(),
+                  List.of(),
+                  null)));
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 

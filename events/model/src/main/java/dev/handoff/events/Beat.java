@@ -3,6 +3,7 @@ package dev.handoff.events;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.SortedCopy;
 import dev.handoff.events.text.PlainText;
 import java.time.Duration;
@@ -10,29 +11,34 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeat that a beacon publishes. Its size is bounded, because a node can write anything. A
- * beat is invalid with more than {@value #MAX_ELEMENTS} elements in a collection, or with a boot
- * id, attribute name or attribute value of more than {@value #MAX_LENGTH} characters.
+ * The heartbeat that a beacon publishes: proof that its node is alive, and all that the controller
+ * learns about that node. Create one with {@link #builder}.
  *
- * @param boot id of the machine's boot; a new one voids all orders
- * @param sequence grows with every beat of a boot; its change is the only proof of liveness
- * @param uptime monotonic time since the boot, taken when the beat was made
- * @param sent the node's wall clock; it can cause another read, but never decides
- * @param urgent sent at once because something changed
- * @param leaving the node shuts down on purpose and has stopped what it ran
- * @param planVersion version of the plan that the node holds; empty before the first
+ * <p>A node can write anything, so the size is bounded. A beat is invalid if a collection has more
+ * than {@value #MAX_ELEMENTS} elements, or if the boot id or an attribute's name or value has more
+ * than {@value #MAX_LENGTH} characters. Names and attributes are kept as {@linkplain PlainText
+ * plain text}, because commands print them to a terminal.
+ *
+ * @param boot the id of the machine's boot. Orders for another boot are void
+ * @param sequence grows with every beat of a boot. Its change is the only proof of liveness
+ * @param uptime the monotonic time since the boot, taken when the beat was made
+ * @param sent the node's wall clock. It can make the controller read again, but never decides
+ * @param urgent whether the beat triggers an evaluation, usually because something has changed
+ * @param leaving whether the node shuts down on purpose, and has stopped what it ran
+ * @param planVersion the version of the plan that the node holds; empty before the first
+ * @param beacon the state of the beacon itself, such as isolation or a refused plan
  * @param groups the node's progress with each group's order
- * @param resources state of each service of the plan
- * @param attributes node attributes published by probes, {@value #VERSION} and {@value
- *     #REFUSED_PLAN}. Like the names of cluster, node and plan, they are kept as {@linkplain
- *     PlainText plain text}, because commands print them to a terminal
- * @param missed peers whose beats have stopped, as this node sees it
- * @param link null: the node does not use the peer link
+ * @param resources the state of each service on the node
+ * @param attributes the value of each probe, by the probe's name
+ * @param outside the results of the checks that this node runs against groups on other nodes
+ * @param missed the peers whose beats have stopped, as this node sees it
+ * @param link the state of the peer link; null: the node does not use it
  */
 public record Beat(
     String cluster,
@@ -44,75 +50,18 @@ public record Beat(
     boolean urgent,
     boolean leaving,
     String planVersion,
+    BeaconReport beacon,
     List<GroupReport> groups,
     List<ResourceReport> resources,
     Map<String, String> attributes,
+    List<OutsideReport> outside,
     List<MissedBeat> missed,
     @Nullable LinkReport link) {
 
-  /**
-   * How many groups, resources, attributes and missed beats each a beat may have: more than the
-   * largest spec can ask for.
-   */
+  /** How many elements each collection may have: more than the largest spec can ask for. */
   public static final int MAX_ELEMENTS = 2_000;
 
-  /**
-   * The attribute in which a beacon reports its version, like Pacemaker's {@code #feature-set}. No
-   * probe can have this name.
-   */
-  public static final String VERSION = "#version";
-
-  /**
-   * The attribute by which a node reports that it refuses the newest plan, with the reason. It
-   * keeps the plan that it holds.
-   */
-  public static final String REFUSED_PLAN = "#refused-plan";
-
-  /** The attribute that is present until every probe has run once, as after a beacon restart. */
-  public static final String MEASURING = "#measuring";
-
-  /**
-   * The attribute that is present from the moment a node isolates itself until its contact with the
-   * store has lasted for {@code beat.timeout}. Its value is {@value #CUT_OFF} or {@value
-   * #RECOVERING}. A node's beats may arrive although it gets no reply in time.
-   */
-  public static final String ISOLATED = "#isolated";
-
-  /** The node starts nothing before it has stored a beat without this value. */
-  public static final String CUT_OFF = "cut-off";
-
-  /** The node gets replies in time again. */
-  public static final String RECOVERING = "recovering";
-
-  /**
-   * With a service's name appended, the attribute that says how a check fails which a spec has
-   * brought while the service ran. It is present until that check passes, and the failure does not
-   * count.
-   */
-  public static final String NEVER_PASSED = "#never-passed:";
-
-  /** The attribute that is present while such a check has neither passed nor failed yet. */
-  public static final String PROVING = "#proving";
-
-  /** The attribute by which a member of a pool reports a {@link Notice}. */
-  public static final String NOTICE = "#notice";
-
-  /**
-   * The attribute that names the machine's boot before this one. It is sent until the node has
-   * applied an order, so the controller has seen it by then.
-   */
-  public static final String FORMER_BOOT = "#former-boot";
-
-  /**
-   * The attribute that names the {@linkplain Stamp#incarnation incarnation} of the orders that the
-   * node follows. The epochs of the beat mean something only to that one.
-   */
-  public static final String INCARNATION = "#incarnation";
-
-  /** The prefix of attributes that do not come from a probe. */
-  private static final String BUILT_IN_PREFIX = "#";
-
-  /** How many characters a boot id and the name and value of an attribute may have. */
+  /** How many characters an id, a name or an attribute's value may have. */
   public static final int MAX_LENGTH = 256;
 
   private static final Instant MAX_SENT = Instant.parse("9999-01-01T00:00:00Z");
@@ -127,6 +76,7 @@ public record Beat(
     checkSize("groups", groups.size(), MAX_ELEMENTS);
     checkSize("resources", resources.size(), MAX_ELEMENTS);
     checkSize("attributes", attributes.size(), MAX_ELEMENTS);
+    checkSize("outside checks", outside.size(), MAX_ELEMENTS);
     checkSize("missed beats", missed.size(), MAX_ELEMENTS);
     checkSize("characters of a boot id", boot.length(), MAX_LENGTH);
     attributes.forEach((name, value) -> {
@@ -142,39 +92,33 @@ public record Beat(
     groups = List.copyOf(groups);
     resources = List.copyOf(resources);
     attributes = plain(attributes);
+    outside = List.copyOf(outside);
     missed = List.copyOf(missed);
   }
 
-  /** Creates the beat of a node without a link. */
-  public Beat(
-      String cluster,
-      String node,
-      String boot,
-      long sequence,
-      Duration uptime,
-      Instant sent,
-      boolean urgent,
-      boolean leaving,
-      String planVersion,
-      List<GroupReport> groups,
-      List<ResourceReport> resources,
-      Map<String, String> attributes,
-      List<MissedBeat> missed) {
-    this(
-        cluster,
-        node,
-        boot,
-        sequence,
-        uptime,
-        sent,
-        urgent,
-        leaving,
-        planVersion,
-        groups,
-        resources,
-        attributes,
-        missed,
-        null);
+  /**
+   * Returns a builder for a beat that reports nothing yet, and whose numbers and times are zero.
+   */
+  public static Builder builder(String cluster, String node, String boot) {
+    return new Builder(cluster, node, boot);
+  }
+
+  /** Returns a builder that starts with the content of this beat. */
+  public Builder toBuilder() {
+    return builder(cluster, node, boot)
+        .sequence(sequence)
+        .uptime(uptime)
+        .sent(sent)
+        .urgent(urgent)
+        .leaving(leaving)
+        .planVersion(planVersion)
+        .beacon(beacon)
+        .groups(groups)
+        .resources(resources)
+        .attributes(attributes)
+        .outside(outside)
+        .missed(missed)
+        .link(link);
   }
 
   /** Returns how much later than one interval the next beat may come. */
@@ -197,69 +141,41 @@ public record Beat(
 
   /** Returns a copy that reports the version of the sending beacon. */
   public Beat sentBy(String version) {
-    return with(VERSION, version);
+    return toBuilder().beacon(beacon.withVersion(version)).build();
   }
 
-  /** Returns this beat with {@link #FORMER_BOOT}, if that is due; null: that boot is not known. */
-  public Beat after(@Nullable String formerBoot) {
-    return formerBoot == null || groups.stream().anyMatch(group -> group.epoch() > 0)
+  /**
+   * Returns a copy that names the machine's previous boot. Once the node has applied an order, the
+   * controller has seen that name, and this beat is returned as it is.
+   *
+   * @param previousBoot null: it is not known
+   */
+  public Beat withPreviousBoot(@Nullable String previousBoot) {
+    return previousBoot == null || groups.stream().anyMatch(group -> group.epoch() > 0)
         ? this
-        : with(FORMER_BOOT, formerBoot);
+        : toBuilder().beacon(beacon.withPreviousBoot(previousBoot)).build();
   }
 
-  private Beat with(String attribute, String value) {
-    Map<String, String> more = new TreeMap<>(attributes);
-    more.put(attribute, value);
-    return with(groups, more);
-  }
-
-  private Beat with(List<GroupReport> reports, Map<String, String> more) {
-    return new Beat(
-        cluster,
-        node,
-        boot,
-        sequence,
-        uptime,
-        sent,
-        urgent,
-        leaving,
-        planVersion,
-        reports,
-        resources,
-        more,
-        missed,
-        link);
-  }
-
-  /** Returns a copy with other reports of the groups. */
-  public Beat withGroups(List<GroupReport> reports) {
-    return with(reports, attributes);
-  }
-
-  /** Returns the value of {@link #INCARNATION}; empty: the node follows no orders. */
+  /** Returns the incarnation of the orders that the node follows; empty: it follows none. */
   public String incarnation() {
-    return attributes.getOrDefault(INCARNATION, "");
+    return Objects.requireNonNullElse(beacon.incarnation(), "");
   }
 
-  /** Whether the node says that it is {@link #CUT_OFF}. */
+  /** Returns whether the node reports that it is {@linkplain IsolationState#CUT_OFF cut off}. */
   public boolean saysCutOff() {
-    return CUT_OFF.equals(attributes.get(ISOLATED));
+    return beacon.isolation() == IsolationState.CUT_OFF;
   }
 
-  /** Whether the beat shows a service that a spec lacks, and that is not known to be stopped. */
-  public boolean showsMoreThan(ClusterSpec spec) {
+  /**
+   * Returns whether the node reports a service that the spec lacks, and that may not be stopped.
+   */
+  public boolean reportsUnknownService(ClusterSpec spec) {
     return resources.stream()
         .anyMatch(
             s -> s.state() != ResourceReport.State.STOPPED && spec.groupOf(s.resource()).isEmpty());
   }
 
-  /** Returns the attributes that probes published. */
-  public Map<String, String> measured() {
-    Map<String, String> measured = new TreeMap<>(attributes);
-    measured.keySet().removeIf(name -> name.startsWith(BUILT_IN_PREFIX));
-    return measured;
-  }
-
+  /** Returns the report of a group; empty: the node does not report it. */
   public Optional<GroupReport> group(String name) {
     for (GroupReport report : groups) {
       if (report.group().equals(name)) {
@@ -269,11 +185,7 @@ public record Beat(
     return Optional.empty();
   }
 
-  /** Returns how the new check of a running service fails; see {@link #NEVER_PASSED}. */
-  public Optional<String> neverPassed(String service) {
-    return Optional.ofNullable(attributes.get(NEVER_PASSED + service));
-  }
-
+  /** Returns the report of a service; empty: the node does not report it. */
   public Optional<ResourceReport> resource(String name) {
     for (ResourceReport report : resources) {
       if (report.resource().equals(name)) {
@@ -281,5 +193,135 @@ public record Beat(
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the {@linkplain ResourceReport#neverPassed error of a service's new monitor}. */
+  public Optional<String> neverPassed(String service) {
+    return resource(service).map(ResourceReport::neverPassed);
+  }
+
+  /** Returns what this node's outside check has found about a group on its owner, if anything. */
+  public Optional<OutsideReport> outside(GroupSpec group, String owner) {
+    String peer = group.sharedAddress().isPresent() ? null : owner;
+    return outside.stream()
+        .filter(
+            report -> report.group().equals(group.name()) && Objects.equals(report.peer(), peer))
+        .findFirst();
+  }
+
+  /** Collects the components of a {@link Beat} by name. */
+  public static final class Builder {
+    private final String cluster;
+    private final String node;
+    private final String boot;
+    private long sequence;
+    private Duration uptime = Duration.ZERO;
+    private Instant sent = Instant.EPOCH;
+    private boolean urgent;
+    private boolean leaving;
+    private String planVersion = "";
+    private BeaconReport beacon = BeaconReport.EMPTY;
+    private List<GroupReport> groups = List.of();
+    private List<ResourceReport> resources = List.of();
+    private Map<String, String> attributes = Map.of();
+    private List<OutsideReport> outside = List.of();
+    private List<MissedBeat> missed = List.of();
+    private @Nullable LinkReport link;
+
+    private Builder(String cluster, String node, String boot) {
+      this.cluster = cluster;
+      this.node = node;
+      this.boot = boot;
+    }
+
+    public Builder sequence(long sequence) {
+      this.sequence = sequence;
+      return this;
+    }
+
+    public Builder uptime(Duration uptime) {
+      this.uptime = uptime;
+      return this;
+    }
+
+    public Builder sent(Instant sent) {
+      this.sent = sent;
+      return this;
+    }
+
+    public Builder urgent(boolean urgent) {
+      this.urgent = urgent;
+      return this;
+    }
+
+    public Builder leaving(boolean leaving) {
+      this.leaving = leaving;
+      return this;
+    }
+
+    public Builder planVersion(String planVersion) {
+      this.planVersion = planVersion;
+      return this;
+    }
+
+    public Builder beacon(BeaconReport beacon) {
+      this.beacon = beacon;
+      return this;
+    }
+
+    public Builder groups(List<GroupReport> groups) {
+      this.groups = groups;
+      return this;
+    }
+
+    public Builder resources(List<ResourceReport> resources) {
+      this.resources = resources;
+      return this;
+    }
+
+    public Builder attributes(Map<String, String> attributes) {
+      this.attributes = attributes;
+      return this;
+    }
+
+    public Builder outside(List<OutsideReport> outside) {
+      this.outside = outside;
+      return this;
+    }
+
+    public Builder missed(List<MissedBeat> missed) {
+      this.missed = missed;
+      return this;
+    }
+
+    public Builder link(@Nullable LinkReport link) {
+      this.link = link;
+      return this;
+    }
+
+    /**
+     * Returns the beat.
+     *
+     * @throws IllegalArgumentException if something is too large
+     */
+    public Beat build() {
+      return new Beat(
+          cluster,
+          node,
+          boot,
+          sequence,
+          uptime,
+          sent,
+          urgent,
+          leaving,
+          planVersion,
+          beacon,
+          groups,
+          resources,
+          attributes,
+          outside,
+          missed,
+          link);
+    }
   }
 }

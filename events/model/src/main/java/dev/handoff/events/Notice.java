@@ -1,8 +1,5 @@
 package dev.handoff.events;
 
-import dev.handoff.events.text.Kebab;
-import org.jspecify.annotations.Nullable;
-
 /** The cloud's announcement that it will take a machine away, from the weakest to the firmest. */
 public enum Notice {
   /** EC2 will retire, stop or reboot the instance, usually in some days. */
@@ -18,17 +15,6 @@ public enum Notice {
 
   Notice(String phrase) {
     this.phrase = phrase;
-  }
-
-  /** Returns the notice that a beat reports; null: none, or an unknown one. */
-  public static @Nullable Notice of(Beat beat) {
-    String reported = beat.attributes().get(Beat.NOTICE);
-    for (Notice notice : values()) {
-      if (reported != null && Kebab.of(notice).equals(reported)) {
-        return notice;
-      }
-    }
-    return null;
   }
 
   /** Whether the machine will surely go within minutes. */

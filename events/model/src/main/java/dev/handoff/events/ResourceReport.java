@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     null: none is known
  * @param unchecked why the standby check of this stopped service was not made; null: it was, or
  *     there is none
+ * @param neverPassed the last error of a monitor that was added while the service ran. It does not
+ *     count as a failure until the monitor has passed once; null: there is no such error
  */
 public record ResourceReport(
     String resource,
@@ -26,8 +28,9 @@ public record ResourceReport(
     @Nullable String detail,
     @Nullable OnFailAction aftermath,
     @Nullable String obstacle,
-    @Nullable String unchecked) {
-  /** Creates the report of a service whose standby check, if it has one, was made. */
+    @Nullable String unchecked,
+    @Nullable String neverPassed) {
+  /** Creates the report of a service whose checks were all made, and all count. */
   public ResourceReport(
       String resource,
       State state,
@@ -35,7 +38,7 @@ public record ResourceReport(
       @Nullable String detail,
       @Nullable OnFailAction aftermath,
       @Nullable String obstacle) {
-    this(resource, state, failures, detail, aftermath, obstacle, null);
+    this(resource, state, failures, detail, aftermath, obstacle, null, null);
   }
 
   /** Creates the report of a service without a known obstacle. */
@@ -60,7 +63,14 @@ public record ResourceReport(
     failures = Math.max(0, failures);
     obstacle = obstacle == null ? null : PlainText.line(obstacle, MAX_DETAIL_LENGTH);
     unchecked = unchecked == null ? null : PlainText.line(unchecked, MAX_DETAIL_LENGTH);
+    neverPassed = neverPassed == null ? null : PlainText.line(neverPassed, MAX_DETAIL_LENGTH);
     detail = detail == null ? null : PlainText.line(detail, MAX_DETAIL_LENGTH);
+  }
+
+  /** Returns a copy with this error of a new monitor; null: none. */
+  public ResourceReport withNeverPassed(@Nullable String error) {
+    return new ResourceReport(
+        resource, state, failures, detail, aftermath, obstacle, unchecked, error);
   }
 
   /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */

@@ -1,9 +1,11 @@
 package dev.handoff.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
-import java.time.Instant;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,28 +31,31 @@ class BeatTest {
   }
 
   @Test
-  void beaconsOwnAttributesAreNotProbeResults() {
-    Beat beat =
-        beat("web", "a", "", Map.of("load", "1", Beat.REFUSED_PLAN, "no", Beat.VERSION, "2"));
+  void theReasonForARefusedPlanIsKeptAsPlainText() {
+    BeaconReport report = BeaconReport.EMPTY.withPlanRefusal("no" + ESCAPE);
 
-    assertEquals(Map.of("load", "1"), beat.measured());
+    assertEquals("no\\u001b[2J", report.planRefusal());
+  }
+
+  @Test
+  void anUnknownIsolationStateIsMalformed() {
+    BeaconReport cutOff = BeaconReport.EMPTY.withIsolation(IsolationState.CUT_OFF);
+    String json = Json.write(Beat.builder("web", "a", "boot").beacon(cutOff).build());
+
+    var refused =
+        assertThrows(
+            MalformedMessageException.class,
+            () -> Json.read(json.replace("cut-off", "cutoff"), Beat.class));
+
+    assertTrue(String.valueOf(refused.getMessage()).contains("$.beacon.isolation"));
   }
 
   private static Beat beat(
       String cluster, String node, String plan, Map<String, String> attributes) {
-    return new Beat(
-        cluster,
-        node,
-        "boot",
-        1,
-        Duration.ZERO,
-        Instant.EPOCH,
-        false,
-        false,
-        plan,
-        List.of(),
-        List.of(),
-        attributes,
-        List.of());
+    return Beat.builder(cluster, node, "boot")
+        .sequence(1)
+        .planVersion(plan)
+        .attributes(attributes)
+        .build();
   }
 }

@@ -12,6 +12,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.dispatch.Dispatcher;
 import dev.handoff.dispatch.EventLog;
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
@@ -152,21 +153,23 @@ final class FailoverPriming {
           default -> new ResourceReport("httpd", State.STOPPED, 0, null);
         };
     boolean owner = node.equals(OWNER);
-    return new Beat(
-        served.spec().cluster(),
-        node,
-        BOOT,
-        sequence,
-        Duration.ofSeconds(sequence),
-        ports.time().now().minus(owner && failure == Failure.BEATS_STOP ? SILENCE : Duration.ZERO),
-        true,
-        owner && failure == Failure.SHUTS_DOWN,
-        "plan",
-        List.of(group),
-        List.of(service),
-        Map.of(Beat.INCARNATION, served.incarnation()),
-        missed,
-        new LinkReport(new LinkEndpoint("192.0.2.1:7447", node), List.of(peer)));
+    return Beat.builder(served.spec().cluster(), node, BOOT)
+        .sequence(sequence)
+        .uptime(Duration.ofSeconds(sequence))
+        .sent(
+            ports
+                .time()
+                .now()
+                .minus(owner && failure == Failure.BEATS_STOP ? SILENCE : Duration.ZERO))
+        .urgent(true)
+        .leaving(owner && failure == Failure.SHUTS_DOWN)
+        .planVersion("plan")
+        .groups(List.of(group))
+        .resources(List.of(service))
+        .beacon(BeaconReport.EMPTY.withIncarnation(served.incarnation()))
+        .missed(missed)
+        .link(new LinkReport(new LinkEndpoint("192.0.2.1:7447", node), List.of(peer)))
+        .build();
   }
 
   /** Stores a beat as a beacon does, and returns its item. */

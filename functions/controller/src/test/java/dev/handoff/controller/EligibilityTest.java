@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
@@ -24,7 +23,7 @@ class EligibilityTest {
   @Test
   void aFailoverPassesOverANodeThatCannotUseItsPlan() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
-    cluster.node("node-b").measures(Beat.REFUSED_PLAN, PROBLEM);
+    cluster.node("node-b").refusesPlan(PROBLEM);
     cluster.advance(1);
 
     cluster.node("node-a").leave();
@@ -36,7 +35,7 @@ class EligibilityTest {
   @Test
   void anOwnerThatCannotUseANewPlanKeepsItsGroup() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.node("node-a").measures(Beat.REFUSED_PLAN, PROBLEM);
+    cluster.node("node-a").refusesPlan(PROBLEM);
 
     cluster.schedule();
 
@@ -46,7 +45,7 @@ class EligibilityTest {
   @Test
   void aGroupOfOnlyAddressesNeedsNoPlan() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().resources(Specs.EIP).spec());
-    cluster.node("node-b").measures(Beat.REFUSED_PLAN, PROBLEM);
+    cluster.node("node-b").refusesPlan(PROBLEM);
     cluster.advance(1);
 
     cluster.node("node-a").leave();
@@ -58,7 +57,7 @@ class EligibilityTest {
   @Test
   void moveAndExplainGiveTheSameReason() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.node("node-b").measures(Beat.REFUSED_PLAN, PROBLEM);
+    cluster.node("node-b").refusesPlan(PROBLEM);
     cluster.advance(1);
 
     String reply = cluster.operate(new OperatorCommand.Move("web", "node-b", null)).toString();
@@ -78,7 +77,7 @@ class EligibilityTest {
                 .threeNodes()
                 .resources(httpd, Specs.EIP)
                 .with(ClusterOption.KEEP_TRYING));
-    cluster.node("node-c").measures(Beat.REFUSED_PLAN, PROBLEM);
+    cluster.node("node-c").refusesPlan(PROBLEM);
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.node("node-a").fail("web", "httpd", true);
     cluster.advance(6);

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Alert;
-import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OperatorCommand;
@@ -155,12 +154,8 @@ class FailoverWarningsTest {
   void aMonitorThatHasNeverPassedOnAnyNodeIsOneMailAtOnce() {
     TestCluster cluster = proxies();
 
-    cluster
-        .node("node-a")
-        .measures(Beat.NEVER_PASSED + "httpd", "connection refused at 127.0.0.1:8008");
-    cluster
-        .node("node-b")
-        .measures(Beat.NEVER_PASSED + "httpd", "connection refused at 127.0.0.1:8008");
+    cluster.node("node-a").neverPassed("httpd", "connection refused at 127.0.0.1:8008");
+    cluster.node("node-b").neverPassed("httpd", "connection refused at 127.0.0.1:8008");
     cluster.advance(1);
 
     assertEquals(List.of(Kind.NEVER_PASSED), open(cluster));

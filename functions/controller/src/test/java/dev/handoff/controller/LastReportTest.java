@@ -157,20 +157,14 @@ class LastReportTest {
   /** Publishes this report for node-a. */
   private static void prints(TestCluster cluster, long epoch, Progress progress, State state) {
     cluster.channel.beat(
-        new Beat(
-            cluster.spec.cluster(),
-            "node-a",
-            "boot-1",
-            1_000,
-            Duration.ofSeconds(1_000),
-            cluster.clock.now(),
-            true,
-            false,
-            "",
-            List.of(new GroupReport("web", epoch, progress)),
-            List.of(new ResourceReport("httpd", state, ResourceReport.FATAL, "failed")),
-            Map.of(),
-            List.of()));
+        Beat.builder(cluster.spec.cluster(), "node-a", "boot-1")
+            .sequence(1_000)
+            .uptime(Duration.ofSeconds(1_000))
+            .sent(cluster.clock.now())
+            .urgent(true)
+            .groups(List.of(new GroupReport("web", epoch, progress)))
+            .resources(List.of(new ResourceReport("httpd", state, ResourceReport.FATAL, "failed")))
+            .build());
     cluster.evaluate();
   }
 }

@@ -84,7 +84,7 @@ class LateBeatTest {
     String shortBoot = heard().beat().boot();
     node.reboot();
     node.beat();
-    store(Json.write(heard().beat().after(shortBoot)));
+    store(Json.write(heard().beat().withPreviousBoot(shortBoot)));
     cluster.evaluate(Trigger.BEAT);
     cluster.advance(4);
     long epoch = cluster.group().epoch();

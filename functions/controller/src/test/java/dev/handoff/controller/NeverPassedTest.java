@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Operator;
-import dev.handoff.events.Beat;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -39,7 +38,7 @@ class NeverPassedTest {
 
   private static void neverPasses(TestNode node) {
     node.reports(new ResourceReport("httpd", State.UNKNOWN, 0, "it has never passed"));
-    node.measures(Beat.NEVER_PASSED + "httpd", "connection refused at 127.0.0.1:8008");
+    node.neverPassed("httpd", "connection refused at 127.0.0.1:8008");
   }
 
   private static void applyAs(String author, TestCluster cluster, ClusterSpec spec) {
@@ -142,7 +141,7 @@ class NeverPassedTest {
   @Test
   void anOwnerKeepsItsGroupWhileTheCheckHasNoResultElsewhere() {
     TestCluster cluster = TestCluster.serving(proxies(80).spec());
-    cluster.node("node-b").measures(Beat.PROVING, "true");
+    cluster.node("node-b").awaitsNewMonitor();
 
     neverPasses(cluster.node("node-a"));
     cluster.after(Duration.ofHours(1));

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 /** The standby checks the group as a client would. */
 class OutsideCheckTest {
 
+  private static final OutsideReport.Failure NO_ANSWER = new OutsideReport.Failure(1, "no answer");
+
   private static OutsideCheck check(int port, OnFail onFail) {
     return new OutsideCheck(
         new Monitor.Check.Tcp("127.0.0.1", port),
@@ -50,10 +52,8 @@ class OutsideCheckTest {
     String owner = Objects.requireNonNull(cluster.owner());
     var report =
         new OutsideReport(
-            epoch, check(port, OnFail.ALERT).id(), passes ? 0 : 1, passes ? "" : "no answer");
-    cluster
-        .node(owner.equals("node-a") ? "node-b" : "node-a")
-        .measures(OutsideReport.attribute("web", owner), report.value());
+            "web", owner, epoch, check(port, OnFail.ALERT).id(), passes ? null : NO_ANSWER);
+    cluster.node(owner.equals("node-a") ? "node-b" : "node-a").findsOutside(report);
     cluster.schedule();
     cluster.schedule();
   }
@@ -208,12 +208,11 @@ class OutsideCheckTest {
         Specs.twoNodes().resources(shared, Specs.service("httpd", Service.Runs.ACTIVE)).spec();
     OutsideCheck check = check(443, OnFail.MOVE);
     TestCluster cluster = TestCluster.serving(spec.with(group -> group.checkedBy(check)));
-    String attribute = OutsideReport.attribute("web", null);
-    cluster.node("node-b").measures(attribute, new OutsideReport(1, check.id(), 0, "").value());
+    cluster.node("node-b").findsOutside(new OutsideReport("web", null, 1, check.id(), null));
     cluster.schedule();
     cluster.addresses.assign(shared, "node-b");
 
-    cluster.node("node-b").measures(attribute, new OutsideReport(1, check.id(), 1, "").value());
+    cluster.node("node-b").findsOutside(new OutsideReport("web", null, 1, check.id(), NO_ANSWER));
     cluster.advance(1);
     cluster.evaluate(Trigger.BEAT);
 

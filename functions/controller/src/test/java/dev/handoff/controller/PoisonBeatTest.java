@@ -221,20 +221,17 @@ class PoisonBeatTest {
 
   private static String beat(String node, State state) {
     return Json.write(
-        new Beat(
-            "cluster-1",
-            node,
-            "boot-1",
-            7,
-            Duration.ofSeconds(7),
-            TestCluster.NOON,
-            true,
-            false,
-            "",
-            List.of(new GroupReport("web", 1, Progress.ACTIVE)),
-            List.of(new ResourceReport("httpd", state, 3, "exited with 1: no such file")),
-            Map.of("ping", "1000"),
-            List.of(new MissedBeat("node-b", "boot-1", 5, Duration.ofSeconds(8)))));
+        Beat.builder("cluster-1", node, "boot-1")
+            .sequence(7)
+            .uptime(Duration.ofSeconds(7))
+            .sent(TestCluster.NOON)
+            .urgent(true)
+            .groups(List.of(new GroupReport("web", 1, Progress.ACTIVE)))
+            .resources(
+                List.of(new ResourceReport("httpd", state, 3, "exited with 1: no such file")))
+            .attributes(Map.of("ping", "1000"))
+            .missed(List.of(new MissedBeat("node-b", "boot-1", 5, Duration.ofSeconds(8))))
+            .build());
   }
 
   private void poisoned(String text) {

@@ -47,7 +47,7 @@ public final class SimulatedCluster {
         .node("node-b")
         .reports(
             new ResourceReport(
-                "httpd", ResourceReport.State.STOPPED, 0, null, null, obstacle, unchecked));
+                "httpd", ResourceReport.State.STOPPED, 0, null, null, obstacle, unchecked, null));
     cluster.advance(2);
     return cluster;
   }

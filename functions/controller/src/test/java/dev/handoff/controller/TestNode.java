@@ -1,5 +1,6 @@
 package dev.handoff.controller;
 
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
@@ -8,6 +9,7 @@ import dev.handoff.events.Notice;
 import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Reminders;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -17,11 +19,11 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Service;
-import dev.handoff.events.text.Kebab;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -38,6 +40,9 @@ final class TestNode {
   private final List<MissedBeat> missed = new ArrayList<>();
   private final Map<String, String> attributes = new TreeMap<>();
   private final Map<String, ResourceReport> reported = new TreeMap<>();
+  private final Map<String, String> neverPassed = new TreeMap<>();
+  private final List<OutsideReport> outside = new ArrayList<>();
+  private BeaconReport beacon = BeaconReport.EMPTY;
   private ClusterSpec services;
   private Reminders reminders = new Reminders();
   private long revision;
@@ -82,20 +87,20 @@ final class TestNode {
   private void publish(boolean urgent, boolean leaving) {
     sequence++;
     cluster.channel.beat(
-        new Beat(
-            cluster.spec.cluster(),
-            node.name(),
-            boot,
-            sequence,
-            Duration.ofSeconds(sequence),
-            cluster.time.now(),
-            urgent,
-            leaving,
-            planVersion,
-            reports(),
-            resources(),
-            attributes,
-            missed));
+        Beat.builder(cluster.spec.cluster(), node.name(), boot)
+            .sequence(sequence)
+            .uptime(Duration.ofSeconds(sequence))
+            .sent(cluster.time.now())
+            .urgent(urgent)
+            .leaving(leaving)
+            .planVersion(planVersion)
+            .groups(reports())
+            .resources(resources())
+            .beacon(beacon)
+            .attributes(attributes)
+            .outside(outside)
+            .missed(missed)
+            .build());
   }
 
   private List<GroupReport> reports() {
@@ -127,6 +132,7 @@ final class TestNode {
       }
     }
     reports.replaceAll(report -> reported.getOrDefault(report.resource(), report));
+    reports.replaceAll(report -> report.withNeverPassed(neverPassed.get(report.resource())));
     return reports;
   }
 
@@ -149,14 +155,15 @@ final class TestNode {
   private void obey() {
     Optional<Orders> orders = cluster.channel.orders(cluster.spec, node);
     if (!ignoresOrders && orders.filter(Orders::areLast).isPresent()) {
-      attributes.remove(Beat.INCARNATION);
+      beacon = beacon.withIncarnation(null);
       epochs.clear();
     }
     if (ignoresOrders || orders.isEmpty() || !orders.get().boot().equals(boot)) {
       return;
     }
     String incarnation = orders.get().stamp().incarnation();
-    if (!incarnation.equals(attributes.put(Beat.INCARNATION, incarnation))) {
+    if (!incarnation.equals(beacon.incarnation())) {
+      beacon = beacon.withIncarnation(incarnation);
       epochs.clear();
       changed = true;
     }
@@ -244,7 +251,7 @@ final class TestNode {
   /** Refuses the only plan with a group, and so obeys no order for it. */
   void refuses(String group) {
     progress.put(group, Progress.STANDBY);
-    attributes.put(Beat.REFUSED_PLAN, "it has a check that this beacon does not know");
+    refusesPlan("it has a check that this beacon does not know");
     ignoresOrders = true;
     changed = true;
   }
@@ -273,6 +280,25 @@ final class TestNode {
 
   void measures(String attribute, String value) {
     attributes.put(attribute, value);
+  }
+
+  void refusesPlan(String why) {
+    beacon = beacon.withPlanRefusal(why);
+  }
+
+  void awaitsNewMonitor() {
+    beacon = beacon.withPending(List.of(BeaconReport.Pending.NEW_MONITOR));
+  }
+
+  void neverPassed(String service, String error) {
+    neverPassed.put(service, error);
+  }
+
+  /** Reports this result of an outside check, in place of an earlier one about the same address. */
+  void findsOutside(OutsideReport report) {
+    outside.removeIf(
+        old -> old.group().equals(report.group()) && Objects.equals(old.peer(), report.peer()));
+    outside.add(report);
   }
 
   void forgets(String attribute) {
@@ -319,7 +345,7 @@ final class TestNode {
   void reboot() {
     boot = boot + "'";
     sequence = 0;
-    attributes.remove(Beat.INCARNATION);
+    beacon = beacon.withIncarnation(null);
     reminders = new Reminders();
     failures.clear();
     aftermaths.clear();
@@ -381,7 +407,7 @@ final class TestNode {
 
   /** Reports a notice of the cloud in an urgent beat. */
   void notice(Notice notice) {
-    attributes.put(Beat.NOTICE, Kebab.of(notice));
+    beacon = beacon.withNotice(notice);
     changed = true;
   }
 }

@@ -16,7 +16,6 @@ import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Alert;
-import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
@@ -90,7 +89,7 @@ class WarningsTest {
 
   @Test
   void refusedPlanIsAlerted() {
-    cluster.node("node-b").measures(Beat.REFUSED_PLAN, "/bin/x is not allowed");
+    cluster.node("node-b").refusesPlan("/bin/x is not allowed");
 
     cluster.schedule();
     cluster.schedule();
@@ -317,7 +316,7 @@ class WarningsTest {
         .node("node-b")
         .reports(
             new ResourceReport(
-                "httpd", ResourceReport.State.STOPPED, 0, null, null, null, "not allowed"));
+                "httpd", ResourceReport.State.STOPPED, 0, null, null, null, "not allowed", null));
     cluster.schedule();
     cluster.schedule();
 

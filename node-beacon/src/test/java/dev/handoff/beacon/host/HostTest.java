@@ -15,7 +15,6 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.OutsideReport;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
@@ -174,7 +173,7 @@ final class HostTest {
                   ? new Monitor.Check.Tcp("127.0.0.1", port)
                   : new Monitor.Check.Http("http://127.0.0.1:" + port + "/"));
       Service service =
-          Plans.service(OutsideReport.attribute("web", null), new Kind.External(), monitor);
+          Plans.service(Action.RunMonitor.outsideName("web", null), new Kind.External(), monitor);
 
       new Host(state, config(), events::add, _ -> {})
           .monitor(new Action.RunMonitor(7, service, monitor));

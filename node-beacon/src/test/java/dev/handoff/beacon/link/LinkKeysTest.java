@@ -84,21 +84,16 @@ class LinkKeysTest {
             .toList();
     Duration uptime = Duration.ofDays(365).plusNanos(123_456_789);
     Beat beat =
-        new Beat(
-            "production",
-            "srv-lb01",
-            new UUID(0, 0).toString(),
-            uptime.toMillis(),
-            uptime,
-            Instant.EPOCH.plus(uptime),
-            false,
-            false,
-            "0123456789abcdef",
-            List.of(new GroupReport("frontend", 100, GroupReport.Progress.ACTIVE)),
-            services,
-            Map.of("ping", "1000"),
-            List.of(),
-            link);
+        Beat.builder("production", "srv-lb01", new UUID(0, 0).toString())
+            .sequence(uptime.toMillis())
+            .uptime(uptime)
+            .sent(Instant.EPOCH.plus(uptime))
+            .planVersion("0123456789abcdef")
+            .groups(List.of(new GroupReport("frontend", 100, GroupReport.Progress.ACTIVE)))
+            .resources(services)
+            .attributes(Map.of("ping", "1000"))
+            .link(link)
+            .build();
 
     String item =
         "node arn:aws:ec2:ap-southeast-2:123456789012:instance/i-0123456789abcdef0"

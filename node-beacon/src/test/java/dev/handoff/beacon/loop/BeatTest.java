@@ -259,7 +259,7 @@ class BeatTest {
 
     List<Beat> urgent = world.beats().stream().filter(Beat::urgent).toList();
     assertEquals(2, urgent.size());
-    assertEquals("[a]", urgent.getFirst().measured().keySet().toString());
+    assertEquals("[a]", urgent.getFirst().attributes().keySet().toString());
     assertEquals("[a, b, c]", urgent.getLast().attributes().keySet().toString());
   }
 

@@ -87,7 +87,7 @@ class ChangedMonitorTest {
 
     Beat first =
         world.beats().stream()
-            .filter(beat -> beat.attributes().containsKey(Beat.NEVER_PASSED + "web"))
+            .filter(beat -> beat.neverPassed("web").isPresent())
             .findFirst()
             .orElseThrow();
 
@@ -103,7 +103,7 @@ class ChangedMonitorTest {
     List<Boolean> proving =
         world.beats().stream()
             .filter(beat -> beat.planVersion().equals("2"))
-            .map(beat -> beat.attributes().containsKey(Beat.PROVING))
+            .map(beat -> beat.beacon().isProving())
             .distinct()
             .toList();
     assertEquals(List.of(true, false), proving);

@@ -12,6 +12,7 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Beat;
+import dev.handoff.events.IsolationState;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
@@ -336,7 +337,7 @@ class IsolationTest {
 
     world.run(Duration.ofSeconds(30));
 
-    assertTrue(world.beats().stream().allMatch(b -> b.attributes().containsKey(Beat.ISOLATED)));
+    assertTrue(world.beats().stream().allMatch(b -> b.beacon().isIsolated()));
   }
 
   @Test
@@ -348,10 +349,10 @@ class IsolationTest {
 
     world.storeAway = false;
     world.run(Duration.ofSeconds(3));
-    assertEquals(Beat.RECOVERING, world.lastBeat().attributes().get(Beat.ISOLATED));
+    assertEquals(IsolationState.RECOVERING, world.lastBeat().beacon().isolation());
 
     world.run(Duration.ofSeconds(3));
-    assertNull(world.lastBeat().attributes().get(Beat.ISOLATED));
+    assertNull(world.lastBeat().beacon().isolation());
   }
 
   @Test

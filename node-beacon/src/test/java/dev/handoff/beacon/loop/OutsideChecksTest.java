@@ -1,7 +1,6 @@
 package dev.handoff.beacon.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
@@ -19,7 +18,6 @@ import dev.handoff.events.spec.OutsideCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A standby checks a group as a client would. */
@@ -32,7 +30,7 @@ class OutsideChecksTest {
           OutsideCheck.TIMEOUT,
           OutsideCheck.OnFail.ALERT);
   private static final Address SHARED = new Address.PrivateIp("vip", "10.0.0.50", null);
-  private static final String ATTRIBUTE = OutsideReport.attribute("front", null);
+  private static final String SERVICE = Action.RunMonitor.outsideName("front", null);
 
   private static LoopHarness standby(Address address) {
     GroupSpec group = Plans.group("front", 3, address).checkedBy(CHECK);
@@ -47,7 +45,7 @@ class OutsideChecksTest {
                 List.of(group),
                 List.of(),
                 List.of(new Plan.Peer("b", "b"))));
-    world.service(ATTRIBUTE).runs = true;
+    world.service(SERVICE).runs = true;
     world.order(1, Role.STANDBY);
     return world;
   }
@@ -70,7 +68,8 @@ class OutsideChecksTest {
             new Check.Http(
                 "https://10.0.0.50:8443/health?full", List.of(), null, "shop.example:8443", null)),
         asked(world));
-    assertEquals("1 " + CHECK.id() + " 0", world.lastBeat().attributes().get(ATTRIBUTE));
+    assertEquals(
+        List.of(new OutsideReport("front", null, 1, CHECK.id(), null)), world.lastBeat().outside());
   }
 
   @Test
@@ -94,16 +93,12 @@ class OutsideChecksTest {
   @Test
   void aLastingFailureIsReportedSixTimes() {
     LoopHarness world = standby(SHARED);
-    world.service(ATTRIBUTE).health = new TaskResult.Failed("refused");
+    world.service(SERVICE).health = new TaskResult.Failed("refused");
 
     world.run(Duration.ofMinutes(5));
 
     assertEquals(
-        6,
-        world.beats().stream()
-            .flatMap(beat -> Stream.ofNullable(beat.attributes().get(ATTRIBUTE)))
-            .distinct()
-            .count());
+        6, world.beats().stream().flatMap(beat -> beat.outside().stream()).distinct().count());
   }
 
   @Test
@@ -114,6 +109,6 @@ class OutsideChecksTest {
     world.order(2, Role.ACTIVE);
     world.run(Duration.ofSeconds(3));
 
-    assertNull(world.lastBeat().attributes().get(ATTRIBUTE));
+    assertEquals(List.of(), world.lastBeat().outside());
   }
 }

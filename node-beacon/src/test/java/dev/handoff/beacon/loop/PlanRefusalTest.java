@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
-import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -56,12 +55,12 @@ class PlanRefusalTest {
   @Test
   void heartbeatsReportTheReasonUntilThePlanIsGood() {
     refuseThePlanInTheStore();
-    assertEquals(WHY, world.lastBeat().attributes().get(Beat.REFUSED_PLAN));
+    assertEquals(WHY, world.lastBeat().beacon().planRefusal());
 
     world.refusal = null;
     world.run(Duration.ofMinutes(1));
 
-    assertFalse(world.lastBeat().attributes().containsKey(Beat.REFUSED_PLAN));
+    assertFalse(world.lastBeat().beacon().refusesPlan());
     assertEquals("2", world.lastBeat().planVersion());
   }
 

@@ -2,9 +2,6 @@ package dev.handoff.beacon.transport;
 
 import dev.handoff.events.Beat;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 
 /** Beats of node {@code a}. */
 public final class Beats {
@@ -21,19 +18,12 @@ public final class Beats {
   }
 
   private static Beat beat(long sequence, boolean urgent, boolean leaving) {
-    return new Beat(
-        "web",
-        "a",
-        "boot",
-        sequence,
-        Duration.ofSeconds(sequence),
-        Instant.EPOCH,
-        urgent,
-        leaving,
-        "v1",
-        List.of(),
-        List.of(),
-        Map.of(),
-        List.of());
+    return Beat.builder("web", "a", "boot")
+        .sequence(sequence)
+        .uptime(Duration.ofSeconds(sequence))
+        .urgent(urgent)
+        .leaving(leaving)
+        .planVersion("v1")
+        .build();
   }
 }

@@ -194,11 +194,12 @@ class BeaconMainTest {
     cloud.plan(Plans.of("2", Plans.process("../../escaped", List.of("sleep", "1000"))));
     cloud.order("boot-1", 2, Role.ACTIVE);
 
-    Beat beat = cloud.await("refusal", b -> b.attributes().containsKey(Beat.REFUSED_PLAN));
+    Beat beat = cloud.await("refusal", b -> b.beacon().refusesPlan());
 
     assertEquals("1", beat.planVersion());
     assertTrue(
-        beat.attributes().toString().contains("cannot be '../../escaped'"), () -> Json.write(beat));
+        String.valueOf(beat.beacon().planRefusal()).contains("cannot be '../../escaped'"),
+        () -> Json.write(beat));
     assertTrue(ProcessHandle.of(servicePid()).orElseThrow().isAlive());
   }
 
@@ -210,8 +211,9 @@ class BeaconMainTest {
 
     cloud.order("boot-1", 1, Role.STANDBY);
 
-    Beat beat = cloud.await("refusal", b -> b.attributes().containsKey(Beat.REFUSED_PLAN));
-    assertTrue(beat.attributes().toString().contains("container"), () -> Json.write(beat));
+    Beat beat = cloud.await("refusal", b -> b.beacon().refusesPlan());
+    assertTrue(
+        String.valueOf(beat.beacon().planRefusal()).contains("container"), () -> Json.write(beat));
   }
 
   @Test

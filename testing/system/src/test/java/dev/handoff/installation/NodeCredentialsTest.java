@@ -244,20 +244,7 @@ class NodeCredentialsTest {
 
   private static Beat beat() {
     Duration uptime = Duration.ofSeconds(1);
-    return new Beat(
-        "web",
-        "a",
-        "boot",
-        1,
-        uptime,
-        Instant.now(),
-        false,
-        false,
-        "",
-        List.of(),
-        List.of(),
-        Map.of(),
-        List.of());
+    return Beat.builder("web", "a", "boot").sequence(1).uptime(uptime).sent(Instant.now()).build();
   }
 
   private static Map<String, AttributeValue> key(String node, String kind) {

@@ -2,6 +2,7 @@ package dev.handoff.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
@@ -113,8 +114,7 @@ class DebLifeTest {
     beacon.start();
 
     assertTrue(beacon.isAlive(beacon.service()), "no process");
-    assertTrue(
-        beacon.last().attributes().containsKey(Beat.VERSION), "it does not tell its version");
+    assertNotNull(beacon.last().beacon().version(), "it does not tell its version");
   }
 
   @Test

@@ -126,7 +126,7 @@ final class BeatChecks {
     checks.add(Check.ok(BEATS, label + ": last heartbeat " + ago(beat, readings)));
     clock(label, beat, readings.server);
     plan(label, beat, after.orders());
-    version(label, beat.attributes().get(Beat.VERSION));
+    version(label, beat.beacon().version());
     beat.resources().forEach(report -> service(label, report));
     return true;
   }
@@ -188,7 +188,7 @@ final class BeatChecks {
   }
 
   private void plan(String label, Beat beat, @Nullable Orders orders) {
-    String refused = beat.attributes().get(Beat.REFUSED_PLAN);
+    String refused = beat.beacon().planRefusal();
     if (orders == null) {
       checks.add(
           Check.warn(

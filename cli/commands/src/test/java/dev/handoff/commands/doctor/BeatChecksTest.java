@@ -42,20 +42,14 @@ final class BeatChecksTest {
       boolean leaving,
       ResourceReport... services) {
     return new NodeReading.Heard(
-        new Beat(
-            "web",
-            "n1",
-            "boot",
-            sequence,
-            Duration.ofSeconds(sequence),
-            SENT,
-            false,
-            leaving,
-            plan,
-            List.of(),
-            List.of(services),
-            Map.of(),
-            List.of()),
+        Beat.builder("web", "n1", "boot")
+            .sequence(sequence)
+            .uptime(Duration.ofSeconds(sequence))
+            .sent(SENT)
+            .leaving(leaving)
+            .planVersion(plan)
+            .resources(List.of(services))
+            .build(),
         orders);
   }
 
@@ -244,21 +238,12 @@ final class BeatChecksTest {
                   listens ? new LinkEndpoint("10.0.0.1:7447", "key") : null,
                   List.of(new LinkReport.Peer(peer, state, null)));
           var beat =
-              new Beat(
-                  "web",
-                  node,
-                  "boot",
-                  1,
-                  Duration.ZERO,
-                  SENT,
-                  false,
-                  false,
-                  "plan-1",
-                  List.of(),
-                  List.of(),
-                  Map.of(),
-                  List.of(),
-                  report);
+              Beat.builder("web", node, "boot")
+                  .sequence(1)
+                  .sent(SENT)
+                  .planVersion("plan-1")
+                  .link(report)
+                  .build();
           nodes.put(node, new NodeReading.Heard(beat, ORDERS));
         });
     return BeatChecks.of(

@@ -1,6 +1,7 @@
 package dev.handoff.commands.installation;
 
 import dev.handoff.aws.dynamodb.Tables;
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
@@ -81,20 +82,17 @@ public final class FakeNode {
     sequence++;
     List<GroupReport> shown = leaving ? standby() : reports;
     Beat beat =
-        new Beat(
-            spec.cluster(),
-            name,
-            "boot-of-" + name,
-            sequence,
-            Duration.ofSeconds(sequence),
-            Instant.now(),
-            true,
-            leaving,
-            planVersion,
-            shown,
-            services(shown),
-            Map.of(Beat.INCARNATION, incarnation),
-            List.of());
+        Beat.builder(spec.cluster(), name, "boot-of-" + name)
+            .sequence(sequence)
+            .uptime(Duration.ofSeconds(sequence))
+            .sent(Instant.now())
+            .urgent(true)
+            .leaving(leaving)
+            .planVersion(planVersion)
+            .groups(shown)
+            .resources(services(shown))
+            .beacon(BeaconReport.EMPTY.withIncarnation(incarnation))
+            .build();
     put(Json.write(beat));
   }
 

@@ -19,7 +19,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -123,20 +122,13 @@ final class BeatEndpointTest {
 
   private static Beat beat(String node, boolean isUrgent) {
     Beat sample = Samples.beat("web", node, 7);
-    return new Beat(
-        "web",
-        node,
-        sample.boot(),
-        7,
-        sample.uptime(),
-        Instant.EPOCH,
-        isUrgent,
-        false,
-        "p1",
-        List.of(),
-        List.of(),
-        sample.attributes(),
-        List.of());
+    return Beat.builder("web", node, sample.boot())
+        .sequence(7)
+        .uptime(sample.uptime())
+        .urgent(isUrgent)
+        .planVersion("p1")
+        .attributes(sample.attributes())
+        .build();
   }
 
   private HttpResponse<String> post(String path, String bearer, String body) {

@@ -122,7 +122,9 @@ public record BeatSnapshot(
                   beat.leaving(),
                   beat.groups(),
                   beat.resources(),
+                  beat.beacon(),
                   beat.attributes(),
+                  beat.outside(),
                   beat.link())
               : 0;
       all = 31 * all + one;

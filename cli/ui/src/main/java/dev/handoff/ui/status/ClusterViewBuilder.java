@@ -146,7 +146,7 @@ final class ClusterViewBuilder {
     NodeRecord known = record.node(node.name());
     Map<String, String> attributes = new TreeMap<>(node.attributes());
     if (isPresent(node.name())) {
-      beat(node.name()).ifPresent(beat -> attributes.putAll(beat.measured()));
+      beat(node.name()).ifPresent(beat -> attributes.putAll(beat.attributes()));
     }
     if (serving.isOverdue(node.name())) {
       return new NodeView(
@@ -187,7 +187,7 @@ final class ClusterViewBuilder {
   }
 
   private @Nullable String oldBeacon(String node) {
-    String beacon = beat(node).map(beat -> beat.attributes().get(Beat.VERSION)).orElse(null);
+    String beacon = beat(node).map(beat -> beat.beacon().version()).orElse(null);
     String controller = record.sightings().controllerVersion();
     try {
       return beacon != null

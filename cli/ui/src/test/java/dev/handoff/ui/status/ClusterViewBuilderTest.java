@@ -69,22 +69,7 @@ class ClusterViewBuilderTest {
   void showsTheLinkOnlyAsAPresentNodeReportsIt() {
     var link =
         new LinkReport(null, List.of(new LinkReport.Peer("node-a", LinkReport.State.UP, null)));
-    Beat beat =
-        new Beat(
-            "web",
-            "node-b",
-            "boot-1",
-            1,
-            Duration.ZERO,
-            NOW,
-            false,
-            false,
-            "",
-            List.of(),
-            List.of(),
-            Map.of(),
-            List.of(),
-            link);
+    Beat beat = Beat.builder("web", "node-b", "boot-1").sequence(1).sent(NOW).link(link).build();
     ClusterView view = view(Presence.PRESENT, beat);
 
     assertTrue(StatusText.lines(view).toString().contains("online; link to node-a: up"));
@@ -189,20 +174,12 @@ class ClusterViewBuilderTest {
   }
 
   private static Beat beatWith(String node, List<ResourceReport> reports) {
-    return new Beat(
-        "web",
-        node,
-        "boot-1",
-        7,
-        Duration.ofSeconds(7),
-        NOW,
-        false,
-        false,
-        "",
-        List.of(),
-        reports,
-        Map.of(),
-        List.of());
+    return Beat.builder("web", node, "boot-1")
+        .sequence(7)
+        .uptime(Duration.ofSeconds(7))
+        .sent(NOW)
+        .resources(reports)
+        .build();
   }
 
   private static GroupView front(Presence nodeB, Beat beat) {

@@ -48,20 +48,15 @@ class BeatSizeTest {
 
   private static void mustFit(List<GroupReport> groups, List<Order> orders) {
     Beat beat =
-        new Beat(
-            "production-web",
-            "srv-lb01",
-            BOOT,
-            1_234_567,
-            Duration.ofMillis(2_469_134_512L),
-            Instant.parse("2026-11-21T09:06:57.123456789Z"),
-            false,
-            false,
-            PLAN,
-            groups,
-            List.of(running("httpd"), running("haproxy"), running("exporter")),
-            Map.of("ping", "1000"),
-            List.of());
+        Beat.builder("production-web", "srv-lb01", BOOT)
+            .sequence(1_234_567)
+            .uptime(Duration.ofMillis(2_469_134_512L))
+            .sent(Instant.parse("2026-11-21T09:06:57.123456789Z"))
+            .planVersion(PLAN)
+            .groups(groups)
+            .resources(List.of(running("httpd"), running("haproxy"), running("exporter")))
+            .attributes(Map.of("ping", "1000"))
+            .build();
     Orders reported = new Orders(BOOT, 345, PLAN, orders);
     int size = bytes(Json.write(beat)) + bytes(Json.write(reported)) + REST_OF_THE_ITEM;
     assertTrue(

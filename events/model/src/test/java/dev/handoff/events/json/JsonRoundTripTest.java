@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -131,6 +132,15 @@ class JsonRoundTripTest {
     } catch (MalformedMessageException e) {
       throw new AssertionError("seed " + seed + ": " + text, e);
     }
+  }
+
+  @Test
+  void theBuilderOfABeatKeepsEveryComponent() {
+    seeds()
+        .forEach(seed -> {
+          Beat beat = new Arbitrary(seed).value(Beat.class);
+          assertEquals(beat, beat.toBuilder().build(), () -> "seed " + seed);
+        });
   }
 
   /** Returns copies of a tree, each with one leaf of the wrong type. */

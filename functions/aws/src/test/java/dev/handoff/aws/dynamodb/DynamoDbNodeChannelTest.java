@@ -302,19 +302,6 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   }
 
   private static Beat withAttributes(Beat beat, Map<String, String> bulk) {
-    return new Beat(
-        beat.cluster(),
-        beat.node(),
-        beat.boot(),
-        beat.sequence(),
-        beat.uptime(),
-        beat.sent(),
-        beat.urgent(),
-        beat.leaving(),
-        beat.planVersion(),
-        beat.groups(),
-        beat.resources(),
-        bulk,
-        beat.missed());
+    return beat.toBuilder().attributes(bulk).build();
   }
 }

@@ -117,8 +117,8 @@ public final class ChangedDefinitions {
       Beat beat = node.getValue().heard().orElse(null);
       boolean behind = record.node(node.getKey()).formerPlans() != null;
       if (beat != null) {
-        confirmed &= !behind || beat.attributes().containsKey(Beat.REFUSED_PLAN);
-        measured &= !behind && !beat.attributes().containsKey(Beat.MEASURING);
+        confirmed &= !behind || beat.beacon().refusesPlan();
+        measured &= !behind && !beat.beacon().isMeasuring();
       } else if (node.getValue() instanceof LivenessVerdict.Unreadable) {
         measured = false;
       }

@@ -58,7 +58,7 @@ public final class PendingProbes {
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     Assignment now = record.group(group.name());
     if (!now.otherHolders().isEmpty()
-        || heard(verdicts).anyMatch(beat -> beat.showsMoreThan(record.spec()))) {
+        || heard(verdicts).anyMatch(beat -> beat.reportsUnknownService(record.spec()))) {
       return now;
     }
     Predicate<String> elsewhere =

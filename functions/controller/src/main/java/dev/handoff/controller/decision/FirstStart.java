@@ -76,7 +76,7 @@ final class FirstStart {
     return switch (verdict) {
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> true;
       case LivenessVerdict.Alive alive ->
-          alive.beat().attributes().containsKey(Beat.PROVING)
+          alive.beat().beacon().isProving()
               || isStillMeasuring(record, alive.beat())
               || isStillStarting(record, alive.beat());
       case LivenessVerdict.Suspect _, LivenessVerdict.Silent _, LivenessVerdict.Left _ -> false;
@@ -98,7 +98,7 @@ final class FirstStart {
               "%s has not reported yet whether %s runs there".formatted(node, service.name()));
           return;
         }
-        if (beat != null && beat.showsMoreThan(record.spec())) {
+        if (beat != null && beat.reportsUnknownService(record.spec())) {
           lines.add(node + " may still run a service that the spec has dropped");
           return;
         }

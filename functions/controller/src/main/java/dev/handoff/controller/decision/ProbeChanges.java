@@ -44,8 +44,7 @@ public final class ProbeChanges {
   private static ClusterRecord note(
       ClusterRecord record, AttributeCondition condition, Beat beat, Instant now) {
     NodeRecord node = record.node(beat.node());
-    if (beat.attributes().containsKey(Beat.MEASURING)
-        || !condition.distinguishes(node.probes(), beat.measured())) {
+    if (beat.beacon().isMeasuring() || !condition.distinguishes(node.probes(), beat.attributes())) {
       return record;
     }
     String probe = condition.attribute();

@@ -49,7 +49,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     if (has(OperatorConstraint.Kind.START_FAILED)) {
       found.add(new Obstacle(Kind.FAILED, group.name() + " did not start there"));
     }
-    String problem = beat.attributes().get(Beat.REFUSED_PLAN);
+    String problem = beat.beacon().planRefusal();
     if (problem != null && !group.services().isEmpty() && !needsNoStartOrder()) {
       found.add(new Obstacle(Kind.NO_PLAN, "it refuses the spec: " + problem));
     }
@@ -113,7 +113,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     boolean comparable =
         PlanVersions.isCurrent(record, beat.planVersion())
             && PlanVersions.isCurrent(record, other.planVersion())
-            && !other.attributes().containsKey(Beat.PROVING);
+            && !other.beacon().isProving();
     var peer = new Eligibility(record, group, other);
     List<Service> failing =
         group.services().stream().filter(s -> beat.neverPassed(s.name()).isPresent()).toList();
@@ -219,7 +219,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * An isolated one only waits for its order to be confirmed.
    */
   private boolean restartsWhatFails() {
-    return beat.attributes().containsKey(Beat.ISOLATED)
+    return beat.beacon().isIsolated()
         || beat.group(group.name())
             .filter(g -> g.progress() != Progress.STANDBY && g.progress() != Progress.STOPPING)
             .isPresent();

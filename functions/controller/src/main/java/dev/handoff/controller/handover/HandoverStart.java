@@ -9,6 +9,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.IsolationState;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Fencing;
@@ -79,7 +80,7 @@ final class HandoverStart {
         && !c.group().controlledServices().isEmpty()
         && c.verdict(now.owner())
             .heard()
-            .filter(beat -> Beat.RECOVERING.equals(beat.attributes().get(Beat.ISOLATED)))
+            .filter(beat -> beat.beacon().isolation() == IsolationState.RECOVERING)
             .flatMap(beat -> beat.group(c.group().name()))
             .filter(group -> group.epoch() == now.epoch() && group.progress() == Progress.STANDBY)
             .isPresent();
@@ -210,7 +211,7 @@ final class HandoverStart {
         c.verdict(now.owner())
             .heard()
             .filter(beat -> !beat.node().equals(c.placement().node()))
-            .filter(beat -> !beat.attributes().containsKey(Beat.REFUSED_PLAN))
+            .filter(beat -> !beat.beacon().refusesPlan())
             .filter(beat -> beat.group(c.group().name()).isPresent());
     Predicate<String> unreported =
         name -> former.filter(b -> b.resource(name).isEmpty()).isPresent();

@@ -127,7 +127,7 @@ public final class Holders {
   private static boolean mayRunItUnderAnotherName(
       ClusterRecord record, GroupSpec group, Beat beat) {
     return !group.controlledServices().isEmpty()
-        && beat.showsMoreThan(record.spec())
+        && beat.reportsUnknownService(record.spec())
         && record.plansOf(beat.node()).unknown();
   }
 
@@ -253,7 +253,7 @@ public final class Holders {
     LivenessVerdict verdict = c.verdict(node);
     // A spec may drop the group's last service while the group moves. Its address still waits.
     boolean runsDropped =
-        verdict.lastBeat().filter(beat -> beat.showsMoreThan(c.cluster())).isPresent();
+        verdict.lastBeat().filter(beat -> beat.reportsUnknownService(c.cluster())).isPresent();
     if (c.group().exclusiveServices().isEmpty() && !runsDropped) {
       return STOPPED; // The cloud lets an address point to only one node.
     }

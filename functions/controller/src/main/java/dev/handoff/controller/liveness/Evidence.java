@@ -58,7 +58,7 @@ public record Evidence(
                     ? report
                     : new GroupReport(report.group(), 0, report.progress()))
             .toList();
-    return reports.equals(beat.groups()) ? beat : beat.withGroups(reports);
+    return reports.equals(beat.groups()) ? beat : beat.toBuilder().groups(reports).build();
   }
 
   @Nullable Beat beat(String node) {

@@ -79,7 +79,7 @@ public final class NodeStatusUpdate {
     ClusterRecord next = record;
     for (Beat beat : verdicts.values().stream().flatMap(v -> v.lastBeat().stream()).toList()) {
       PoolMember member = record.members().get(beat.node());
-      Notice notice = Notice.of(beat);
+      Notice notice = beat.beacon().notice();
       if (member != null && member.notice() != notice) {
         next = next.withMember(beat.node(), member.withNotice(notice));
         if (notice != null) {
@@ -155,11 +155,12 @@ public final class NodeStatusUpdate {
             .withFailures(failures(failures, beat))
             .withIsolated(isolated);
     next = newBoot ? next.withStandingsOfNewBoot() : next;
-    if (PlanVersions.isCurrent(record, beat.planVersion()) && !beat.showsMoreThan(record.spec())) {
+    if (PlanVersions.isCurrent(record, beat.planVersion())
+        && !beat.reportsUnknownService(record.spec())) {
       next = next.withFormerPlans(null); // The node has confirmed the spec.
     }
     // The only beat of a very short boot may still be on its way. It would look like a reboot.
-    String former = beat.attributes().get(Beat.FORMER_BOOT);
+    String former = beat.beacon().previousBoot();
     return newBoot && former != null && !former.equals(beat.boot())
         ? next.withEndedBoot(former)
         : next;

@@ -18,9 +18,9 @@ import java.util.TreeMap;
  * and proves nothing about the node.
  *
  * <p>The order of the stored beats shows which boot is later, and each boot {@linkplain
- * Beat#FORMER_BOOT names the one before it}. If the disk has lost that name, and the first beat of
- * a very short boot arrives after those of the next, the live boot seems to have ended. It is
- * recognised because it {@linkplain #goesOn keeps beating}.
+ * Beat#withPreviousBoot names the one before it}. If the disk has lost that name, and the first
+ * beat of a very short boot arrives after those of the next, the live boot seems to have ended. It
+ * is recognised because it {@linkplain #goesOn keeps beating}.
  */
 final class StaleBeats {
 

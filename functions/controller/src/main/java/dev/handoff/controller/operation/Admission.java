@@ -92,19 +92,6 @@ public final class Admission {
   }
 
   private static Beat beat(ClusterSpec spec, NodeSpec node, Instant now) {
-    return new Beat(
-        spec.cluster(),
-        node.name(),
-        "rehearsal",
-        1,
-        Duration.ZERO,
-        now,
-        false,
-        false,
-        "",
-        List.of(),
-        List.of(),
-        Map.of(),
-        List.of());
+    return Beat.builder(spec.cluster(), node.name(), "rehearsal").sequence(1).sent(now).build();
   }
 }

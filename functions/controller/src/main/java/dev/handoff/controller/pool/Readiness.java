@@ -151,9 +151,7 @@ public final class Readiness {
 
   /** Returns the worst reason why placement would not give the member a group that it should. */
   private Optional<Lack> obstacle(ClusterRecord assumed, Beat beat) {
-    boolean behind =
-        assumed.node(beat.node()).formerPlans() != null
-            || beat.attributes().containsKey(Beat.MEASURING);
+    boolean behind = assumed.node(beat.node()).formerPlans() != null || beat.beacon().isMeasuring();
     PlacementProblem problem = PlacementInput.of(assumed, verdicts, now);
     return groupsOf(problem, beat.node())
         .flatMap(group ->

@@ -1,12 +1,13 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Beat;
+import dev.handoff.events.IsolationState;
 import dev.handoff.events.spec.BeatSpec;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node whose beats report {@linkplain Beat#ISOLATED isolation}.
+ * A node whose beats report {@linkplain IsolationState isolation}.
  *
  * <p>After an outage of the store every node reports it, and recovers by itself within {@code
  * beat.timeout}. If beats go on saying so for longer, the node can write to the store but gets no
@@ -23,7 +24,7 @@ public record Isolated(Duration since, boolean lasts) {
    * @param before the state after the previous beat of the same boot; null: not isolated
    */
   public static @Nullable Isolated after(@Nullable Isolated before, Beat beat, BeatSpec timing) {
-    if (!beat.attributes().containsKey(Beat.ISOLATED)) {
+    if (!beat.beacon().isIsolated()) {
       return null;
     }
     Duration since = before == null ? beat.uptime() : before.since;

@@ -113,7 +113,7 @@ public record MoveFacts(
   }
 
   private Map<String, String> measured(String node) {
-    return beat(node).map(Beat::measured).orElse(Map.of());
+    return beat(node).map(Beat::attributes).orElse(Map.of());
   }
 
   private Optional<Beat> beat(String node) {

@@ -83,7 +83,7 @@ public final class PlacementInput {
     Map<String, String> attributes = new TreeMap<>(node.attributes());
     Beat beat = beat(verdicts.get(node.name()));
     if (beat != null) {
-      if (beat.attributes().containsKey(Beat.MEASURING) && ownsAGroup(beat)) {
+      if (beat.beacon().isMeasuring() && ownsAGroup(beat)) {
         // A restart of the beacon must not move a group, so the earlier values stand meanwhile.
         attributes.putAll(record.node(node.name()).probes());
       }

@@ -17,12 +17,12 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
 
   /** After a restart of its beacon, placement judges a node by values that its beat lacks. */
   boolean mayExclude(Beat beat) {
-    return beat.attributes().containsKey(Beat.MEASURING) || excludes(beat);
+    return beat.beacon().isMeasuring() || excludes(beat);
   }
 
   /** Whether one of them holds for the node of this beat. */
   boolean excludes(Beat beat) {
-    return !beat.attributes().containsKey(Beat.MEASURING)
+    return !beat.beacon().isMeasuring()
         && spec.constraints().stream()
             .anyMatch(c ->
                 c instanceof Constraint.ByRule by

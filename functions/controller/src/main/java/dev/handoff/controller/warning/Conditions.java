@@ -310,15 +310,15 @@ public final class Conditions {
             .filter(Service.class::isInstance)
             .map(Resource::name)
             .toList();
-    return beat.attributes().containsKey(Beat.REFUSED_PLAN)
-        && !beat.showsMoreThan(record.spec())
+    return beat.beacon().refusesPlan()
+        && !beat.reportsUnknownService(record.spec())
         && lackingResources(group, record.group(group.name())).stream().anyMatch(wanted::contains)
         && wanted.stream().allMatch(name -> beat.resource(name).isEmpty());
   }
 
   private static String whyDown(Beat beat, ResourceReport report) {
     String state = report.resource() + " is " + Kebab.of(report.state()) + " on " + beat.node();
-    if (beat.attributes().containsKey(Beat.ISOLATED)) {
+    if (beat.beacon().isIsolated()) {
       return state + ", which has isolated itself";
     }
     return report.detail() == null ? state : state + ": " + report.detail();
@@ -338,7 +338,7 @@ public final class Conditions {
   }
 
   private void ofNode(Beat beat) {
-    String refusal = beat.attributes().get(Beat.REFUSED_PLAN);
+    String refusal = beat.beacon().planRefusal();
     if (refusal != null) {
       found.add(new Warning(Kind.PLAN_REFUSED, null, null, beat.node(), refusal));
     }

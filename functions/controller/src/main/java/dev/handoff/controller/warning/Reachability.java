@@ -17,6 +17,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -64,7 +65,7 @@ public record Reachability(
         && readings.values().stream()
             .anyMatch(reading ->
                 reading instanceof NodeReading.Heard(Beat beat, _)
-                    && OutsideReport.in(beat, group, owner).filter(r -> !r.passes()).isPresent());
+                    && beat.outside(group, owner).filter(r -> !r.passes()).isPresent());
   }
 
   private ClusterRecord updated() {
@@ -130,7 +131,10 @@ public record Reachability(
         .filter(report -> !report.getValue().passes() && ownerReportsHealthy())
         .map(report ->
             "%s reports that it runs, but %s finds: %s"
-                .formatted(assignment().owner(), report.getKey(), report.getValue().detail()))
+                .formatted(
+                    assignment().owner(),
+                    report.getKey(),
+                    Objects.requireNonNull(report.getValue().failure()).detail()))
         .findFirst();
   }
 
@@ -158,7 +162,9 @@ public record Reachability(
       if (!node.equals(owner)
           && verdict instanceof LivenessVerdict.Alive alive
           && alive.heardBy() == null) {
-        OutsideReport.in(alive.beat(), group, owner)
+        alive
+            .beat()
+            .outside(group, owner)
             .filter(report ->
                 report.epoch() == assignment().epoch() && report.check().equals(check.id()))
             .ifPresent(report -> reports.put(node, report));

@@ -12,6 +12,7 @@ import dev.handoff.controller.operation.OperationResult;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
@@ -50,8 +51,12 @@ class FirstStartTest {
 
   @Test
   void waitsForTheFirstResultOfANewCheck() {
-    Map<String, LivenessVerdict> verdicts =
-        Map.of("a", alive("a", Map.of("ping", "1000", Beat.PROVING, "true")));
+    Beat proving =
+        Beat.builder("web", "a", "boot")
+            .attributes(Map.of("ping", "1000"))
+            .beacon(BeaconReport.EMPTY.withPending(List.of(BeaconReport.Pending.NEW_MONITOR)))
+            .build();
+    Map<String, LivenessVerdict> verdicts = Map.of("a", new LivenessVerdict.Alive(proving));
 
     assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
   }

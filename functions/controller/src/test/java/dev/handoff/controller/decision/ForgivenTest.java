@@ -111,19 +111,12 @@ class ForgivenTest {
   }
 
   private static Beat beat(String node, Progress progress, State state, long failures) {
-    return new Beat(
-        "c",
-        node,
-        "boot-1",
-        7,
-        Duration.ofSeconds(7),
-        Samples.NOON,
-        false,
-        false,
-        "",
-        List.of(new GroupReport("front", 3, progress)),
-        List.of(new ResourceReport("httpd", state, failures, "no config")),
-        Map.of(),
-        List.of());
+    return Beat.builder("c", node, "boot-1")
+        .sequence(7)
+        .uptime(Duration.ofSeconds(7))
+        .sent(Samples.NOON)
+        .groups(List.of(new GroupReport("front", 3, progress)))
+        .resources(List.of(new ResourceReport("httpd", state, failures, "no config")))
+        .build();
   }
 }

@@ -80,19 +80,11 @@ class GivenUpTest {
   }
 
   private static Beat failing(String node) {
-    return new Beat(
-        "c",
-        node,
-        "boot-1",
-        7,
-        Duration.ofSeconds(7),
-        Samples.NOON,
-        false,
-        false,
-        "",
-        List.of(new GroupReport("front", 3, Progress.FAILED)),
-        List.of(),
-        Map.of(),
-        List.of());
+    return Beat.builder("c", node, "boot-1")
+        .sequence(7)
+        .uptime(Duration.ofSeconds(7))
+        .sent(Samples.NOON)
+        .groups(List.of(new GroupReport("front", 3, Progress.FAILED)))
+        .build();
   }
 }

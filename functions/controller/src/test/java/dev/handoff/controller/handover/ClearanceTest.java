@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
-import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
@@ -224,7 +224,10 @@ class ClearanceTest {
 
   @Test
   void refusalFromBeforeTheStandbyOrderProvesNothing() {
-    Beat beat = Samples.beat("c", "node-a", "boot-1", Map.of(Beat.REFUSED_PLAN, "no"), List.of());
+    Beat beat =
+        Beat.builder("c", "node-a", "boot-1")
+            .beacon(BeaconReport.EMPTY.withPlanRefusal("no"))
+            .build();
     scenario.verdicts.put("node-a", new LivenessVerdict.Alive(beat));
 
     assertEquals(Clearance.STOPPING, clearance());

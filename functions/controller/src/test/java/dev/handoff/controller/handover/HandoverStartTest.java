@@ -19,7 +19,6 @@ import dev.handoff.events.spec.ClusterOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -147,20 +146,13 @@ class HandoverStartTest {
     scenario.verdicts.put(
         "node-a",
         new LivenessVerdict.Alive(
-            new Beat(
-                "c",
-                "node-a",
-                "boot-1",
-                7,
-                Duration.ofSeconds(7),
-                sent,
-                false,
-                false,
-                "",
-                List.of(web(5, Progress.ACTIVE)),
-                List.of(httpd(State.RUNNING)),
-                Map.of(),
-                List.of())));
+            Beat.builder("c", "node-a", "boot-1")
+                .sequence(7)
+                .uptime(Duration.ofSeconds(7))
+                .sent(sent)
+                .groups(List.of(web(5, Progress.ACTIVE)))
+                .resources(List.of(httpd(State.RUNNING)))
+                .build()));
   }
 
   private Duration detect() {

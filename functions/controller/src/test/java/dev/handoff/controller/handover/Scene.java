@@ -113,20 +113,13 @@ final class Scene {
 
   /** Returns a node's last beat. A null group report means that it has no orders for the group. */
   static Beat word(String node, @Nullable GroupReport group, ResourceReport... services) {
-    return new Beat(
-        "c",
-        node,
-        "boot-1",
-        7,
-        Duration.ofSeconds(7),
-        NOON.minusSeconds(1),
-        false,
-        false,
-        "",
-        group == null ? List.of() : List.of(group),
-        List.of(services),
-        Map.of(),
-        List.of());
+    return Beat.builder("c", node, "boot-1")
+        .sequence(7)
+        .uptime(Duration.ofSeconds(7))
+        .sent(NOON.minusSeconds(1))
+        .groups(group == null ? List.of() : List.of(group))
+        .resources(List.of(services))
+        .build();
   }
 
   Scene prints(String node, @Nullable GroupReport group, ResourceReport... services) {

@@ -189,20 +189,11 @@ class LinkEvidenceTest {
   }
 
   private static Beat beat(String node, List<Peer> peers) {
-    return new Beat(
-        "c",
-        node,
-        "boot",
-        7,
-        Duration.ZERO,
-        Instant.EPOCH,
-        false,
-        false,
-        "plan",
-        List.of(new GroupReport("web", 1, GroupReport.Progress.ACTIVE)),
-        List.of(),
-        Map.of(),
-        List.of(),
-        new LinkReport(new LinkEndpoint("192.0.2.1:7447", node), peers));
+    return Beat.builder("c", node, "boot")
+        .sequence(7)
+        .planVersion("plan")
+        .groups(List.of(new GroupReport("web", 1, GroupReport.Progress.ACTIVE)))
+        .link(new LinkReport(new LinkEndpoint("192.0.2.1:7447", node), peers))
+        .build();
   }
 }

@@ -422,20 +422,13 @@ class LivenessTest {
   }
 
   private Beat beat(long sequence, boolean leaving) {
-    return new Beat(
-        "c",
-        "n1",
-        "boot",
-        sequence,
-        TIMEOUT.multipliedBy(sequence),
-        sent,
-        false,
-        leaving,
-        "",
-        List.of(),
-        List.of(),
-        Map.of(),
-        ownReports);
+    return Beat.builder("c", "n1", "boot")
+        .sequence(sequence)
+        .uptime(TIMEOUT.multipliedBy(sequence))
+        .sent(sent)
+        .leaving(leaving)
+        .missed(ownReports)
+        .build();
   }
 
   private NodeReading reading() {
@@ -459,20 +452,12 @@ class LivenessTest {
 
   private LivenessVerdict judge() {
     Beat watcher =
-        new Beat(
-            "c",
-            "n2",
-            "boot",
-            1,
-            Duration.ZERO,
-            watcherSent,
-            true,
-            false,
-            "",
-            List.of(),
-            List.of(),
-            Map.of(),
-            peerReports);
+        Beat.builder("c", "n2", "boot")
+            .sequence(1)
+            .sent(watcherSent)
+            .urgent(true)
+            .missed(peerReports)
+            .build();
     ClusterRecord record =
         new ClusterRecord(
             Samples.spec("c", 2),

@@ -60,20 +60,12 @@ class NodeStatusUpdateTest {
   /** The fail-count after a beat of that boot with that counter. */
   private static int countAfter(ClusterRecord record, String boot, long counter, Instant now) {
     Beat beat =
-        new Beat(
-            "c",
-            "n1",
-            boot,
-            8,
-            Duration.ofSeconds(8),
-            now,
-            false,
-            false,
-            "",
-            List.of(),
-            List.of(new ResourceReport("httpd", State.RUNNING, counter, null)),
-            Map.of(),
-            List.of());
+        Beat.builder("c", "n1", boot)
+            .sequence(8)
+            .uptime(Duration.ofSeconds(8))
+            .sent(now)
+            .resources(List.of(new ResourceReport("httpd", State.RUNNING, counter, null)))
+            .build();
     return NodeStatusUpdate.apply(record, Map.of("n1", new LivenessVerdict.Alive(beat)), now)
         .node("n1")
         .failures("httpd")

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -66,21 +65,13 @@ public abstract class NodeChannelContract {
             peer.endpoint(), List.of(new LinkReport.Peer("b", LinkReport.State.LOST, peer.lost())));
     Beat plain = Samples.beat(spec.cluster(), "n1", 1);
     Beat beat =
-        new Beat(
-            spec.cluster(),
-            "n1",
-            "boot",
-            1,
-            plain.uptime(),
-            plain.sent(),
-            false,
-            false,
-            "v1",
-            List.of(),
-            List.of(),
-            Map.of(),
-            List.of(),
-            link);
+        Beat.builder(spec.cluster(), "n1", "boot")
+            .sequence(1)
+            .uptime(plain.uptime())
+            .sent(plain.sent())
+            .planVersion("v1")
+            .link(link)
+            .build();
 
     beat(spec, node, beat);
     assertEquals(new Sent.Done(), channel().send(spec, node, orders, null));

@@ -52,20 +52,13 @@ public final class Samples {
       String boot,
       Map<String, String> attributes,
       List<ResourceReport> reports) {
-    return new Beat(
-        cluster,
-        node,
-        boot,
-        1,
-        Duration.ofSeconds(1),
-        NOON,
-        false,
-        false,
-        "",
-        List.of(),
-        reports,
-        attributes,
-        List.of());
+    return Beat.builder(cluster, node, boot)
+        .sequence(1)
+        .uptime(Duration.ofSeconds(1))
+        .sent(NOON)
+        .resources(reports)
+        .attributes(attributes)
+        .build();
   }
 
   /** A cluster of nodes {@code n1}, {@code n2} … with one group of an elastic IP. */
@@ -161,20 +154,18 @@ public final class Samples {
   }
 
   public static Beat beat(String cluster, String node, long sequence) {
-    return new Beat(
-        cluster,
-        node,
-        "boot-1",
-        sequence,
-        Duration.ofSeconds(sequence),
-        NOON,
-        sequence % 2 == 0,
-        false,
-        "plan-1",
-        List.of(new GroupReport("front", 3, GroupReport.Progress.ACTIVE)),
-        List.of(new ResourceReport("httpd", ResourceReport.State.RUNNING, 1, "Fehler: ü € 𝄞")),
-        Map.of("ping", "1000"),
-        List.of(new MissedBeat("n2", "boot-2", 5, Duration.ofSeconds(8))));
+    return Beat.builder(cluster, node, "boot-1")
+        .sequence(sequence)
+        .uptime(Duration.ofSeconds(sequence))
+        .sent(NOON)
+        .urgent(sequence % 2 == 0)
+        .planVersion("plan-1")
+        .groups(List.of(new GroupReport("front", 3, GroupReport.Progress.ACTIVE)))
+        .resources(
+            List.of(new ResourceReport("httpd", ResourceReport.State.RUNNING, 1, "Fehler: ü € 𝄞")))
+        .attributes(Map.of("ping", "1000"))
+        .missed(List.of(new MissedBeat("n2", "boot-2", 5, Duration.ofSeconds(8))))
+        .build();
   }
 
   public static Orders orders(long revision) {

@@ -2,7 +2,6 @@ package dev.handoff.beacon.host.monitor;
 
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.OutsideReport;
 import dev.handoff.events.spec.Monitor;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -20,7 +19,7 @@ public final class OwnAddress {
 
   /** Returns the result of a check from outside that must not run; empty for any other monitor. */
   public static Optional<TaskResult> refusal(Action.RunMonitor action) {
-    if (!action.service().name().startsWith(OutsideReport.PREFIX)) {
+    if (!action.isOutsideCheck()) {
       return Optional.empty();
     }
     String target =

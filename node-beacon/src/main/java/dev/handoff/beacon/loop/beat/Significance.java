@@ -1,7 +1,8 @@
 package dev.handoff.beacon.loop.beat;
 
 import dev.handoff.beacon.loop.message.Status;
-import dev.handoff.events.Beat;
+import dev.handoff.events.BeaconReport;
+import dev.handoff.events.BeaconReport.Pending;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.MissedBeat;
@@ -10,6 +11,7 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *     second step of a rename waits for that
  * @param ready services that run everywhere and are up, and others that were inspected and could
  *     start; a move to this node may be waiting for that
+ * @param own what the node reports about itself
+ * @param checks what new monitors and outside checks have found. It says something about a spec or
+ *     a peer, so a node in failsafe must not give up its groups because of it
  * @param silences unreachable peers, by node
  */
 public record Significance(
@@ -35,7 +40,8 @@ public record Significance(
     Map<String, GroupReport> settled,
     Map<String, Long> failures,
     Set<String> ready,
-    Map<String, String> attributes,
+    Own own,
+    Checks checks,
     Map<String, Silence> silences,
     @Nullable LinkReport link) {
 
@@ -44,7 +50,43 @@ public record Significance(
 
   /** The state before the first report. */
   static final Significance NOTHING =
-      new Significance("", Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), null);
+      new Significance(
+          "", Map.of(), Map.of(), Set.of(), Own.NOTHING, Checks.NOTHING, Map.of(), null);
+
+  /**
+   * The state of the beacon, and the values of its probes.
+   *
+   * @param beacon without a pending new monitor, which belongs to {@link Checks}
+   */
+  record Own(BeaconReport beacon, Map<String, String> attributes) {
+    static final Own NOTHING = new Own(BeaconReport.EMPTY, Map.of());
+
+    static Own of(Status status) {
+      BeaconReport beacon = status.beacon();
+      List<Pending> pending = beacon.isMeasuring() ? List.of(Pending.PROBE) : List.of();
+      return new Own(beacon.withPending(pending), status.attributes());
+    }
+  }
+
+  /**
+   * The results of new monitors and of outside checks.
+   *
+   * @param proving whether a new monitor has no first result yet
+   * @param neverPassed the errors of new monitors, by service
+   */
+  record Checks(boolean proving, Map<String, String> neverPassed, List<OutsideReport> outside) {
+    static final Checks NOTHING = new Checks(false, Map.of(), List.of());
+
+    static Checks of(Status status) {
+      Map<String, String> neverPassed = new TreeMap<>();
+      for (ResourceReport report : status.resources()) {
+        if (report.neverPassed() != null) {
+          neverPassed.put(report.resource(), report.neverPassed());
+        }
+      }
+      return new Checks(status.beacon().isProving(), neverPassed, status.outside());
+    }
+  }
 
   /**
    * An unreachable peer. It causes an urgent beat when first seen, and again after each further
@@ -60,12 +102,10 @@ public record Significance(
     settled = SortedCopy.of(settled);
     failures = SortedCopy.of(failures);
     ready = Set.copyOf(ready);
-    attributes = SortedCopy.of(attributes);
     silences = SortedCopy.of(silences);
   }
 
   static Significance of(Status status, Set<String> ready, Duration timeout) {
-
     return new Significance(
         status.planVersion(),
         status.groups().stream()
@@ -74,7 +114,8 @@ public record Significance(
         status.resources().stream()
             .collect(Collectors.toMap(ResourceReport::resource, ResourceReport::failures)),
         ready,
-        status.attributes(),
+        Own.of(status),
+        Checks.of(status),
         status.missed().stream()
             .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))),
         status.link());
@@ -92,7 +133,8 @@ public record Significance(
         || hasMore(silences, reported.silences)
         || !reported.ready.containsAll(ready)
         || !Objects.equals(link, reported.link)
-        || !attributes.equals(reported.attributes);
+        || !own.equals(reported.own)
+        || !checks.equals(reported.checks);
   }
 
   /** Whether orders are likely to follow. The repeated report of a silence brings none. */
@@ -105,22 +147,7 @@ public record Significance(
 
   /** Whether a group or a probe has changed. A restart in place changes neither. */
   public boolean needsPlacementAfter(Significance reported) {
-    return hasMore(settled, reported.settled)
-        || !(attributes.equals(reported.attributes)
-            || aboutItself().equals(reported.aboutItself()));
-  }
-
-  /**
-   * A node in failsafe must not give up its groups because of what a check says about a peer, or a
-   * spec.
-   */
-  private Map<String, String> aboutItself() {
-    Map<String, String> own = new TreeMap<>(attributes);
-    own.remove(Beat.PROVING);
-    own.keySet()
-        .removeIf(
-            name -> name.startsWith(OutsideReport.PREFIX) || name.startsWith(Beat.NEVER_PASSED));
-    return own;
+    return hasMore(settled, reported.settled) || !own.equals(reported.own);
   }
 
   /** Returns whether something has failed or become unreachable, so orders are likely. */

@@ -7,14 +7,15 @@ import dev.handoff.beacon.loop.orders.PlanKeeper;
 import dev.handoff.beacon.loop.probe.OutsideChecks;
 import dev.handoff.beacon.loop.probe.ProbeSet;
 import dev.handoff.beacon.loop.service.ServiceRegistry;
-import dev.handoff.events.Beat;
+import dev.handoff.events.BeaconReport;
+import dev.handoff.events.BeaconReport.Pending;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Stamp;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.text.Kebab;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,9 @@ public final class StatusTracker {
   private final ProbeSet probes;
   private final OutsideChecks outside;
 
-  private Status current = new Status("", List.of(), List.of(), Map.of(), List.of(), null);
+  private Status current =
+      new Status(
+          "", BeaconReport.EMPTY, List.of(), List.of(), Map.of(), List.of(), List.of(), null);
   private Status published = current;
   private Significance significance = Significance.NOTHING;
   private @Nullable Notice notice;
@@ -49,13 +52,15 @@ public final class StatusTracker {
     Status next =
         new Status(
             plans.version(),
+            beacon(orders, isolation),
             registry.groupReports(orders, plans.refusal() != null),
             // The disk has lost the plan, and this beacon refuses the stored one or shuts down. If
             // it reported nothing, the controller would start the services on another node.
             inherited.isEmpty()
                 ? registry.resourceReports()
                 : inherited.stream().map(registry::inheritedReport).toList(),
-            attributes(orders, isolation),
+            probes.attributes(),
+            outside.reports(),
             missed,
             link);
     if (!next.equals(current)) {
@@ -90,28 +95,21 @@ public final class StatusTracker {
     return current.equals(published);
   }
 
-  private Map<String, String> attributes(AcceptedOrders orders, IsolationGuard isolation) {
-    Map<String, String> attributes = probes.attributes();
-    registry.reportNeverPassed(attributes);
-    outside.report(attributes);
-    Stamp stamp = orders.stamp();
-    if (stamp != null && !stamp.incarnation().isEmpty()) {
-      attributes.put(Beat.INCARNATION, stamp.incarnation());
-    }
+  private BeaconReport beacon(AcceptedOrders orders, IsolationGuard isolation) {
+    List<Pending> pending = new ArrayList<>();
     if (probes.lacksAFirstResult()) {
-      attributes.put(Beat.MEASURING, "true");
+      pending.add(Pending.PROBE);
     }
-    String refusal = plans.refusal();
-    if (refusal != null) {
-      attributes.put(Beat.REFUSED_PLAN, refusal);
+    if (registry.isProving()) {
+      pending.add(Pending.NEW_MONITOR);
     }
-    String isolated = isolation.report();
-    if (isolated != null) {
-      attributes.put(Beat.ISOLATED, isolated);
-    }
-    if (notice != null) {
-      attributes.put(Beat.NOTICE, Kebab.of(notice));
-    }
-    return attributes;
+    Stamp stamp = orders.stamp();
+    return BeaconReport.EMPTY
+        .withPending(pending)
+        .withNotice(notice)
+        .withIsolation(isolation.report())
+        .withPlanRefusal(plans.refusal())
+        .withIncarnation(
+            stamp == null || stamp.incarnation().isEmpty() ? null : stamp.incarnation());
   }
 }

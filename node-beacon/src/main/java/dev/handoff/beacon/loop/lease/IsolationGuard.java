@@ -8,7 +8,7 @@ import dev.handoff.beacon.loop.service.Group;
 import dev.handoff.beacon.loop.service.ServiceMachine;
 import dev.handoff.beacon.loop.service.ServiceRegistry;
 import dev.handoff.beacon.loop.time.Nanos;
-import dev.handoff.events.Beat;
+import dev.handoff.events.IsolationState;
 import dev.handoff.events.Order;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
@@ -156,12 +156,12 @@ public final class IsolationGuard {
     }
   }
 
-  /** Returns the value of {@link Beat#ISOLATED}; null: the node has nothing to report. */
-  public @Nullable String report() {
+  /** Returns the state that a beat reports; null: the node is not isolated. */
+  public @Nullable IsolationState report() {
     if (isolated) {
-      return Beat.CUT_OFF;
+      return IsolationState.CUT_OFF;
     }
-    return unsteady ? Beat.RECOVERING : null;
+    return unsteady ? IsolationState.RECOVERING : null;
   }
 
   private void followLease(long nowNanos, Outbox out) {

@@ -81,8 +81,26 @@ public sealed interface Action {
     }
   }
 
-  /** Run one monitor once. */
-  record RunMonitor(long task, Service service, Monitor monitor) implements Action {}
+  /** Run one monitor once. An outside check runs as the monitor of an external service. */
+  record RunMonitor(long task, Service service, Monitor monitor) implements Action {
+
+    /** No service of a spec can have such a name. */
+    private static final String OUTSIDE = "#outside:";
+
+    /**
+     * Returns the name of the service that stands for an outside check, also in the metrics.
+     *
+     * @param peer the node whose own address is asked; null: the group's shared address
+     */
+    public static String outsideName(String group, @Nullable String peer) {
+      return OUTSIDE + group + (peer == null ? "" : ":" + peer);
+    }
+
+    /** Returns whether this is the outside check of a group. */
+    public boolean isOutsideCheck() {
+      return service.name().startsWith(OUTSIDE);
+    }
+  }
 
   /** Run one probe once. */
   record RunProbe(long task, Probe probe) implements Action {}

@@ -14,20 +14,20 @@ public record BeatDraft(
 
   /** Returns the beat to send. */
   public Beat sentAt(Instant wallClock) {
-    return new Beat(
-        self.cluster(),
-        self.node(),
-        self.boot(),
-        sequence,
-        uptime,
-        wallClock,
-        urgent,
-        leaving,
-        status.planVersion(),
-        status.groups(),
-        status.resources(),
-        status.attributes(),
-        status.missed(),
-        status.link());
+    return Beat.builder(self.cluster(), self.node(), self.boot())
+        .sequence(sequence)
+        .uptime(uptime)
+        .sent(wallClock)
+        .urgent(urgent)
+        .leaving(leaving)
+        .planVersion(status.planVersion())
+        .beacon(status.beacon())
+        .groups(status.groups())
+        .resources(status.resources())
+        .attributes(status.attributes())
+        .outside(status.outside())
+        .missed(status.missed())
+        .link(status.link())
+        .build();
   }
 }

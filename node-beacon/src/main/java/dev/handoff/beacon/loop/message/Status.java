@@ -1,7 +1,9 @@
 package dev.handoff.beacon.loop.message;
 
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.MissedBeat;
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.SortedCopy;
@@ -17,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Status(
     String planVersion,
+    BeaconReport beacon,
     List<GroupReport> groups,
     List<ResourceReport> resources,
     Map<String, String> attributes,
+    List<OutsideReport> outside,
     List<MissedBeat> missed,
     @Nullable LinkReport link) {
 
@@ -27,6 +31,7 @@ public record Status(
     groups = List.copyOf(groups);
     resources = List.copyOf(resources);
     attributes = SortedCopy.of(attributes);
+    outside = List.copyOf(outside);
     missed = List.copyOf(missed);
   }
 }

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.probe;
 
+import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.orders.AcceptedOrders;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the {@link OutsideCheck} of each group for which this node is a standby, and reports the
- * results as attributes.
+ * results.
  *
  * <p>A node does not know who owns a group. So without a shared address it asks each peer that it
  * watches, and the controller takes the result that is about the owner.
@@ -44,8 +45,17 @@ public final class OutsideChecks {
   private List<GroupSpec> groups = List.of();
   private List<String> watched = List.of();
 
-  /** One address to ask, under one epoch of the group. */
-  private record Target(String attribute, long epoch, OutsideCheck check, String address) {}
+  /**
+   * One address to ask, under one epoch of the group.
+   *
+   * @param peer the node that has this address; null: it is the group's shared address
+   */
+  private record Target(
+      String group, @Nullable String peer, long epoch, OutsideCheck check, String address) {
+    String name() {
+      return Action.RunMonitor.outsideName(group, peer);
+    }
+  }
 
   public void follow(Plan plan) {
     groups = plan.groups().stream().filter(group -> group.outside() != null).toList();
@@ -73,19 +83,20 @@ public final class OutsideChecks {
     if (order == null || order.role() != Role.STANDBY || order.epoch() == 0) {
       return Stream.empty();
     }
+    OutsideCheck check = Objects.requireNonNull(group.outside());
+    Optional<String> shared = group.sharedAddress();
+    if (shared.isPresent()) {
+      return Stream.of(new Target(group.name(), null, order.epoch(), check, shared.get()));
+    }
     Map<String, String> addresses = new TreeMap<>();
-    group
-        .sharedAddress()
-        .ifPresent(shared -> addresses.put(OutsideReport.attribute(group.name(), null), shared));
-    for (LinkPeer peer : addresses.isEmpty() ? peers : List.<LinkPeer>of()) {
+    for (LinkPeer peer : peers) {
       Optional.ofNullable(peer.endpoint())
           .flatMap(LinkEndpoint::ip)
           .filter(_ -> watched.contains(peer.node()))
-          .ifPresent(ip -> addresses.put(OutsideReport.attribute(group.name(), peer.node()), ip));
+          .ifPresent(ip -> addresses.put(peer.node(), ip));
     }
-    OutsideCheck check = Objects.requireNonNull(group.outside());
     return addresses.entrySet().stream()
-        .map(at -> new Target(at.getKey(), order.epoch(), check, at.getValue()));
+        .map(at -> new Target(group.name(), at.getKey(), order.epoch(), check, at.getValue()));
   }
 
   /** Records a result. Ignores those of other checks. */
@@ -98,16 +109,18 @@ public final class OutsideChecks {
     watches.values().forEach(watch -> watch.monitors.reset(nowNanos, out));
   }
 
-  /** Adds an attribute for each check that has passed or failed. */
-  public void report(Map<String, String> attributes) {
+  /** Returns a report for each check that has passed or failed, in a stable order. */
+  public List<OutsideReport> reports() {
+    Map<String, OutsideReport> reports = new TreeMap<>();
     watches.forEach((target, watch) -> {
-      if (watch.reports > 0 || watch.monitors.allOk()) {
-        attributes.put(
-            target.attribute(),
-            new OutsideReport(target.epoch(), target.check().id(), watch.reports, watch.failure)
-                .value());
+      if (watch.failure != null || watch.monitors.allOk()) {
+        reports.put(
+            watch.service.name(),
+            new OutsideReport(
+                target.group(), target.peer(), target.epoch(), target.check().id(), watch.failure));
       }
     });
+    return List.copyOf(reports.values());
   }
 
   public long nextWakeNanos() {
@@ -123,17 +136,16 @@ public final class OutsideChecks {
     final MonitorSet monitors = new MonitorSet();
     final Service service;
 
-    /** How often the present failure has been reported; zero: there is none. */
-    int reports;
+    /** The present failure as it was last reported; null: there is none. */
+    OutsideReport.@Nullable Failure failure;
 
-    String failure = "";
     long repeatNanos = Nanos.NEVER;
 
     Watch(Target target, long nowNanos) {
       List<Monitor> monitor = List.of(target.check().at(target.address()));
       service =
           new Service(
-              target.attribute(),
+              target.name(),
               new Kind.External(),
               monitor,
               Duration.ZERO,
@@ -147,12 +159,11 @@ public final class OutsideChecks {
       monitors.advance(service, nowNanos, out);
       TaskResult.Failed failed = monitors.failure();
       if (failed == null) {
-        reports = 0;
-        failure = "";
+        failure = null;
         repeatNanos = Nanos.NEVER;
-      } else if (reports == 0 || nowNanos >= repeatNanos) {
-        reports++;
-        failure = failed.detail();
+      } else if (failure == null || nowNanos >= repeatNanos) {
+        int reports = failure == null ? 1 : failure.reports() + 1;
+        failure = new OutsideReport.Failure(reports, failed.detail());
         repeatNanos = reports < MAX_REPORTS ? nowNanos + REPEAT_NANOS : Nanos.NEVER;
       }
     }

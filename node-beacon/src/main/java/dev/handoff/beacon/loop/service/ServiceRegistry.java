@@ -6,14 +6,12 @@ import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.orders.AcceptedOrders;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.beacon.loop.time.Pause;
-import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.Order;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
-import dev.handoff.events.text.PlainText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -190,18 +188,14 @@ public final class ServiceRegistry {
     }
   }
 
-  /** Adds the attributes about checks that have never passed. */
-  public void reportNeverPassed(Map<String, String> attributes) {
+  /** Returns whether a monitor that was added while its service ran has no first result yet. */
+  public boolean isProving() {
     for (ServiceMachine machine : all) {
       if (machine.health().monitors().isProving()) {
-        attributes.put(Beat.PROVING, "true");
-      }
-      String detail = machine.health().monitors().neverPassed();
-      if (detail != null) {
-        attributes.put(
-            Beat.NEVER_PASSED + name(machine), PlainText.line(detail, ServiceReport.DETAIL_LENGTH));
+        return true;
       }
     }
+    return false;
   }
 
   /** Returns whether a service of an earlier plan is not down yet. */

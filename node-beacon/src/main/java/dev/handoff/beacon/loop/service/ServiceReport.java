@@ -4,6 +4,7 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one service's report for a beat. */
@@ -18,6 +19,7 @@ public record ServiceReport(Service spec, Phase phase, Health health, Recheck re
         detail == null || detail.length() <= DETAIL_LENGTH
             ? detail
             : detail.substring(0, DETAIL_LENGTH - 1) + "…";
+    String neverPassed = health.monitors().neverPassed();
     return new ResourceReport(
         spec.name(),
         state(),
@@ -25,7 +27,8 @@ public record ServiceReport(Service spec, Phase phase, Health health, Recheck re
         brief,
         health.failures().onFailAction(),
         phase instanceof Phase.Stopped ? recheck.obstacle() : null,
-        phase instanceof Phase.Stopped ? recheck.unchecked() : null);
+        phase instanceof Phase.Stopped ? recheck.unchecked() : null,
+        neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH));
   }
 
   private State state() {

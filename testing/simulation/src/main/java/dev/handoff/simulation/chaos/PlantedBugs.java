@@ -180,31 +180,18 @@ final class PlantedBugs {
         beat.resources().stream()
             .map(r ->
                 new ResourceReport(
-                    r.resource(),
-                    ResourceReport.State.STOPPED,
-                    r.failures(),
-                    r.detail(),
-                    r.aftermath()))
+                        r.resource(),
+                        ResourceReport.State.STOPPED,
+                        r.failures(),
+                        r.detail(),
+                        r.aftermath())
+                    .withNeverPassed(r.neverPassed()))
             .toList();
     return with(beat, beat.sequence(), beat.groups().stream().map(stopped).toList(), resources);
   }
 
   private static Beat with(
       Beat beat, long sequence, List<GroupReport> groups, List<ResourceReport> resources) {
-    return new Beat(
-        beat.cluster(),
-        beat.node(),
-        beat.boot(),
-        sequence,
-        beat.uptime(),
-        beat.sent(),
-        beat.urgent(),
-        beat.leaving(),
-        beat.planVersion(),
-        groups,
-        resources,
-        beat.attributes(),
-        beat.missed(),
-        beat.link());
+    return beat.toBuilder().sequence(sequence).groups(groups).resources(resources).build();
   }
 }

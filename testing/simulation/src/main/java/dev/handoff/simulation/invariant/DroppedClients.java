@@ -3,7 +3,6 @@ package dev.handoff.simulation.invariant;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
-import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
@@ -84,7 +83,7 @@ final class DroppedClients {
     if (view.beats().stream()
         .filter(beat -> !beat.node().equals(owner) && !truth.node(beat.node()).isImpaired())
         .filter(beat -> ledger.announced().presence(beat.node()) == Announced.Presence.ONLINE)
-        .flatMap(beat -> OutsideReport.in(beat, group, owner).stream())
+        .flatMap(beat -> beat.outside(group, owner).stream())
         .anyMatch(report -> report.passes() && report.epoch() == epoch)) {
       passed.computeIfAbsent(group.name(), _ -> new HashSet<>()).add(owner);
       Objects.requireNonNull(blamed.get(group.name())).remove(owner);

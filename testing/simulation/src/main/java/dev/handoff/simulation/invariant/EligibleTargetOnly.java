@@ -115,7 +115,7 @@ final class EligibleTargetOnly implements Invariant {
     }
 
     private boolean lacksPlan(Beat beat) {
-      return !group.services().isEmpty() && beat.attributes().containsKey(Beat.REFUSED_PLAN);
+      return !group.services().isEmpty() && beat.beacon().refusesPlan();
     }
 
     /**
@@ -153,7 +153,7 @@ final class EligibleTargetOnly implements Invariant {
               .noneMatch(service -> node.hasFailCount(service, recentNanos()))
           && !node.isEmptied(ledger.spec(), recentNanos())
           && !lacksPlan(beat)
-          && !(beat.attributes().containsKey(Beat.ISOLATED) && runsNothing(beat))
+          && !(beat.beacon().isIsolated() && runsNothing(beat))
           && !ledger.announced().wasRefused(group.name(), name)
           && ledger.spec().constraints().stream()
               .noneMatch(c ->

@@ -33,23 +33,20 @@ final class FalseBeats {
         random.chance(0.7)
             ? real.resources()
             : real.resources().stream()
-                .map(r -> new ResourceReport(r.resource(), r.state(), number, null))
+                .map(r ->
+                    new ResourceReport(r.resource(), r.state(), number, null)
+                        .withNeverPassed(r.neverPassed()))
                 .toList();
-    return new Beat(
-        real.cluster(),
-        real.node(),
-        real.boot(),
-        random.chance(0.5) ? real.sequence() : random.pick(EXTREMES),
-        random.chance(0.7) ? real.uptime() : Duration.ofSeconds(number),
-        random.chance(0.7) ? real.sent() : random.pick(List.of(Instant.MIN, Instant.MAX)),
-        true,
-        false,
-        random.chance(0.7) ? real.planVersion() : number + "-0",
-        groups,
-        resources,
-        real.attributes(),
-        real.missed(),
-        real.link());
+    return real.toBuilder()
+        .sequence(random.chance(0.5) ? real.sequence() : random.pick(EXTREMES))
+        .uptime(random.chance(0.7) ? real.uptime() : Duration.ofSeconds(number))
+        .sent(random.chance(0.7) ? real.sent() : random.pick(List.of(Instant.MIN, Instant.MAX)))
+        .urgent(true)
+        .leaving(false)
+        .planVersion(random.chance(0.7) ? real.planVersion() : number + "-0")
+        .groups(groups)
+        .resources(resources)
+        .build();
   }
 
   /**
@@ -63,21 +60,12 @@ final class FalseBeats {
             .map(peer ->
                 new MissedBeat(peer.node(), peer.boot(), peer.sequence(), Duration.ofHours(1)))
             .toList();
-    return new Beat(
-        real.cluster(),
-        real.node(),
-        real.boot(),
-        real.sequence(),
-        real.uptime(),
-        real.sent(),
-        true,
-        false,
-        real.planVersion(),
-        real.groups(),
-        real.resources(),
-        real.attributes(),
-        missed,
-        accusing(real.link(), peers, state));
+    return real.toBuilder()
+        .urgent(true)
+        .leaving(false)
+        .missed(missed)
+        .link(accusing(real.link(), peers, state))
+        .build();
   }
 
   private static @Nullable LinkReport accusing(

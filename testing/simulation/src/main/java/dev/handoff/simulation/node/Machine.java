@@ -77,7 +77,7 @@ public final class Machine {
   private long beaconGeneration;
   private String boot = "";
   private @Nullable String savedBoot;
-  private @Nullable String formerBoot;
+  private @Nullable String previousBoot;
   private @Nullable BeaconLoop loop;
   private Map<String, FailureRecord> disk = Map.of();
 
@@ -212,7 +212,7 @@ public final class Machine {
     on = true;
     generation++;
     boot = name + "-boot-" + ++boots;
-    formerBoot = savedBoot;
+    previousBoot = savedBoot;
     savedBoot = diskFaults > 0 ? null : boot;
     truth.booted(boot);
     lease = NO_LEASE;
@@ -281,8 +281,8 @@ public final class Machine {
   }
 
   /** Returns the boot before this one, if the disk has kept its id. */
-  @Nullable String formerBoot() {
-    return formerBoot;
+  @Nullable String previousBoot() {
+    return previousBoot;
   }
 
   /** Begins (1) or ends (-1) a failure of the disk. The files that it has lost stay lost. */

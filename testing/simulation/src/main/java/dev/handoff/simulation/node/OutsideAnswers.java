@@ -3,7 +3,6 @@ package dev.handoff.simulation.node;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.OutsideReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.simulation.fault.FaultKind;
@@ -30,10 +29,6 @@ final class OutsideAnswers {
     this.history = cloud.history();
     this.truth = history.truth(cluster);
     this.machines = machines;
-  }
-
-  static boolean isFor(Action.RunMonitor action) {
-    return action.service().name().startsWith(OutsideReport.PREFIX);
   }
 
   /** Answers a TCP check, unless its packets are lost. The beacon then waits for its timeout. */

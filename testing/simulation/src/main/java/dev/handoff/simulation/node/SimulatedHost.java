@@ -247,7 +247,7 @@ final class SimulatedHost {
   }
 
   void monitor(Action.RunMonitor action) {
-    if (OutsideAnswers.isFor(action)) {
+    if (action.isOutsideCheck()) {
       begin(action.task(), STEP.toNanos(), () -> outside.answer(action), () -> {});
       return;
     }

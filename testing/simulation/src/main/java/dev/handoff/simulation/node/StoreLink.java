@@ -65,7 +65,7 @@ final class StoreLink {
                 Cloud.BEGINNING
                     .plusNanos(queue.nowNanos())
                     .plusMillis(machine.clock().wallErrorMillis()))
-            .after(machine.formerBoot());
+            .withPreviousBoot(machine.previousBoot());
     long generation = machine.beacon();
     long sequence = beat.sequence();
     queue.after(

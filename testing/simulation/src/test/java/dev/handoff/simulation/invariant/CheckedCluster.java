@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -175,7 +176,8 @@ final class CheckedCluster {
     var report = new ResourceReport("httpd", ResourceReport.State.FAILED, count, null, action);
     truth
         .node(node)
-        .reports(beat(node, "boot", List.of(), List.of(report), Map.of(), null), nowNanos);
+        .reports(
+            beat(node, "boot", List.of(), List.of(report), BeaconReport.EMPTY, null), nowNanos);
   }
 
   void pass(Duration time) {
@@ -221,19 +223,17 @@ final class CheckedCluster {
   }
 
   static NodeReading heard(String node, List<GroupReport> groups, @Nullable LinkReport link) {
-    return heard(node, groups, Map.of(), link);
+    return heard(node, groups, BeaconReport.EMPTY, link);
   }
 
   static NodeReading heard(
-      String node,
-      List<GroupReport> groups,
-      Map<String, String> attributes,
-      @Nullable LinkReport link) {
-    return new NodeReading.Heard(beat(node, "boot", groups, List.of(), attributes, link), null);
+      String node, List<GroupReport> groups, BeaconReport beacon, @Nullable LinkReport link) {
+    return new NodeReading.Heard(beat(node, "boot", groups, List.of(), beacon, link), null);
   }
 
   static NodeReading heardIn(String boot, String node) {
-    return new NodeReading.Heard(beat(node, boot, List.of(), List.of(), Map.of(), null), null);
+    return new NodeReading.Heard(
+        beat(node, boot, List.of(), List.of(), BeaconReport.EMPTY, null), null);
   }
 
   private static Beat beat(
@@ -241,22 +241,16 @@ final class CheckedCluster {
       String boot,
       List<GroupReport> groups,
       List<ResourceReport> resources,
-      Map<String, String> attributes,
+      BeaconReport beacon,
       @Nullable LinkReport link) {
-    return new Beat(
-        "shop",
-        node,
-        boot,
-        1,
-        Duration.ofMinutes(1),
-        Instant.EPOCH,
-        false,
-        false,
-        "plan",
-        groups,
-        resources,
-        attributes,
-        List.of(),
-        link);
+    return Beat.builder("shop", node, boot)
+        .sequence(1)
+        .uptime(Duration.ofMinutes(1))
+        .planVersion("plan")
+        .groups(groups)
+        .resources(resources)
+        .beacon(beacon)
+        .link(link)
+        .build();
   }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.Beat;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.BeaconReport;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
@@ -190,7 +192,7 @@ class EligibleTargetOnlyTest {
   @Test
   void aNodeThatRefusesThePlanIsReported() {
     NodeReading refusing =
-        CheckedCluster.heard("node-b", List.of(), Map.of(Beat.REFUSED_PLAN, "no"), null);
+        CheckedCluster.heard("node-b", List.of(), BeaconReport.EMPTY.withPlanRefusal("no"), null);
 
     cluster.asksFor("node-b", cluster.version, Map.of("node-b", refusing));
 

@@ -260,20 +260,7 @@ class BeaconByOciTest {
   }
 
   private static Beat urgent(Beat beat) {
-    return new Beat(
-        beat.cluster(),
-        beat.node(),
-        beat.boot(),
-        beat.sequence(),
-        beat.uptime(),
-        beat.sent(),
-        true,
-        beat.leaving(),
-        beat.planVersion(),
-        beat.groups(),
-        beat.resources(),
-        beat.attributes(),
-        beat.missed());
+    return beat.toBuilder().urgent(true).build();
   }
 
   private static Plan plan() {

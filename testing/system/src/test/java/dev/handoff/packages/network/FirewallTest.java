@@ -103,8 +103,9 @@ class FirewallTest {
             stage
                 .control()
                 .beat(scene.other().name())
-                .flatMap(beat -> OutsideReport.in(beat, group, scene.holder().name()))
-                .filter(report -> report.failing() >= 3)
+                .flatMap(beat -> beat.outside(group, scene.holder().name()))
+                .map(OutsideReport::failure)
+                .filter(failure -> failure.reports() >= 3)
                 .isPresent());
     assertEquals(List.of(), mails(before));
     scene.assertNotMoved();

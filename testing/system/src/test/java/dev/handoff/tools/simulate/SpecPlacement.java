@@ -98,20 +98,11 @@ final class SpecPlacement {
       Map<String, String> measured = new TreeMap<>(node.attributes());
       measured.keySet().retainAll(spec.probes().stream().map(Probe::name).toList());
       Beat beat =
-          new Beat(
-              spec.cluster(),
-              node.name(),
-              "boot",
-              1,
-              Duration.ZERO,
-              cib.now(),
-              false,
-              false,
-              "",
-              List.of(),
-              List.of(),
-              measured,
-              List.of());
+          Beat.builder(spec.cluster(), node.name(), "boot")
+              .sequence(1)
+              .sent(cib.now())
+              .attributes(measured)
+              .build();
       readings.put(node.name(), new NodeReading.Heard(beat, null));
     }
     return readings;

@@ -1,0 +1,107 @@
+package dev.handoff.events;
+
+import dev.handoff.events.text.PlainText;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a {@link Beat} in which the beacon reports on itself. What does not apply is null or
+ * empty, and so takes no room in the JSON. Each text is reduced to one plain line of at most
+ * {@value Beat#MAX_LENGTH} characters.
+ *
+ * @param version the beacon's version; null: not known
+ * @param previousBoot the id of the machine's boot before this one; null: not known, or the node
+ *     has applied an order, so the controller has seen it
+ * @param incarnation the {@linkplain Stamp#incarnation incarnation} of the orders that the node
+ *     follows. The epochs in the beat count only for that one; null: it follows no orders
+ * @param planRefusal why the node refuses the newest plan, and keeps the one that it holds; null:
+ *     it refuses none
+ * @param isolation null: the node is not isolated
+ * @param notice the cloud's announcement that it will take this member of a pool away; null: none
+ * @param pending the first results that the beacon still waits for
+ */
+public record BeaconReport(
+    @Nullable String version,
+    @Nullable String previousBoot,
+    @Nullable String incarnation,
+    @Nullable String planRefusal,
+    @Nullable IsolationState isolation,
+    @Nullable Notice notice,
+    List<Pending> pending) {
+
+  /** The report that says nothing. */
+  public static final BeaconReport EMPTY =
+      new BeaconReport(null, null, null, null, null, null, List.of());
+
+  /** Something that has no first result yet. */
+  public enum Pending {
+    /** A probe has not run once, as after a restart of the beacon. Its attribute is missing. */
+    PROBE,
+    /** A monitor that was added while its service ran has neither passed nor failed. */
+    NEW_MONITOR
+  }
+
+  public BeaconReport {
+    version = plain(version);
+    previousBoot = plain(previousBoot);
+    incarnation = plain(incarnation);
+    planRefusal = plain(planRefusal);
+    pending = List.copyOf(pending);
+  }
+
+  private static @Nullable String plain(@Nullable String text) {
+    return text == null ? null : PlainText.line(text, Beat.MAX_LENGTH);
+  }
+
+  /** Returns whether the node refuses the newest plan. */
+  public boolean refusesPlan() {
+    return planRefusal != null;
+  }
+
+  /** Returns whether the node is cut off from the store, or still recovers from that. */
+  public boolean isIsolated() {
+    return isolation != null;
+  }
+
+  /** Returns whether a {@linkplain Pending#PROBE probe} has no first result yet. */
+  public boolean isMeasuring() {
+    return pending.contains(Pending.PROBE);
+  }
+
+  /** Returns whether a {@linkplain Pending#NEW_MONITOR new monitor} has no first result yet. */
+  public boolean isProving() {
+    return pending.contains(Pending.NEW_MONITOR);
+  }
+
+  BeaconReport withVersion(String other) {
+    return new BeaconReport(
+        other, previousBoot, incarnation, planRefusal, isolation, notice, pending);
+  }
+
+  BeaconReport withPreviousBoot(String other) {
+    return new BeaconReport(version, other, incarnation, planRefusal, isolation, notice, pending);
+  }
+
+  public BeaconReport withIncarnation(@Nullable String other) {
+    return new BeaconReport(version, previousBoot, other, planRefusal, isolation, notice, pending);
+  }
+
+  public BeaconReport withPlanRefusal(@Nullable String other) {
+    return new BeaconReport(version, previousBoot, incarnation, other, isolation, notice, pending);
+  }
+
+  public BeaconReport withIsolation(@Nullable IsolationState other) {
+    return new BeaconReport(
+        version, previousBoot, incarnation, planRefusal, other, notice, pending);
+  }
+
+  public BeaconReport withNotice(@Nullable Notice other) {
+    return new BeaconReport(
+        version, previousBoot, incarnation, planRefusal, isolation, other, pending);
+  }
+
+  public BeaconReport withPending(List<Pending> other) {
+    return new BeaconReport(
+        version, previousBoot, incarnation, planRefusal, isolation, notice, other);
+  }
+}
