@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
@@ -48,7 +49,7 @@ public record Beat(
     Duration uptime,
     Instant sent,
     boolean urgent,
-    boolean leaving,
+    @OmittedIfFalse boolean leaving,
     String planVersion,
     BeaconReport beacon,
     List<GroupReport> groups,

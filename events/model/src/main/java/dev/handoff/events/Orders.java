@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.link.LinkPeer;
 import java.util.List;
 import java.util.Objects;
@@ -15,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param boot the boot of the node that these orders are for. A reboot voids their start orders
  * @param planVersion the plan that the node should hold; it fetches a plan when this changes
  * @param peers the other nodes; null: the cluster does not use the peer link
- * @param busy true: the controller has unfinished work, and the node sends {@link Reminders}; null:
- *     it has none
+ * @param busy whether the controller has unfinished work, so that the node sends {@link Reminders}
  */
 public record Orders(
     @Nullable String cluster,
@@ -26,12 +26,11 @@ public record Orders(
     String planVersion,
     List<Order> orders,
     @Nullable List<LinkPeer> peers,
-    @Nullable Boolean busy) {
+    @OmittedIfFalse boolean busy) {
 
   public Orders {
     orders = List.copyOf(orders);
     peers = peers == null || peers.isEmpty() ? null : List.copyOf(peers);
-    busy = Boolean.TRUE.equals(busy) ? busy : null;
   }
 
   /** Creates orders without an issuer and without peers. */
@@ -46,13 +45,13 @@ public record Orders(
       String planVersion,
       List<Order> orders,
       @Nullable List<LinkPeer> peers) {
-    this(null, null, revision, boot, planVersion, orders, peers, null);
+    this(null, null, revision, boot, planVersion, orders, peers, false);
   }
 
   /** Returns the last orders of a cluster that is destroyed. They count for every boot. */
   public static Orders last(String cluster, Stamp stamp) {
     return new Orders(
-        cluster, stamp.incarnation(), stamp.revision(), "", Plan.RELEASED, List.of(), null, null);
+        cluster, stamp.incarnation(), stamp.revision(), "", Plan.RELEASED, List.of(), null, false);
   }
 
   /** Whether the cluster is destroyed. The node then leaves everything as it is. */
@@ -72,11 +71,6 @@ public record Orders(
   /** Returns a copy that says whether the controller has unfinished work. */
   public Orders withBusy(boolean unfinished) {
     return new Orders(cluster, incarnation, revision, boot, planVersion, orders, peers, unfinished);
-  }
-
-  /** Whether the controller has unfinished work. */
-  public boolean isBusy() {
-    return busy != null;
   }
 
   public Optional<Order> of(String group) {

@@ -9,8 +9,8 @@ import java.time.Duration;
  * <ul>
  *   <li>News is repeated after 2, 4 and 8 s, unless newer orders arrive. The function may have died
  *       before it stored any.
- *   <li>While the orders are {@linkplain Orders#isBusy busy}, a reminder follows every 2 s. After
- *       40 s without newer orders the pause is a twentieth of the time so far, up to a minute.
+ *   <li>While the orders are {@linkplain Orders#busy busy}, a reminder follows every 2 s. After 40
+ *       s without newer orders the pause is a twentieth of the time so far, up to a minute.
  * </ul>
  *
  * <p>Times are nanoseconds of one monotonic clock. The class is not thread-safe.

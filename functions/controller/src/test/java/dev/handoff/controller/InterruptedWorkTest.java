@@ -27,7 +27,7 @@ class InterruptedWorkTest {
 
     cluster.evaluate();
 
-    assertTrue(cluster.orders("node-b").isBusy());
+    assertTrue(cluster.orders("node-b").busy());
   }
 
   @Test
@@ -38,7 +38,7 @@ class InterruptedWorkTest {
     cluster.advance(1);
 
     assertInstanceOf(Phase.Settled.class, cluster.phase());
-    assertFalse(cluster.orders("node-b").isBusy());
+    assertFalse(cluster.orders("node-b").busy());
   }
 
   @Test

@@ -101,7 +101,7 @@ class OutboxRelayTest {
     cluster.node("node-a").leave();
     cluster.evaluate();
     cluster.advance(4);
-    assertFalse(cluster.orders("node-b").isBusy());
+    assertFalse(cluster.orders("node-b").busy());
 
     cluster.journal.outage("another append would keep the alert back");
     cluster.notifier.heal();

@@ -184,6 +184,6 @@ class RefusedMoveTest {
     IntStream.range(0, 3).forEach(_ -> cluster.schedule());
     cluster.advance(20);
 
-    assertFalse(cluster.orders("node-b").isBusy());
+    assertFalse(cluster.orders("node-b").busy());
   }
 }

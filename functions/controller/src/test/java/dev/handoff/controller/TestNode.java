@@ -169,7 +169,7 @@ final class TestNode {
     }
     if (orders.get().revision() != revision) {
       revision = orders.get().revision();
-      reminders.ordersChanged(orders.get().isBusy(), cluster.clock.nanos());
+      reminders.ordersChanged(orders.get().busy(), cluster.clock.nanos());
     }
     if (!knowsNoPlan) {
       planVersion = orders.get().planVersion();

@@ -294,7 +294,7 @@ public final class BeaconLoop {
       plans.want(found.planVersion());
       registry.forgive(orders);
       if (!Objects.equals(orders.stamp(), before)) {
-        scheduler.ordersChanged(found.isBusy(), sentAtNanos);
+        scheduler.ordersChanged(found.busy(), sentAtNanos);
       }
       isolation.releaseConfirmed(sentAtNanos);
     }

@@ -295,6 +295,6 @@ class OrdersTest {
   }
 
   private static Orders ofNewRecord(long revision, Order order) {
-    return new Orders("web", "new", revision, LoopHarness.BOOT, "1", List.of(order), null, null);
+    return new Orders("web", "new", revision, LoopHarness.BOOT, "1", List.of(order), null, false);
   }
 }

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a record that lacks a component not declared {@code @Nullable}, including numbers and
- * booleans: Gson would read a missing epoch as zero. Lists and maps must not contain null. Only
- * they may be missing: empty ones are omitted, because a beat is written every second or two.
+ * booleans: Gson would read a missing epoch as zero. Lists and maps must not contain null. They may
+ * be missing: empty ones are omitted, because a beat is written every second or two. So may a
+ * boolean that is {@link OmittedIfFalse}.
  */
 final class CompleteRecords implements TypeAdapterFactory {
 
@@ -31,15 +32,18 @@ final class CompleteRecords implements TypeAdapterFactory {
     return raw.isRecord() ? new RecordAdapter<>(gson, raw) : null;
   }
 
-  /** The metadata of a component. It is looked up once, because reflection is slow. */
+  /**
+   * The metadata of a component. It is looked up once, because reflection is slow.
+   *
+   * @param omitted the value that is not written, and that a missing member stands for; null: none
+   */
   private record Part(
       int index,
       String name,
       Method accessor,
       TypeAdapter<Object> adapter,
       boolean required,
-      boolean isList,
-      boolean isMap) {
+      @Nullable Object omitted) {
 
     @SuppressWarnings("unchecked") // What the accessor returns is of the component's type.
     static Part of(int index, RecordComponent component, Gson gson) {
@@ -51,24 +55,25 @@ final class CompleteRecords implements TypeAdapterFactory {
           accessor,
           (TypeAdapter<Object>) gson.getAdapter(TypeToken.get(component.getGenericType())),
           !component.getAnnotatedType().isAnnotationPresent(Nullable.class),
-          component.getType() == List.class,
-          component.getType() == Map.class);
+          omitted(component));
+    }
+
+    private static @Nullable Object omitted(RecordComponent component) {
+      if (component.getType() == List.class) {
+        return List.of();
+      }
+      if (component.getType() == Map.class) {
+        return Map.of();
+      }
+      return component.isAnnotationPresent(OmittedIfFalse.class) ? Boolean.FALSE : null;
     }
 
     void write(JsonWriter out, Object whole) throws IOException {
       Object value = valueIn(whole);
-      if (value != null && !isEmpty(value)) {
+      if (value != null && !value.equals(omitted)) {
         out.name(name);
         adapter.write(out, value);
       }
-    }
-
-    private static boolean isEmpty(Object value) {
-      return switch (value) {
-        case Collection<?> list -> list.isEmpty();
-        case Map<?, ?> map -> map.isEmpty();
-        default -> false;
-      };
     }
 
     private @Nullable Object valueIn(Object whole) {
@@ -110,16 +115,13 @@ final class CompleteRecords implements TypeAdapterFactory {
       return false;
     }
 
-    /** Restores an omitted empty list or map, and refuses any other missing required component. */
+    /** Restores an omitted value, and refuses any other missing required component. */
     @Nullable Object absent(String path) {
       if (!required) {
         return null;
       }
-      if (isList) {
-        return List.of();
-      }
-      if (isMap) {
-        return Map.of();
+      if (omitted != null) {
+        return omitted;
       }
       throw new JsonMismatchException(path + "." + name, "missing required value");
     }

@@ -10,11 +10,24 @@ class CompleteRecordsTest {
 
   private record Note(String text, @Nullable String author) {}
 
+  private record Flags(boolean usual, @OmittedIfFalse boolean rare) {}
+
   @Test
   void readsARecordThatIsPrivateToItsClass() throws MalformedMessageException {
     Note note = new Note("hello", null);
 
     assertEquals(note, Json.read(Json.write(note), Note.class));
+  }
+
+  @Test
+  void aRareFlagIsWrittenOnlyIfItIsTrue() {
+    assertEquals("{\"usual\":false}", Json.write(new Flags(false, false)));
+    assertEquals("{\"usual\":false,\"rare\":true}", Json.write(new Flags(false, true)));
+  }
+
+  @Test
+  void aMissingRareFlagIsFalse() throws MalformedMessageException {
+    assertEquals(new Flags(true, false), Json.read("{\"usual\":true}", Flags.class));
   }
 
   @Test

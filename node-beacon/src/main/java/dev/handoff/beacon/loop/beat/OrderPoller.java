@@ -56,7 +56,7 @@ public final class OrderPoller {
 
   /** Notes the orders that came with a beat. An open poll is obsolete. */
   public void beatAcknowledged(@Nullable Orders orders, long sentAtNanos) {
-    if (orders == null || !orders.isBusy()) {
+    if (orders == null || !orders.busy()) {
       busyUntilNanos = 0;
     } else if (!orders.equals(known)) {
       busyUntilNanos = Nanos.after(sentAtNanos, BUSY_PERIOD);

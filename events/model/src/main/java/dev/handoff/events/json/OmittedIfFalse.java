@@ -1,0 +1,14 @@
+package dev.handoff.events.json;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a boolean component that is rarely true. It is written only then, and is read as false if
+ * it is missing. This keeps beats and orders small: DynamoDB bills each write by the kilobyte.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface OmittedIfFalse {}
