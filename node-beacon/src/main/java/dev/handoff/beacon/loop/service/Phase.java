@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *             Running → Removed → Launching again, while what depends on it runs on
  *
  * Verifying, Running → Unhealthy → Running again, or Broken when the restart is due
+ * Launching → Aborting → Broken, if the start takes too long or is no longer wanted
  * Inspecting → InTransition → Launching or Stopping
  * Inspecting → Unresponsive → Stopping
  * Stopped, InTransition, Unresponsive → whatever a {@link Recheck} finds
@@ -101,28 +102,52 @@ public sealed interface Phase {
   /**
    * The start action is running.
    *
-   * @param killed it was killed and has not ended yet
    * @param disturbed the machine was paused for so long that another program, such as systemd, may
    *     have timed out the start
-   * @param putBack it was {@link Removed}
    */
-  record Launching(
-      long task, long deadlineNanos, boolean killed, boolean disturbed, boolean putBack)
+  record Launching(long task, long deadlineNanos, Purpose purpose, boolean disturbed)
       implements Timed {
+
+    /** Why the start action runs. */
+    enum Purpose {
+      /** The service is down, and so are its dependents. */
+      START,
+      /** The service was {@link Removed}, and its dependents keep running. */
+      RESTORE;
+
+      Duration limit(Service spec) {
+        return this == RESTORE ? PUT_BACK_LIMIT : spec.startTimeout();
+      }
+    }
+
+    /** Returns the phase of a start action that begins now. */
+    static Launching begin(long task, Purpose purpose, Service spec, long nowNanos) {
+      return new Launching(task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false);
+    }
+
     @Override
     public Duration limit(Service spec) {
-      if (killed) {
-        return KILL_LIMIT;
-      }
-      return putBack ? PUT_BACK_LIMIT : spec.startTimeout();
+      return purpose.limit(spec);
     }
 
     @Override
     public Launching without(Pause pause, Service spec) {
-      long lengthNanos = killed ? pause.atLeastNanos() : pause.atMostNanos();
       boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
       return new Launching(
-          task, Nanos.after(deadlineNanos, lengthNanos), killed, mayHaveRunOut, putBack);
+          task, Nanos.after(deadlineNanos, pause.atMostNanos()), purpose, mayHaveRunOut);
+    }
+  }
+
+  /** The start action was killed, and has not ended yet. */
+  record Aborting(long task, long deadlineNanos) implements Timed {
+    @Override
+    public Duration limit(Service spec) {
+      return KILL_LIMIT;
+    }
+
+    @Override
+    public Aborting without(Pause pause, Service spec) {
+      return new Aborting(task, Nanos.after(deadlineNanos, pause.atLeastNanos()));
     }
   }
 
@@ -218,7 +243,7 @@ public sealed interface Phase {
       case Verifying p -> p.instance == task;
       case Running p -> p.instance == task;
       case Unhealthy p -> p.instance == task;
-      case Unknown _, Inspecting _, Idle _, Launching _ -> false;
+      case Unknown _, Inspecting _, Idle _, Launching _, Aborting _ -> false;
       case Removed _, Broken _, Stopping _, Stuck _ -> false;
     };
   }
@@ -228,8 +253,8 @@ public sealed interface Phase {
     return switch (this) {
       case Unknown _, Inspecting _, Verifying _, Running _, Removed _, InTransition _ -> false;
       case Unhealthy _ -> false;
-      case Launching p -> !p.putBack;
-      case Stopped _, Unresponsive _, Broken _, Stopping _, Stuck _ -> true;
+      case Launching p -> p.purpose == Launching.Purpose.START;
+      case Stopped _, Unresponsive _, Aborting _, Broken _, Stopping _, Stuck _ -> true;
     };
   }
 
@@ -238,7 +263,7 @@ public sealed interface Phase {
     return switch (this) {
       case Unknown p -> p.tried;
       case Inspecting _ -> false;
-      case Idle _, Launching _, Verifying _, Running _, Removed _ -> true;
+      case Idle _, Launching _, Aborting _, Verifying _, Running _, Removed _ -> true;
       case Unhealthy _, Broken _, Stopping _, Stuck _ -> true;
     };
   }

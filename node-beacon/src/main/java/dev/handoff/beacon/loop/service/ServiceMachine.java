@@ -5,6 +5,7 @@ import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.service.Phase.Launching.Purpose;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.beacon.loop.time.Pause;
 import dev.handoff.events.Plan;
@@ -168,19 +169,15 @@ public final class ServiceMachine {
   void start(long nowNanos, Outbox out) {
     recheck.cancel(out);
     long task = out.nextTask();
-    Duration limit = isRemoved() ? Phase.PUT_BACK_LIMIT : spec.startTimeout();
-    phase = new Phase.Launching(task, Nanos.after(nowNanos, limit), false, false, isRemoved());
+    Purpose purpose = isRemoved() ? Purpose.RESTORE : Purpose.START;
+    phase = Phase.Launching.begin(task, purpose, spec, nowNanos);
     out.add(new Action.Start(task, spec));
   }
 
   /** Takes the next step towards stopped. Does nothing while a step is running. */
   void stop(long nowNanos, Outbox out) {
     switch (phase) {
-      case Phase.Launching p -> {
-        if (!p.killed()) {
-          kill(p.task(), nowNanos, out);
-        }
-      }
+      case Phase.Launching p -> kill(p.task(), nowNanos, out);
       case Phase.Unknown p -> {
         // The inspection of a broken agent never gives an answer. Waiting for one would keep a
         // service running that the node must give up.
@@ -206,7 +203,7 @@ public final class ServiceMachine {
         failures().settled();
         beginStop(nowNanos, out);
       }
-      case Phase.Stopped _, Phase.Stopping _ -> {}
+      case Phase.Stopped _, Phase.Aborting _, Phase.Stopping _ -> {}
     }
   }
 
@@ -238,8 +235,7 @@ public final class ServiceMachine {
 
   private void kill(long launch, long nowNanos, Outbox out) {
     out.add(new Action.Kill(launch, spec));
-    phase =
-        new Phase.Launching(launch, Nanos.after(nowNanos, Phase.KILL_LIMIT), true, false, false);
+    phase = new Phase.Aborting(launch, Nanos.after(nowNanos, Phase.KILL_LIMIT));
   }
 
   public void inspected(long task, InspectionResult finding, long nowNanos, Outbox out) {
@@ -275,13 +271,14 @@ public final class ServiceMachine {
   }
 
   public void startEnded(long task, TaskResult outcome, long nowNanos, Outbox out) {
+    // A start succeeds just as it is killed. Parts of it may be dead, so it is stopped first.
+    if (phase instanceof Phase.Aborting killed && killed.task() == task) {
+      broken();
+    }
     if (!(phase instanceof Phase.Launching p) || p.task() != task) {
       return;
     }
-    // A start succeeds just as it is killed. Parts of it may be dead, so it is stopped first.
-    if (p.killed()) {
-      broken();
-    } else if (outcome instanceof TaskResult.Ok) {
+    if (outcome instanceof TaskResult.Ok) {
       phase = new Phase.Verifying(task, p.deadlineNanos());
       health.monitors().beginVerifying(spec.monitors(), nowNanos);
       runningIfAllOk(nowNanos);
@@ -324,7 +321,7 @@ public final class ServiceMachine {
   public void processExited(long task, String detail, long nowNanos, Outbox out) {
     switch (phase) {
       case Phase.Launching p -> {
-        if (p.task() == task && !p.killed()) {
+        if (p.task() == task) {
           startFailed(detail + " while it started", nowNanos, out);
         }
       }
@@ -352,7 +349,7 @@ public final class ServiceMachine {
         }
       }
       case Phase.Unknown _, Phase.Idle _, Phase.Removed _, Phase.Broken _ -> {}
-      case Phase.Stopping _, Phase.Stuck _ -> {}
+      case Phase.Aborting _, Phase.Stopping _, Phase.Stuck _ -> {}
     }
   }
 
@@ -381,7 +378,7 @@ public final class ServiceMachine {
           advanceMonitors(nowNanos, out);
         }
       }
-      case Phase.Inspecting _, Phase.Launching _, Phase.Stopping _ -> {}
+      case Phase.Inspecting _, Phase.Launching _, Phase.Aborting _, Phase.Stopping _ -> {}
       case Phase.Idle _ -> recheck.advance(spec, nowNanos, out);
       case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
     }
@@ -402,7 +399,7 @@ public final class ServiceMachine {
           phase = new Phase.Unresponsive();
         }
       }
-      case Phase.Launching p when p.killed() -> broken();
+      case Phase.Aborting _ -> broken();
       case Phase.Launching p -> {
         launchFailed(p, "did not start within " + limit + SLOW_START, nowNanos, out);
         kill(p.task(), nowNanos, out);
@@ -530,7 +527,7 @@ public final class ServiceMachine {
 
   /** Counts a failed restore as one normal failure: a start after a stop may still work. */
   private void launchFailed(Phase.Launching p, String detail, long nowNanos, Outbox out) {
-    if (p.putBack()) {
+    if (p.purpose() == Purpose.RESTORE) {
       health.failed(spec, OnFail.RESTART, detail, 0, nowNanos);
       broken();
     } else {

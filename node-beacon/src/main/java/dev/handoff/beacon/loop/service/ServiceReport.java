@@ -35,7 +35,8 @@ public record ServiceReport(Service spec, Phase phase, Health health, Recheck re
     return switch (phase) {
       case Phase.Unknown _, Phase.Inspecting _, Phase.Unresponsive _ -> State.UNKNOWN;
       case Phase.Stopped _ -> health.failures().problem() == null ? State.STOPPED : State.FAILED;
-      case Phase.Launching _, Phase.Verifying _, Phase.InTransition _ -> State.STARTING;
+      case Phase.Launching _, Phase.Aborting _, Phase.Verifying _, Phase.InTransition _ ->
+          State.STARTING;
       case Phase.Running _ -> runningState();
       case Phase.Stopping _ -> State.STOPPING;
       case Phase.Unhealthy _, Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> State.FAILED;
