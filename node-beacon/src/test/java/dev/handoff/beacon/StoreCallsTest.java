@@ -38,8 +38,7 @@ class StoreCallsTest {
               new Identity("web", "a", "boot"),
               3,
               Duration.ofSeconds(1),
-              false,
-              false,
+              BeatDraft.Kind.ORDINARY,
               new Status(
                   "",
                   BeaconReport.EMPTY,

@@ -33,9 +33,11 @@ import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -383,14 +385,19 @@ public final class BeaconLoop {
   }
 
   private Group.Desired desiredState(String group) {
-    boolean everywhereDown = shutdown.stage() == ShutdownSequence.Stage.CLEARING;
+    Set<Group.Modifier> modifiers = EnumSet.noneOf(Group.Modifier.class);
+    if (shutdown.stage() == ShutdownSequence.Stage.CLEARING) {
+      modifiers.add(Group.Modifier.EVERYWHERE_DOWN);
+    }
+    if (unsureSinceNanos != Nanos.NEVER) {
+      modifiers.add(Group.Modifier.UNCONFIRMED);
+    }
+    if (isolation.isArmed()) {
+      modifiers.add(Group.Modifier.ISOLATING);
+    }
     Order order = orders.of(group);
     return new Group.Desired(
-        targetState(group),
-        everywhereDown,
-        unsureSinceNanos != Nanos.NEVER,
-        isolation.isArmed(),
-        order == null ? List.of() : order.stopped());
+        targetState(group), modifiers, order == null ? List.of() : order.stopped());
   }
 
   private TargetState targetState(String group) {
@@ -417,7 +424,7 @@ public final class BeaconLoop {
       }
       case ANNOUNCING -> {
         if (scheduler.isDue(true, nowNanos)) {
-          shutdown.attempted(publish(true, true, nowNanos));
+          shutdown.attempted(publish(BeatDraft.Kind.LEAVING, nowNanos));
         }
       }
       case CLEARING, GONE -> {}
@@ -427,20 +434,19 @@ public final class BeaconLoop {
   private void publishIfDue(long nowNanos) {
     if (scheduler.isDue(hasUrgentChange, nowNanos)) {
       boolean ordinary = scheduler.isIntervalOver(nowNanos);
-      publish(scheduler.takeTrigger(status.significance(), nowNanos), false, nowNanos);
+      boolean triggers = scheduler.takeTrigger(status.significance(), nowNanos);
+      publish(triggers ? BeatDraft.Kind.URGENT : BeatDraft.Kind.ORDINARY, nowNanos);
       if (ordinary) {
         peers.accompanyBeat(nowNanos, out);
       }
     }
   }
 
-  private long publish(boolean urgent, boolean leaving, long nowNanos) {
+  private long publish(BeatDraft.Kind kind, long nowNanos) {
     long sequence = scheduler.send(status.significance(), nowNanos);
     link.beatSent(sequence);
     Duration uptime = Duration.ofNanos(nowNanos);
-    out.add(
-        new Action.Publish(
-            new BeatDraft(self, sequence, uptime, urgent, leaving, status.publish())));
+    out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, kind, status.publish())));
     return sequence;
   }
 

@@ -1,6 +1,7 @@
 package dev.handoff.beacon.loop;
 
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.BeatDraft;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.beacon.loop.message.Identity;
@@ -286,7 +287,7 @@ public final class LoopHarness {
     } else if (storeAway) {
       answer(storeDelay, new Event.BeatFailed(sequence, "cut"));
     } else {
-      if (answersUrgentBeats && action.draft().urgent()) {
+      if (answersUrgentBeats && action.draft().kind() != BeatDraft.Kind.ORDINARY) {
         after(storeDelay, LoopHarness::reviseOrders);
       }
       Duration there = storeDelay.dividedBy(2);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.BeatDraft;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
@@ -55,7 +56,8 @@ class ShutdownSequenceTest {
             .map(action ->
                 switch (action) {
                   case Action.Stop a -> "stop " + a.service().name();
-                  case Action.Publish a -> a.draft().leaving() ? "leaving" : "";
+                  case Action.Publish a ->
+                      a.draft().kind() == BeatDraft.Kind.LEAVING ? "leaving" : "";
                   case Action.Exit _ -> "exit";
                   default -> "";
                 })

@@ -9,8 +9,17 @@ import java.time.Instant;
  *
  * @param uptime monotonic time since the machine's boot
  */
-public record BeatDraft(
-    Identity self, long sequence, Duration uptime, boolean urgent, boolean leaving, Status status) {
+public record BeatDraft(Identity self, long sequence, Duration uptime, Kind kind, Status status) {
+
+  /** What a beat asks of the controller. */
+  public enum Kind {
+    /** It only proves that the node is alive. */
+    ORDINARY,
+    /** It triggers an evaluation. */
+    URGENT,
+    /** It triggers an evaluation, and says that the node shuts down and has stopped what it ran. */
+    LEAVING
+  }
 
   /** Returns the beat to send. */
   public Beat sentAt(Instant wallClock) {
@@ -18,8 +27,8 @@ public record BeatDraft(
         .sequence(sequence)
         .uptime(uptime)
         .sent(wallClock)
-        .urgent(urgent)
-        .leaving(leaving)
+        .urgent(kind != Kind.ORDINARY)
+        .leaving(kind == Kind.LEAVING)
         .planVersion(status.planVersion())
         .beacon(status.beacon())
         .groups(status.groups())

@@ -6,6 +6,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -28,7 +29,7 @@ public final class Group {
   private final boolean managed;
   private final List<ServiceMachine> members;
 
-  private Desired desired = new Desired(TargetState.LEFT_ALONE, false, false, false, List.of());
+  private Desired desired = new Desired(TargetState.LEFT_ALONE, Set.of(), List.of());
 
   Group(GroupSpec spec, List<ServiceMachine> members) {
     this.spec = spec;
@@ -54,17 +55,26 @@ public final class Group {
   /**
    * A group's desired state.
    *
-   * @param everywhereDown also stop services that run everywhere
-   * @param paused leave exclusive services alone, unless forced, until the target is confirmed
-   * @param isolating the spec has isolation, so a second instance is worse than an unclean stop
    * @param stopped resources that stay down although the target is up
    */
-  public record Desired(
-      TargetState target,
-      boolean everywhereDown,
-      boolean paused,
-      boolean isolating,
-      List<String> stopped) {}
+  public record Desired(TargetState target, Set<Modifier> modifiers, List<String> stopped) {
+    boolean has(Modifier modifier) {
+      return modifiers.contains(modifier);
+    }
+  }
+
+  /** A circumstance that changes how a group reaches its target. */
+  public enum Modifier {
+    /** The services that run everywhere stop too. */
+    EVERYWHERE_DOWN,
+    /**
+     * The beacon was paused, and no reply has confirmed the target since. Exclusive services are
+     * left alone, unless the stop is forced.
+     */
+    UNCONFIRMED,
+    /** The spec has isolation, so a second instance is worse than an unclean stop. */
+    ISOLATING
+  }
 
   /** Takes all steps that are possible now. */
   void advance(Desired to, long nowNanos, Outbox out) {
@@ -180,7 +190,7 @@ public final class Group {
     }
     return switch (target()) {
       case LEFT_ALONE -> !member.isEverywhere();
-      case UP, DOWN -> desired.paused() && !member.isEverywhere();
+      case UP, DOWN -> desired.has(Modifier.UNCONFIRMED) && !member.isEverywhere();
       case FORCED_DOWN -> false;
     };
   }
@@ -190,7 +200,7 @@ public final class Group {
       return false;
     }
     return member.isEverywhere()
-        ? !desired.everywhereDown()
+        ? !desired.has(Modifier.EVERYWHERE_DOWN)
         : target() == TargetState.UP && !hasGivenUp() && !isStoppedAlone(member);
   }
 
@@ -274,7 +284,7 @@ public final class Group {
   private boolean dependentsAreDown(int i) {
     boolean urgent =
         target() == TargetState.FORCED_DOWN
-            || (target() == TargetState.DOWN && desired.isolating());
+            || (target() == TargetState.DOWN && desired.has(Modifier.ISOLATING));
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
       boolean gone = dependent.isDown() || (urgent && dependent.isStuck());

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceRegistry {
 
   private static final Group.Desired RETIRING =
-      new Group.Desired(TargetState.FORCED_DOWN, true, false, false, List.of());
+      new Group.Desired(TargetState.FORCED_DOWN, Set.of(Group.Modifier.EVERYWHERE_DOWN), List.of());
 
   private SequencedMap<String, ServiceMachine> machines = new LinkedHashMap<>();
   private final List<Group> groups = new ArrayList<>();
