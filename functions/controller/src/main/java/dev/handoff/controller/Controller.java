@@ -188,7 +188,7 @@ public final class Controller {
   }
 
   private static LivenessVerdict unproven(LivenessVerdict verdict) {
-    if (!(verdict instanceof LivenessVerdict.Silent(Beat last, _, _, _, _))) {
+    if (!(verdict instanceof LivenessVerdict.Silent(Beat last, _, _, _))) {
       return verdict;
     }
     return last == null

@@ -164,7 +164,7 @@ final class Orderings {
       if (!steps.isStart(first)) {
         return;
       }
-      steps.create(first, false, false);
+      steps.createUnrunnable(first);
     }
     if (steps.exists[then] && first != then) {
       long pair = (long) first * steps.count() + then;

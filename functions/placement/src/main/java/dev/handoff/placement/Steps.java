@@ -90,6 +90,13 @@ final class Steps {
     runnable[step] = isRunnable;
   }
 
+  /** Creates a step that is not planned and cannot run, so that it blocks what must follow it. */
+  void createUnrunnable(int step) {
+    exists[step] = true;
+    required[step] = false;
+    runnable[step] = false;
+  }
+
   boolean isRequired(int step) {
     return required[step];
   }

@@ -1,6 +1,7 @@
 package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.LivenessVerdict.Silent.Doubt;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -18,10 +19,12 @@ import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.link.LinkReport.State;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,12 +77,14 @@ final class LinkEvidence {
     // landed after a later one.
     boolean linked = own != null || record.timingOf(node).link() != null;
     boolean isolates = record.spec().isolation().action() != Isolation.Action.IGNORE;
-    return new LivenessVerdict.Silent(
-        beat,
-        silent.instead(),
-        silent.silentFor(),
-        linked && isolates && !isReleased(node, own, silent),
-        beat != null && !Liveness.isOverdue(evidence, beat));
+    Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+    if (linked && isolates && !isReleased(node, own, silent)) {
+      doubts.add(Doubt.LEASE_MAY_LAST);
+    }
+    if (beat != null && !Liveness.isOverdue(evidence, beat)) {
+      doubts.add(Doubt.ONLY_ACCUSED);
+    }
+    return new LivenessVerdict.Silent(beat, silent.instead(), silent.silentFor(), doubts);
   }
 
   /**

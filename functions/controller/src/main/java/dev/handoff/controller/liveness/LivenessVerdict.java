@@ -3,6 +3,7 @@ package dev.handoff.controller.liveness;
 import dev.handoff.events.Beat;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The liveness of one node. */
@@ -33,23 +34,39 @@ public sealed interface LivenessVerdict {
    * @param beat the last beat; null: the stored text is malformed and does not change
    * @param instead the malformed text; empty if nothing or a valid beat is stored
    * @param silentFor the duration of the silence, as far as it is known
-   * @param leaseMayLast its isolation may not have stopped its services yet; see {@link
-   *     LinkEvidence}
-   * @param isOnlyAccused its next beat is not overdue yet, so the verdict rests on its peers' word
+   * @param doubts what limits the conclusions from the silence; see {@link LinkEvidence}
    */
-  record Silent(
-      @Nullable Beat beat,
-      String instead,
-      Duration silentFor,
-      boolean leaseMayLast,
-      boolean isOnlyAccused)
+  record Silent(@Nullable Beat beat, String instead, Duration silentFor, Set<Doubt> doubts)
       implements LivenessVerdict {
+
+    /** A reason not to treat a silent node as surely stopped. */
+    public enum Doubt {
+      /** Its isolation may not have stopped its services yet. */
+      LEASE_MAY_LAST,
+      /** Its next beat is not overdue yet, so the verdict rests on its peers' reports alone. */
+      ONLY_ACCUSED
+    }
+
+    public Silent {
+      doubts = Set.copyOf(doubts);
+    }
+
     public Silent(@Nullable Beat beat, String instead, Duration silentFor) {
-      this(beat, instead, silentFor, false, false);
+      this(beat, instead, silentFor, Set.of());
     }
 
     public Silent(Beat beat, Duration silentFor) {
       this(beat, "", silentFor);
+    }
+
+    @Override
+    public boolean leaseMayLast() {
+      return doubts.contains(Doubt.LEASE_MAY_LAST);
+    }
+
+    @Override
+    public boolean isOnlyAccused() {
+      return doubts.contains(Doubt.ONLY_ACCUSED);
     }
   }
 

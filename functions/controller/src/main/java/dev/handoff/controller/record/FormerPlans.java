@@ -7,6 +7,7 @@ import dev.handoff.events.spec.Isolation;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The worst case of the plans that a node may still follow, because it has not confirmed the plan
@@ -14,34 +15,59 @@ import java.util.List;
  *
  * @param beat the longest interval and the longest timeout; with a link if any plan has one
  * @param stopTime the longest time that stopping a group may take
- * @param isolates whether every plan makes the node stop its groups when it is cut off
- * @param unknown whether it may follow a plan that this record has not issued
- * @param mayRunDropped whether the node held a group when a spec dropped a service from it
+ * @param risks what at least one of those plans makes possible, in the order of the enum
  */
-public record FormerPlans(
-    BeatSpec beat, Duration stopTime, boolean isolates, boolean unknown, boolean mayRunDropped) {
+public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
+
+  /** Something that a former plan may make the node do. */
+  public enum Risk {
+    /** It keeps its groups running when it is cut off. */
+    NO_ISOLATION,
+    /** It follows a plan that this record has not issued. */
+    UNKNOWN_PLAN,
+    /** It runs a service that a spec has dropped from a group while the node held that group. */
+    DROPPED_SERVICE
+  }
 
   /** The case of a node that is new to this record. */
   public static final FormerPlans UNKNOWN =
       new FormerPlans(
-          new BeatSpec(Duration.ZERO, Duration.ZERO), Duration.ZERO, false, true, false);
+          new BeatSpec(Duration.ZERO, Duration.ZERO),
+          Duration.ZERO,
+          List.of(Risk.NO_ISOLATION, Risk.UNKNOWN_PLAN));
+
+  public FormerPlans {
+    risks = risks.stream().distinct().sorted().toList();
+  }
 
   /** Returns the case of a node that follows this spec. */
   public static FormerPlans of(ClusterSpec spec) {
     Duration stopTime =
         spec.groups().stream().map(GroupSpec::stopTime).reduce(Duration.ZERO, FormerPlans::longer);
     boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
-    return new FormerPlans(spec.beat(), stopTime, isolates, false, false);
+    return new FormerPlans(
+        spec.beat(), stopTime, isolates ? List.of() : List.of(Risk.NO_ISOLATION));
   }
 
   /** Returns the worst case of both. */
   public FormerPlans or(FormerPlans other) {
     return new FormerPlans(
-        slowerOf(other.beat),
-        longer(stopTime, other.stopTime),
-        isolates && other.isolates,
-        unknown || other.unknown,
-        mayRunDropped || other.mayRunDropped);
+        slowerOf(other.beat), longer(stopTime, other.stopTime), risksAnd(other.risks));
+  }
+
+  /** Returns whether every plan makes the node stop its groups when it is cut off. */
+  public boolean isolates() {
+    return !risks.contains(Risk.NO_ISOLATION);
+  }
+
+  /** Returns whether the node may follow a plan that this record has not issued. */
+  public boolean unknown() {
+    return risks.contains(Risk.UNKNOWN_PLAN);
+  }
+
+  /** Returns whether the node may run a service that a spec has dropped. */
+  public boolean mayRunDropped() {
+    return risks.contains(Risk.DROPPED_SERVICE);
   }
 
   /** Returns the timing that allows for these plans and for another one. */
@@ -54,12 +80,16 @@ public record FormerPlans(
 
   /** Returns a copy for a node that is another machine from now on. */
   public FormerPlans onAnotherMachine() {
-    return new FormerPlans(beat, stopTime, isolates, true, mayRunDropped);
+    return new FormerPlans(beat, stopTime, risksAnd(List.of(Risk.UNKNOWN_PLAN)));
   }
 
   /** Returns a copy for a node that may run a service which the spec has dropped. */
   public FormerPlans withDropped() {
-    return new FormerPlans(beat, stopTime, isolates, unknown, true);
+    return new FormerPlans(beat, stopTime, risksAnd(List.of(Risk.DROPPED_SERVICE)));
+  }
+
+  private List<Risk> risksAnd(List<Risk> more) {
+    return Stream.concat(risks.stream(), more.stream()).toList();
   }
 
   private static Duration longer(Duration one, Duration other) {

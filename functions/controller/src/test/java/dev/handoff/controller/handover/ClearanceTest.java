@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.LivenessVerdict.Silent.Doubt;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
@@ -27,6 +28,7 @@ import dev.handoff.events.spec.ResourceOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -244,7 +246,8 @@ class ClearanceTest {
   void lostNodeIsNotClearBeforeAPeerHasReleasedIt() {
     Beat last = Scene.word("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
     scenario.verdicts.put(
-        "node-a", new LivenessVerdict.Silent(last, "", Duration.ofSeconds(2), true, false));
+        "node-a",
+        new LivenessVerdict.Silent(last, "", Duration.ofSeconds(2), Set.of(Doubt.LEASE_MAY_LAST)));
 
     assertEquals(Clearance.STOPPED, clearance());
   }

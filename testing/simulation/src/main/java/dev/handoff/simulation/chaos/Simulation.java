@@ -65,7 +65,10 @@ final class Simulation {
   private final SeededRandom random;
 
   private Simulation(
-      ChaosScenario scenario, boolean recording, boolean blindSwaps, UnaryOperator<Ports> tamper) {
+      ChaosScenario scenario,
+      boolean recording,
+      Set<PlantedBug> bugs,
+      UnaryOperator<Ports> tamper) {
     this.scenario = scenario;
     this.random = new SeededRandom(scenario.seed()).fork("world");
     this.history = new History(queue, recording, Invariants::all);
@@ -76,20 +79,19 @@ final class Simulation {
             faults,
             history,
             new PowerSwitch(machines, pools, queue, random.fork("power"), scenario.lost()),
-            blindSwaps);
+            bugs.contains(PlantedBug.BLIND_SWAPS));
     this.functions = new Functions(cloud, random.fork("functions"), tamper);
     this.injector = new FaultInjector(scenario, cloud, machines, pools, functions);
   }
 
   /** Runs a scenario from beginning to end. */
   static Result run(ChaosScenario scenario, boolean recording, Set<PlantedBug> bugs) {
-    boolean blindSwaps = bugs.contains(PlantedBug.BLIND_SWAPS);
-    return new Simulation(scenario, recording, blindSwaps, new PlantedBugs(bugs)::tamper).run();
+    return new Simulation(scenario, recording, bugs, new PlantedBugs(bugs)::tamper).run();
   }
 
   /** Runs a scenario in which every function gets these altered ports. */
   static Result run(ChaosScenario scenario, UnaryOperator<Ports> tamper) {
-    return new Simulation(scenario, false, false, tamper).run();
+    return new Simulation(scenario, false, Set.of(), tamper).run();
   }
 
   private Result run() {
