@@ -216,7 +216,7 @@ public final class BeaconProcess {
         killTimer.savePlan(a.plan());
         plans.save(a.plan());
       }
-      case Action.Remember a -> remember(a);
+      case Action.SaveFailureCounts a -> saveFailureCounts(a);
       case Action.Reboot a -> Background.run(() -> reboot(a));
       case Action.Log a -> log.atLevel(level(a)).log(a.text());
       case Action.Exit _ -> log.info("ended");
@@ -227,7 +227,7 @@ public final class BeaconProcess {
    * Runs on the loop's thread, so that the next beat cannot overtake it. A failure that cannot be
    * saved is still reported, although a restart then loses it.
    */
-  private void remember(Action.Remember action) {
+  private void saveFailureCounts(Action.SaveFailureCounts action) {
     try {
       state.saveFailures(self.boot(), action.failures());
     } catch (IOException e) {

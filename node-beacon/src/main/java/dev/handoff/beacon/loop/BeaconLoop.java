@@ -87,18 +87,19 @@ public final class BeaconLoop {
   /**
    * Creates a loop whose first wake-up is now.
    *
-   * @param remembered content of this boot's last {@link Action.Remember}; empty after a reboot
+   * @param savedFailures content of this boot's last {@link Action.SaveFailureCounts}; empty after
+   *     a reboot
    * @param lease of this boot's last {@link Action.SaveLease}; null after a reboot
    */
   public BeaconLoop(
       Identity self,
-      Map<String, FailureRecord> remembered,
+      Map<String, FailureRecord> savedFailures,
       @Nullable SavedLease lease,
       long nowNanos) {
     this.self = self;
     this.beganNanos = nowNanos;
     orders = new AcceptedOrders(self.boot());
-    registry = new ServiceRegistry(remembered);
+    registry = new ServiceRegistry(savedFailures);
     status = new StatusTracker(plans, registry, probes, outside);
     isolation = new IsolationGuard(lease, orders, registry, nowNanos);
     pauseDetector = new PauseDetector(nowNanos);
@@ -353,7 +354,7 @@ public final class BeaconLoop {
     if (!registry.isRetiring()) {
       plans.save(out);
     }
-    registry.rememberFailures(out);
+    registry.saveFailureCounts(out);
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet();
     }

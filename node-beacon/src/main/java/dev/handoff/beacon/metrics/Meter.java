@@ -91,8 +91,8 @@ public final class Meter {
       onEvent(event, nowNanos);
     }
     for (Action action : actions) {
-      if (action instanceof Action.Remember remember) {
-        failures = remember.failures(); // needed by a restart in the same iteration
+      if (action instanceof Action.SaveFailureCounts save) {
+        failures = save.failures(); // needed by a restart in the same iteration
       }
     }
     for (Action action : actions) {
@@ -194,7 +194,7 @@ public final class Meter {
           Action.SaveLease _,
           Action.KillServices _,
           Action.RunProbe _,
-          Action.Remember _,
+          Action.SaveFailureCounts _,
           Action.SavePlan _,
           Action.Reboot _,
           Action.Log _,

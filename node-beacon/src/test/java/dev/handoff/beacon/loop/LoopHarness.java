@@ -271,7 +271,7 @@ public final class LoopHarness {
       case Action.RunMonitor a -> monitor(a);
       case Action.Abandon a -> killable.remove(a.task());
       case Action.RunProbe a -> probe(a);
-      case Action.Remember a -> disk = a.failures();
+      case Action.SaveFailureCounts a -> disk = a.failures();
       case Action.SaveLease a -> lease = a.lease();
       case Action.KillServices a ->
           a.services().forEach(s -> service(s.name()).runs &= service(s.name()).immortal);
@@ -444,7 +444,7 @@ public final class LoopHarness {
     return lastBeat().resource(resource).orElseThrow();
   }
 
-  FailureRecord remembered(String resource) {
+  FailureRecord savedFailures(String resource) {
     return disk.getOrDefault(resource, FailureRecord.NONE);
   }
 

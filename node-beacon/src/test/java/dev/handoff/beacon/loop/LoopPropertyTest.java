@@ -132,7 +132,7 @@ class LoopPropertyTest {
       }
       world.run(Duration.ofSeconds(40));
       Map<String, Long> forgiven = new HashMap<>();
-      names.forEach(name -> forgiven.put(name, world.remembered(name).failures()));
+      names.forEach(name -> forgiven.put(name, world.savedFailures(name).failures()));
       world.order(epoch, role, forgiven);
     }
 

@@ -89,7 +89,7 @@ public class PauseTest {
     world.feed(new Event.Tick());
     world.run(Duration.ofNanos(startedAt(world) - world.nowNanos()).plusMillis(10_050));
 
-    assertEquals(ResourceReport.FATAL, world.remembered("web").failures());
+    assertEquals(ResourceReport.FATAL, world.savedFailures("web").failures());
   }
 
   @Test
@@ -125,10 +125,10 @@ public class PauseTest {
 
     world.freeze(Duration.ofSeconds(20));
     world.run(Duration.ofSeconds(5));
-    assertEquals(0, world.remembered("web").failures());
+    assertEquals(0, world.savedFailures("web").failures());
     world.run(Duration.ofSeconds(2));
 
-    assertEquals(ResourceReport.FATAL, world.remembered("web").failures());
+    assertEquals(ResourceReport.FATAL, world.savedFailures("web").failures());
   }
 
   @Test
@@ -140,7 +140,7 @@ public class PauseTest {
       world.feed(new Event.Tick());
     }
 
-    assertEquals(ResourceReport.FATAL, world.remembered("web").failures());
+    assertEquals(ResourceReport.FATAL, world.savedFailures("web").failures());
   }
 
   @Test
@@ -166,12 +166,12 @@ public class PauseTest {
     world.freeze(Duration.ofSeconds(20));
     world.run(Duration.ofSeconds(1));
     assertEquals(2, world.actions(Action.Start.class).size());
-    assertEquals(0, world.remembered("web").failures());
+    assertEquals(0, world.savedFailures("web").failures());
 
     world.freeze(Duration.ofSeconds(20));
     world.run(Duration.ofSeconds(1));
 
-    assertEquals(ResourceReport.FATAL, world.remembered("web").failures());
+    assertEquals(ResourceReport.FATAL, world.savedFailures("web").failures());
   }
 
   @Test
@@ -183,7 +183,7 @@ public class PauseTest {
     world.freeze(Duration.ofSeconds(2));
     world.run(Duration.ofSeconds(1));
 
-    assertEquals(ResourceReport.FATAL, world.remembered("web").failures());
+    assertEquals(ResourceReport.FATAL, world.savedFailures("web").failures());
   }
 
   @Test
@@ -275,7 +275,7 @@ public class PauseTest {
     world.freeze(Duration.ofNanos(world.nextWakeNanos() - world.nowNanos()).plusMillis(100));
     world.feed(List.of(new Event.Tick(), new Event.StartEnded(task, TaskResult.OK)));
 
-    assertEquals(0, world.remembered("web").failures());
+    assertEquals(0, world.savedFailures("web").failures());
     assertEquals("start web", world.steps());
   }
 
@@ -310,7 +310,7 @@ public class PauseTest {
   }
 
   static void assertServes(LoopHarness world) {
-    assertEquals(0, world.remembered("web").failures());
+    assertEquals(0, world.savedFailures("web").failures());
     world.run(Duration.ofMinutes(1));
     assertEquals("ACTIVE 1", world.progress());
   }

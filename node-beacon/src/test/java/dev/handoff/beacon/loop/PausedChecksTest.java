@@ -27,7 +27,7 @@ class PausedChecksTest {
     assertEquals(1, world.actions(Action.RunMonitor.class).size());
     world.run(Duration.ofSeconds(3));
 
-    assertEquals(0, world.remembered("web").failures());
+    assertEquals(0, world.savedFailures("web").failures());
     PauseTest.assertServes(world);
   }
 
@@ -40,7 +40,7 @@ class PausedChecksTest {
     world.freeze(Duration.ofMillis(900));
     answer(world, new TaskResult.Failed("no answer within 2000ms"));
 
-    assertEquals(1, world.remembered("web").failures());
+    assertEquals(1, world.savedFailures("web").failures());
   }
 
   @Test
@@ -52,7 +52,7 @@ class PausedChecksTest {
 
     answer(world, new TaskResult.Failed("answered status 503"));
 
-    assertEquals(1, world.remembered("web").failures());
+    assertEquals(1, world.savedFailures("web").failures());
   }
 
   @Test
@@ -77,7 +77,7 @@ class PausedChecksTest {
     world.run(Duration.ofSeconds(3));
 
     assertTrue(world.actions(Action.Abandon.class).isEmpty());
-    assertEquals(0, world.remembered("web").failures());
+    assertEquals(0, world.savedFailures("web").failures());
   }
 
   /** Returns a node that has just begun to check its running service. */

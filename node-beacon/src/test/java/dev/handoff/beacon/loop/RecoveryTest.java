@@ -89,7 +89,7 @@ class RecoveryTest {
     world.run(Duration.ofSeconds(8));
 
     assertEquals(1, world.report("web").failures());
-    assertEquals("no answer within 2s at http://127.0.0.1/", world.remembered("web").last());
+    assertEquals("no answer within 2s at http://127.0.0.1/", world.savedFailures("web").last());
   }
 
   @Test
@@ -238,7 +238,7 @@ class RecoveryTest {
     assertEquals(1, world.report("web").failures());
     assertEquals(
         "not up within 10s (still starting? raise start-timeout): status 500 at http://127.0.0.1/",
-        world.remembered("web").last());
+        world.savedFailures("web").last());
   }
 
   @Test

@@ -92,12 +92,12 @@ class RemovedAddressTest {
     LoopHarness world = active();
 
     for (int i = 0; i <= FailureTracker.MAX_REMOVALS; i++) {
-      assertEquals(0, world.remembered("vip").failures());
+      assertEquals(0, world.savedFailures("vip").failures());
       world.remove("vip");
       world.run(Duration.ofSeconds(1));
     }
 
-    assertEquals(1, world.remembered("vip").failures());
+    assertEquals(1, world.savedFailures("vip").failures());
     assertEquals("FAILED 1", world.progress());
   }
 
@@ -109,7 +109,7 @@ class RemovedAddressTest {
     world.remove("vip");
     world.run(Duration.ofSeconds(3));
 
-    assertEquals(1, world.remembered("vip").failures());
+    assertEquals(1, world.savedFailures("vip").failures());
     assertEquals("FAILED 1", world.progress());
   }
 
@@ -122,7 +122,7 @@ class RemovedAddressTest {
       world.run(RestartBackoff.STABLE.multipliedBy(2));
     }
 
-    assertEquals(0, world.remembered("vip").failures());
+    assertEquals(0, world.savedFailures("vip").failures());
   }
 
   /** The kernel removes it when the lease ends. By then another node may have it. */

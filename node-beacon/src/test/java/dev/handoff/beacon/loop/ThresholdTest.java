@@ -148,11 +148,11 @@ class ThresholdTest {
     List<String> kinds =
         world.done.stream()
             .map(LoopHarness.Done::action)
-            .filter(a -> a instanceof Action.Remember || a instanceof Action.Publish)
+            .filter(a -> a instanceof Action.SaveFailureCounts || a instanceof Action.Publish)
             .map(a -> a.getClass().getSimpleName())
             .toList();
-    assertEquals(List.of("Remember", "Publish"), kinds);
-    assertEquals(1, world.remembered("web").failures());
+    assertEquals(List.of("SaveFailureCounts", "Publish"), kinds);
+    assertEquals(1, world.savedFailures("web").failures());
   }
 
   @Test

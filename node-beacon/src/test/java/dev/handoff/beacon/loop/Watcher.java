@@ -64,7 +64,7 @@ final class Watcher {
   private void action(Action action) {
     switch (action) {
       case Action.Publish a -> beat(a.draft().sentAt(Instant.EPOCH));
-      case Action.Remember a -> remembered(a.failures());
+      case Action.SaveFailureCounts a -> saved(a.failures());
       case Action.Start a -> start(a);
       case Action.Stop a -> stop(a);
       case Action.Kill a -> {
@@ -113,11 +113,11 @@ final class Watcher {
       check(report.failures() >= before, report + " after " + before);
       reported.put(report.resource(), report.failures());
       long kept = disk.getOrDefault(report.resource(), FailureRecord.NONE).failures();
-      check(report.failures() <= kept, report + " is told before it is remembered");
+      check(report.failures() <= kept, report + " is reported before it is saved");
     }
   }
 
-  private void remembered(Map<String, FailureRecord> now) {
+  private void saved(Map<String, FailureRecord> now) {
     disk.forEach((name, old) ->
         check(
             now.getOrDefault(name, FailureRecord.NONE).failures() >= old.failures(),

@@ -12,10 +12,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A side effect that the loop requests. List order matters: {@link Remember} must be durable before
- * the next {@link Publish} starts, and {@link SaveLease} done before the next {@link Start}. All
- * others run concurrently and return their results as {@link Event}s. The loop tracks each timeout
- * and never blocks on a result.
+ * A side effect that the loop requests. List order matters: {@link SaveFailureCounts} must be
+ * durable before the next {@link Publish} starts, and {@link SaveLease} done before the next {@link
+ * Start}. All others run concurrently and return their results as {@link Event}s. The loop tracks
+ * each timeout and never blocks on a result.
  */
 public sealed interface Action {
 
@@ -111,8 +111,8 @@ public sealed interface Action {
   /**
    * Save the failures of all services until the next reboot, so that they survive a beacon restart.
    */
-  record Remember(Map<String, FailureRecord> failures) implements Action {
-    public Remember {
+  record SaveFailureCounts(Map<String, FailureRecord> failures) implements Action {
+    public SaveFailureCounts {
       failures = Map.copyOf(failures);
     }
   }

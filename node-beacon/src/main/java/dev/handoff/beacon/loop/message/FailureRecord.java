@@ -6,28 +6,39 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failures of one service since the machine's boot.
+ * The failures of one service since the machine's boot. The beacon saves this record, so that its
+ * own restart loses nothing.
  *
- * @param failures only grows, see {@link ResourceReport#failures()}
- * @param failedStarts how many starts have failed, whatever weight they have in {@code failures}
- * @param hold the latest {@code stop}, {@code block} or {@code standby} action; null if none
- * @param heldAt the counter right after that failure. The hold lasts until a cleanup forgives that
- *     many
- * @param last description of the latest failure; null before the first
- * @param unproven the service runs, and a check that a spec has brought since has never passed
+ * <p>The node never resets its counter. A cleanup instead tells it up to which value the failures
+ * are <em>forgiven</em>, and the fail-count is the rest. A failure whose {@code on-fail} is {@code
+ * stop}, {@code block} or {@code standby} also puts a <em>hold</em> on the service: that action
+ * stays in force until the failure is forgiven.
+ *
+ * @param failures the counter that a beat reports as {@link ResourceReport#failures()}. A failure
+ *     adds one, and a fatal failed start adds {@link ResourceReport#FATAL}
+ * @param failedStarts the number of failed starts, whatever each has added to the counter
+ * @param hold the action of the latest hold, even if it is forgiven; null: there has been none
+ * @param failuresAtHold the counter right after the failure that caused that hold
+ * @param last the description of the latest failure; null before the first
+ * @param unproven whether a monitor was added while the service ran, and has not passed yet. Its
+ *     errors do not count as failures until it has
  */
 public record FailureRecord(
     long failures,
     long failedStarts,
     @Nullable OnFail hold,
-    long heldAt,
+    long failuresAtHold,
     @Nullable String last,
     boolean unproven) {
 
   /** Creates the record of a service whose checks all count. */
   public FailureRecord(
-      long failures, long failedStarts, @Nullable OnFail hold, long heldAt, @Nullable String last) {
-    this(failures, failedStarts, hold, heldAt, last, false);
+      long failures,
+      long failedStarts,
+      @Nullable OnFail hold,
+      long failuresAtHold,
+      @Nullable String last) {
+    this(failures, failedStarts, hold, failuresAtHold, last, false);
   }
 
   public static final FailureRecord NONE = new FailureRecord(0, 0, null, 0, null);
@@ -41,17 +52,17 @@ public record FailureRecord(
   public FailureRecord withUnproven(boolean other) {
     return other == unproven
         ? this
-        : new FailureRecord(failures, failedStarts, hold, heldAt, last, other);
+        : new FailureRecord(failures, failedStarts, hold, failuresAtHold, last, other);
   }
 
   /** Adds a failure that causes a restart. */
   public FailureRecord failed(String detail) {
-    return new FailureRecord(failures + 1, failedStarts, hold, heldAt, detail);
+    return new FailureRecord(failures + 1, failedStarts, hold, failuresAtHold, detail);
   }
 
   /** Adds a failed start with this weight. */
   public FailureRecord startFailed(long weight, String detail) {
-    return new FailureRecord(failures + weight, failedStarts + 1, hold, heldAt, detail);
+    return new FailureRecord(failures + weight, failedStarts + 1, hold, failuresAtHold, detail);
   }
 
   /** Adds a failure that causes {@code stop}, {@code block} or {@code standby}. */
@@ -64,14 +75,16 @@ public record FailureRecord(
     return Math.max(0, failures - forgiven);
   }
 
-  /** Returns the active hold, or null. */
+  /** Returns the action of the hold; null: there is none, or it is forgiven. */
   public @Nullable OnFail hold(long forgiven) {
     OnFailAction onFailAction = onFailAction(forgiven);
     return onFailAction == null ? null : onFailAction.onFail();
   }
 
-  /** Returns the active hold as reported to the controller, or null. */
+  /** Returns the hold as a beat reports it; null: there is none, or it is forgiven. */
   public @Nullable OnFailAction onFailAction(long forgiven) {
-    return hold != null && forgiven < heldAt ? new OnFailAction(hold, heldAt) : null;
+    return hold != null && forgiven < failuresAtHold
+        ? new OnFailAction(hold, failuresAtHold)
+        : null;
   }
 }

@@ -40,7 +40,7 @@ final class Health {
   }
 
   /** Returns what a restarted beacon has to know. */
-  FailureRecord remembered() {
+  FailureRecord recordToSave() {
     return failures.record().withUnproven(unproven || monitors.awaitsProof());
   }
 

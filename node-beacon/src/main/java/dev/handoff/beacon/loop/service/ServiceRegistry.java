@@ -170,10 +170,10 @@ public final class ServiceRegistry {
   }
 
   /** Logs new failures, and writes them to disk. */
-  public void rememberFailures(Outbox out) {
+  public void saveFailureCounts(Outbox out) {
     boolean changed = false;
     for (ServiceMachine machine : all) {
-      FailureRecord record = machine.health().remembered();
+      FailureRecord record = machine.health().recordToSave();
       FailureRecord before = records.getOrDefault(name(machine), FailureRecord.NONE);
       if (!record.equals(before)) {
         records.put(name(machine), record);
@@ -184,7 +184,7 @@ public final class ServiceRegistry {
       }
     }
     if (changed) {
-      out.add(new Action.Remember(Map.copyOf(records)));
+      out.add(new Action.SaveFailureCounts(Map.copyOf(records)));
     }
   }
 

@@ -433,7 +433,7 @@ public final class Machine {
       case Action.RunMonitor a -> host.monitor(a);
       case Action.RunProbe a -> host.probe(a);
       case Action.SavePlan a -> save(a.plan());
-      case Action.Remember a -> disk = diskFaults > 0 ? Map.of() : a.failures();
+      case Action.SaveFailureCounts a -> disk = diskFaults > 0 ? Map.of() : a.failures();
       case Action.Reboot a -> {
         log("reboots by itself: " + a.why());
         later(
