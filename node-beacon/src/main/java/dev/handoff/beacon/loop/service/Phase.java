@@ -151,12 +151,19 @@ public sealed interface Phase {
     }
   }
 
+  /** The service is up, and its monitors run. */
+  sealed interface Monitored extends Phase {
+
+    /** Returns the task of the start that brought it up, or of the inspection that found it. */
+    long instance();
+  }
+
   /**
    * Started, but not all monitors have passed yet.
    *
    * @param instance the start that brought it up
    */
-  record Verifying(long instance, long deadlineNanos) implements Timed {
+  record Verifying(long instance, long deadlineNanos) implements Monitored, Timed {
     @Override
     public Duration limit(Service spec) {
       return spec.startTimeout();
@@ -173,7 +180,7 @@ public sealed interface Phase {
    *
    * @param instance the start that brought it up, or the inspection that found it
    */
-  record Running(long instance, long sinceNanos) implements Phase {}
+  record Running(long instance, long sinceNanos) implements Monitored {}
 
   /**
    * Another program removed it, or its lease expired. It is restored as soon as its group may start
@@ -187,7 +194,7 @@ public sealed interface Phase {
    *
    * @param instance the start that brought it up, or the inspection that found it
    */
-  record Unhealthy(long instance) implements Phase {}
+  record Unhealthy(long instance) implements Monitored {}
 
   /** It has failed and must be stopped before it is started again. */
   record Broken() implements Phase {}
@@ -235,17 +242,6 @@ public sealed interface Phase {
       long soonNanos = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(limit(spec)) / 4);
       return Math.min(deadlineNanos(), Nanos.after(nowNanos, soonNanos));
     }
-  }
-
-  /** Whether the service runs, and this start or inspection is the one that brought it up. */
-  default boolean isInstance(long task) {
-    return switch (this) {
-      case Verifying p -> p.instance == task;
-      case Running p -> p.instance == task;
-      case Unhealthy p -> p.instance == task;
-      case Unknown _, Inspecting _, Idle _, Launching _, Aborting _ -> false;
-      case Removed _, Broken _, Stopping _, Stuck _ -> false;
-    };
   }
 
   /** Whether it is known that the service does not run as it should. */

@@ -1,0 +1,88 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.InspectionResult;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
+
+/** Finds out whether a service runs. Each method returns the service's next {@link Phase}. */
+final class Inspections {
+
+  /** Retry delay after an inconclusive inspection. */
+  static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+  private final Definition definition;
+  private final Health health;
+  private final Recheck recheck;
+  private final Stops stops;
+
+  Inspections(Definition definition, Health health, Recheck recheck, Stops stops) {
+    this.definition = definition;
+    this.health = health;
+    this.recheck = recheck;
+    this.stops = stops;
+  }
+
+  Phase begin(long nowNanos, Outbox out) {
+    Service spec = definition.current();
+    long task = out.nextTask();
+    out.add(new Action.Inspect(task, spec, false));
+    return new Phase.Inspecting(task, Nanos.after(nowNanos, Phase.inspectionLimit(spec)));
+  }
+
+  Phase answered(Phase.Inspecting inspecting, InspectionResult finding, long nowNanos) {
+    recheck.note(finding);
+    return adopt(inspecting.task(), finding, nowNanos);
+  }
+
+  /** Takes the answer to a {@link Recheck}. Ignores that to any other task. */
+  Phase rechecked(Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
+    if (!recheck.accept(task) || finding instanceof InspectionResult.Unclear) {
+      return phase;
+    }
+    recheck.note(finding);
+    if (phase instanceof Phase.Stopped) {
+      if (finding instanceof InspectionResult.IsStopped) {
+        return phase;
+      }
+      // A package script or a socket starts the service on a standby. The finding makes it run
+      // again for its group, which then stops it.
+      recheck.foundStarted(definition.current(), nowNanos, out);
+    }
+    return adopt(task, finding, nowNanos);
+  }
+
+  Phase timedOut(Phase.Inspecting inspecting, long nowNanos, Outbox out) {
+    Service spec = definition.current();
+    out.add(new Action.Abandon(inspecting.task()));
+    Phase unknown =
+        unclear("no answer within " + Durations.format(inspecting.limit(spec)), nowNanos);
+    // A restarted beacon finds a service so hung that its check never ends. Inspecting it again
+    // and again would never recover it.
+    return Health.mayStopOnFailure(spec) ? new Phase.Unresponsive() : unknown;
+  }
+
+  private Phase adopt(long task, InspectionResult finding, long nowNanos) {
+    return switch (finding) {
+      case InspectionResult.Runs _ -> {
+        health.foundRunning(definition.current(), nowNanos);
+        yield new Phase.Running(task, nowNanos);
+      }
+      case InspectionResult.IsStopped _ -> {
+        Phase stopped = stops.stopped();
+        health.recovered();
+        yield stopped;
+      }
+      case InspectionResult.InTransition _ -> new Phase.InTransition();
+      case InspectionResult.Unclear f -> unclear(f.detail(), nowNanos);
+    };
+  }
+
+  private Phase unclear(String detail, long nowNanos) {
+    health.failures().setProblem(detail);
+    return new Phase.Unknown(Nanos.after(nowNanos, RETRY_INTERVAL), true);
+  }
+}

@@ -1,0 +1,80 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.service.Phase.Launching.Purpose;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.text.Durations;
+
+/**
+ * Runs a service's start action, and hands a started service to {@link Monitoring}. Each method
+ * returns the service's next {@link Phase}.
+ */
+final class Starts {
+
+  /** Follows the description of a start that has timed out. */
+  static final String SLOW_START = " (still starting? raise start-timeout)";
+
+  private final Definition definition;
+  private final Health health;
+  private final Recheck recheck;
+  private final Monitoring monitoring;
+
+  Starts(Definition definition, Health health, Recheck recheck, Monitoring monitoring) {
+    this.definition = definition;
+    this.health = health;
+    this.recheck = recheck;
+    this.monitoring = monitoring;
+  }
+
+  Phase begin(Purpose purpose, long nowNanos, Outbox out) {
+    recheck.cancel(out);
+    long task = out.nextTask();
+    out.add(new Action.Start(task, definition.current()));
+    return Phase.Launching.begin(task, purpose, definition.current(), nowNanos);
+  }
+
+  /** Kills the start action. */
+  Phase abort(Phase.Launching launching, long nowNanos, Outbox out) {
+    out.add(new Action.Kill(launching.task(), definition.current()));
+    return new Phase.Aborting(launching.task(), Nanos.after(nowNanos, Phase.KILL_LIMIT));
+  }
+
+  Phase ended(Phase.Launching launching, TaskResult outcome, long nowNanos, Outbox out) {
+    if (outcome instanceof TaskResult.Ok) {
+      return monitoring.verify(launching.task(), launching.deadlineNanos(), nowNanos);
+    }
+    // The machine is paused during a start, and systemd's own timeout ends it. A failed start
+    // would ban a healthy service from this node.
+    if (launching.disturbed() && health.failures().excuse()) {
+      out.warn(
+          "%s did not start (%s), but the machine was paused meanwhile: retrying"
+              .formatted(definition.current().name(), outcome.detail()));
+    } else {
+      countFailure(launching, outcome.detail(), nowNanos, out);
+    }
+    return new Phase.Broken();
+  }
+
+  Phase timedOut(Phase.Launching launching, long nowNanos, Outbox out) {
+    String limit = Durations.format(launching.limit(definition.current()));
+    countFailure(launching, "did not start within " + limit + SLOW_START, nowNanos, out);
+    return abort(launching, nowNanos, out);
+  }
+
+  /** Counts the exit of a process whose monitors have not all passed yet as a failed start. */
+  Phase exited(String detail, long nowNanos, Outbox out) {
+    health.startFailed(detail + " while it started", nowNanos, out);
+    return new Phase.Broken();
+  }
+
+  /** Counts a failed restore as one normal failure: a start after a stop may still work. */
+  private void countFailure(Phase.Launching launching, String detail, long nowNanos, Outbox out) {
+    switch (launching.purpose()) {
+      case START -> health.startFailed(detail, nowNanos, out);
+      case RESTORE -> health.failed(definition.current(), OnFail.RESTART, detail, 0, nowNanos);
+    }
+  }
+}
