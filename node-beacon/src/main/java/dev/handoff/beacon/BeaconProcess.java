@@ -87,6 +87,8 @@ public final class BeaconProcess {
    * Runs until a shutdown that was {@linkplain #shutdown asked for} is complete.
    *
    * @throws IOException if the state directory cannot be read
+   * @throws InterruptedException if the thread is interrupted while it waits for an event or for
+   *     the shutdown
    */
   public void run() throws IOException, InterruptedException {
     Map<String, FailureRecord> failures = state.failures(self.boot());

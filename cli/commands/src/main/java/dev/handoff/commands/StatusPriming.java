@@ -49,7 +49,13 @@ public final class StatusPriming {
 
   private StatusPriming() {}
 
-  /** The argument is an empty folder for temporary files. */
+  /**
+   * Runs {@code status} against a stub of each cloud. The argument is an empty folder for temporary
+   * files.
+   *
+   * @throws IOException if the stub cannot listen on loopback, or the folder cannot be written
+   * @throws GeneralSecurityException if the JDK lacks TLS or RSA
+   */
   public static void main(String[] args) throws IOException, GeneralSecurityException {
     Path folder = Path.of(args[0]);
     System.setProperty("aws.accessKeyId", "priming");

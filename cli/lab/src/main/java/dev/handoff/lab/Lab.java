@@ -83,6 +83,7 @@ public final class Lab implements AutoCloseable {
      * @param alerts receives what would be mailed
      * @param urgent receives urgent beats
      * @param machines what the fence can power off
+     * @throws IOException if a server of the cloud cannot be started or reached
      */
     LabCloud create(
         Consumer<Alert> alerts,
@@ -354,7 +355,11 @@ public final class Lab implements AutoCloseable {
     return instances;
   }
 
-  /** Cuts or restores a link of a node. */
+  /**
+   * Cuts or restores a link of a node.
+   *
+   * @throws IOException if the node's gateway cannot open its port, or the lab is closed
+   */
   public void connected(String node, LabLink from, boolean connected) throws IOException {
     switch (from) {
       case GATEWAY -> gateways.connected(node, connected);

@@ -67,6 +67,8 @@ public final class LabPools {
    * Replaces a member as an instance refresh does: the old one goes only if the new one gets ready.
    *
    * @param broken whether the demo servers of the new one answer with an error
+   * @throws IOException if the beacon of the new member cannot be started, or its files cannot be
+   *     written
    */
   public void replace(String node, boolean broken) throws IOException {
     String next = launch(poolOf(node));
@@ -88,6 +90,9 @@ public final class LabPools {
 
   /**
    * Interrupts a spot instance. The lab does not wait two minutes, but only until it is drained.
+   *
+   * @throws IOException if the beacon of the new member cannot be started, or its files cannot be
+   *     written
    */
   public void interrupt(String node) throws IOException {
     PoolSpec pool = poolOf(node);

@@ -87,7 +87,12 @@ public final class Dispatcher {
     return schedule(log, _ -> {});
   }
 
-  /** As {@link #schedule(EventLog)}, and shows the results to an observer, also if some failed. */
+  /**
+   * As {@link #schedule(EventLog)}, and shows the results to an observer, also if some failed.
+   *
+   * @throws EvaluationsFailedException if the evaluation of a cluster failed; the others were
+   *     evaluated
+   */
   public String schedule(EventLog log, Consumer<EvaluationSummary> observer) {
     List<String> clusters = ports.store().clusters();
     EvaluationSummary summary = evaluate(Set.copyOf(clusters), Trigger.SCHEDULE, log);
@@ -181,7 +186,11 @@ public final class Dispatcher {
     return evaluate(triggers, log);
   }
 
-  /** Evaluates clusters in parallel, each for its own trigger. */
+  /**
+   * Evaluates clusters in parallel, each for its own trigger.
+   *
+   * @throws IllegalStateException if the thread is interrupted while it waits for the evaluations
+   */
   public EvaluationSummary evaluate(Map<String, Trigger> triggers, EventLog log) {
     MetricsCollector collector = new MetricsCollector();
     Evaluation evaluation = new Evaluation(instrumented(log, collector), plans);

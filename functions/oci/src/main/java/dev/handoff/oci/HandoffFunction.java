@@ -47,6 +47,8 @@ public final class HandoffFunction {
   /**
    * Handles one call. The FDK reports an exception as a function failure, and the caller sees
    * status 502.
+   *
+   * @throws IllegalArgumentException if the body is not an event that the function knows
    */
   @SuppressWarnings("SystemOut")
   public OutputEvent handle(InputEvent input) {

@@ -11,6 +11,11 @@ import java.util.List;
  */
 public record Unit(String name, int priority, List<Member> members, boolean group) {
 
+  /**
+   * Creates a unit.
+   *
+   * @throws IllegalArgumentException if there are no members
+   */
   public Unit {
     members = List.copyOf(members);
     if (members.isEmpty()) {

@@ -77,6 +77,11 @@ public final class Assembly {
     this.build = build;
   }
 
+  /**
+   * Builds the packages.
+   *
+   * @throws Exception if a build step fails, or the JDK is too old for a release
+   */
   public static void main(String[] args) throws Exception {
     SecurityBaseline.KNOWN
         .check(args[1], Runtime.version(), LocalDate.now(ZoneOffset.UTC))

@@ -25,7 +25,11 @@ public final class ClassList {
 
   private ClassList() {}
 
-  /** The arguments are the files with the names. */
+  /**
+   * Prints the class list. The arguments are the files with the names.
+   *
+   * @throws IOException if one of the files or classes cannot be read
+   */
   public static void main(String[] args) throws IOException {
     StringBuilder classes = new StringBuilder();
     StringBuilder directives = new StringBuilder();

@@ -23,6 +23,7 @@ public final class PackagedJava {
    * @param sbom a CycloneDX document in JSON, which is changed in place
    * @param version the runtime's; the CPE is the one by which advisories name OpenJDK
    * @param vendor who built the runtime
+   * @throws IOException if the SBOM exists, but cannot be read or written
    */
   public static void addTo(Path sbom, Runtime.Version version, String vendor) throws IOException {
     if (!Files.exists(sbom)) {

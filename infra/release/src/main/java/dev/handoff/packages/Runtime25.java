@@ -15,6 +15,7 @@ public final class Runtime25 {
    *
    * @param folder must not exist
    * @throws IOException if the linker fails; the message is the linker's own
+   * @throws InterruptedException if the thread is interrupted while it waits for the linker
    */
   public static void link(List<String> modules, Path folder)
       throws IOException, InterruptedException {

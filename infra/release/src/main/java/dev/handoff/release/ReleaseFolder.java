@@ -34,6 +34,13 @@ public final class ReleaseFolder {
     this.folder = tree.resolve("infra/release/target/release");
   }
 
+  /**
+   * Writes the release folder.
+   *
+   * @throws IOException if a file of the release is missing or cannot be written, or a build step
+   *     fails
+   * @throws InterruptedException if the thread is interrupted while it waits for a build step
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
     SourceTree tree = new SourceTree(Path.of(args[0]).toRealPath());
     new ReleaseFolder(tree, new PackageBuild(args[1], Instant.parse(args[2]))).write();

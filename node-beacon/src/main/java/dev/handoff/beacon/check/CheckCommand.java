@@ -69,6 +69,7 @@ public final class CheckCommand {
    * @param out receives the table
    * @param err receives errors
    * @return 0 if all pass, 1 if a check failed or is unknown, 2 if there is no plan
+   * @throws InterruptedException if the thread is interrupted while it waits for a check
    */
   public static int run(BeaconConfig config, PrintStream out, PrintStream err)
       throws InterruptedException {

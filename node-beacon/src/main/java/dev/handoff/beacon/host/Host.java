@@ -93,12 +93,17 @@ public final class Host {
    * Marks the systemd units that the beacon manages under this plan.
    *
    * @return the error, or null on success
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public @Nullable String manageUnits(Plan plan) throws InterruptedException {
     return systemd.manageUnits(ClusterUnits.of(plan));
   }
 
-  /** Examines the setup of a service that this machine allows, for at most its start timeout. */
+  /**
+   * Examines the setup of a service that this machine allows, for at most its start timeout.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
   public List<Advice> advice(Service service) throws InterruptedException {
     return refusal(service) == null
         ? Task.within(service.startTimeout(), task -> driver(service).advice(service, task))
@@ -114,6 +119,7 @@ public final class Host {
    * Releases the remaining units to systemd if the beacon is shutting down.
    *
    * @return the error, or null on success
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public @Nullable String releaseUnits() throws InterruptedException {
     return systemd.releaseUnits();

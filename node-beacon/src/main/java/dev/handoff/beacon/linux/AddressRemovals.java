@@ -50,7 +50,12 @@ public final class AddressRemovals {
     return new AddressRemovals(socket, Arena.ofAuto().allocate(MAX_MESSAGE_BYTES, Integer.BYTES));
   }
 
-  /** Waits until any address may have been removed. */
+  /**
+   * Waits until any address may have been removed.
+   *
+   * @throws IOException if the netlink socket fails
+   * @throws InterruptedException if the thread is interrupted during the pause after lost messages
+   */
   public void await() throws IOException, InterruptedException {
     long received;
     do {

@@ -33,6 +33,11 @@ public final class RenewedCredentials<T> {
   /** Asks an SDK for its current credentials. It may block, and is interrupted after the limit. */
   @FunctionalInterface
   public interface Source<T> {
+    /**
+     * Fetches new credentials.
+     *
+     * @throws IOException if the issuer refuses or does not answer
+     */
     T fetch() throws IOException;
   }
 
@@ -86,7 +91,11 @@ public final class RenewedCredentials<T> {
     return known;
   }
 
-  /** Like {@link #get}, but waits up to 5 s for a fetch that is due or in progress. */
+  /**
+   * Like {@link #get}, but waits up to 5 s for a fetch that is due or in progress.
+   *
+   * @throws IOException if there are still no credentials; the message says why
+   */
   public T awaitFetch() throws IOException {
     await(fetchIfDue());
     return get();

@@ -72,6 +72,7 @@ public final class StoreHttp {
    * Makes a call with a custom size limit.
    *
    * @throws HttpCall.TooLargeException if the answer's body has more than {@code maxBytes}
+   * @throws IOException if no complete answer came
    */
   public Response send(
       String method, URI url, Map<String, List<String>> headers, String body, int maxBytes)
@@ -85,6 +86,7 @@ public final class StoreHttp {
    * Makes a call with a custom timeout.
    *
    * @param read how long each attempt waits for the answer
+   * @throws IOException if no complete answer came
    */
   public Response send(
       String method, URI url, Map<String, List<String>> headers, String body, Duration read)

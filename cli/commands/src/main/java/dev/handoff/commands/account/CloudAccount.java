@@ -33,28 +33,51 @@ public interface CloudAccount extends AutoCloseable {
         throws InvalidInputException, IOException;
   }
 
-  /** Returns the instances that are not terminated. */
+  /**
+   * Returns the instances that are not terminated.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   List<CloudResource> instances() throws IOException;
 
-  /** Returns the instances of each Auto Scaling group that has any, by the name of the group. */
+  /**
+   * Returns the instances of each Auto Scaling group that has any, by the name of the group.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   default Map<String, List<String>> pools() throws IOException {
     return Map.of();
   }
 
-  /** Returns the way to this account's Auto Scaling groups. */
+  /**
+   * Returns the object that changes this account's Auto Scaling groups.
+   *
+   * @throws IOException if the account is not on AWS
+   */
   default PoolSetup poolSetup() throws IOException {
     throw new IOException("only AWS has pools");
   }
 
-  /** Returns the primary network interface of an instance. */
+  /**
+   * Returns the primary network interface of an instance.
+   *
+   * @throws IOException if the instance or its interface is not found, or the cloud denies the
+   *     lookup or does not answer
+   */
   PrimaryInterface primaryInterface(String instance) throws IOException;
 
-  /** Returns the Elastic IPs or the reserved public IPs. */
+  /**
+   * Returns the Elastic IPs or the reserved public IPs.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   List<CloudResource> publicIps() throws IOException;
 
   /**
    * Oracle Cloud: returns the secondary private IP that has a public IP in a node's subnet, or else
    * one that is free there.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
    */
   default Optional<String> carrier(String publicIp, PrimaryInterface node) throws IOException {
     return Optional.empty();
@@ -68,16 +91,26 @@ public interface CloudAccount extends AutoCloseable {
     return List.of();
   }
 
-  /** Oracle Cloud: returns the compartments of a spec's VNICs, public IPs and route tables. */
+  /**
+   * Oracle Cloud: returns the compartments of a spec's VNICs, public IPs and route tables.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   default Set<String> networkCompartments(ClusterSpec spec) throws IOException {
     return Set.of();
   }
 
-  /** Returns the route tables of a VPC or VCN. */
+  /**
+   * Returns the route tables of a VPC or VCN.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   List<CloudResource> routeTables(String network) throws IOException;
 
   /**
    * Returns the installation of each of these resources that has the tag {@code handoff}, by ID.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
    */
   Map<String, String> installations(List<String> ids) throws IOException;
 
@@ -86,6 +119,7 @@ public interface CloudAccount extends AutoCloseable {
    * reach the store without a public IP.
    *
    * @param moved the tables in which Handoff moves a route, so that their gateways do not count
+   * @throws IOException if the cloud denies the lookup or does not answer
    */
   Optional<String> tableWithoutStore(PrimaryInterface node, List<String> moved) throws IOException;
 
@@ -96,10 +130,15 @@ public interface CloudAccount extends AutoCloseable {
    * @param attachment on AWS, the name of the instance profile for a node that has none; on Oracle
    *     Cloud, the OCID of the peer link's security group
    * @return what was changed, for the user; empty if nothing was
+   * @throws IOException if the cloud denies the change or does not answer
    */
   Optional<String> attach(NodeSpec node, String attachment) throws IOException;
 
-  /** Undoes {@link #attach}, and leaves everything else on the node. */
+  /**
+   * Undoes {@link #attach}, and leaves everything else on the node.
+   *
+   * @throws IOException if the cloud denies the change or does not answer
+   */
   void detach(NodeSpec node, String attachment) throws IOException;
 
   /** Returns the Terraform variables that identify the account, such as {@code region}. */

@@ -123,7 +123,12 @@ public final class TargetOptions implements OptionSection {
     return connect(false, chosen());
   }
 
-  /** Connects like {@link #open}, but to all clusters unless {@code --cluster} names one. */
+  /**
+   * Connects like {@link #open}, but to all clusters unless {@code --cluster} names one.
+   *
+   * @throws InvalidInputException if several controllers are selected, or the selection is invalid
+   * @throws NoControllerException if there is no controller, or the lookup fails
+   */
   public ClusterClient openAll() throws NoControllerException, InvalidInputException {
     return connect(false, cluster);
   }
@@ -132,12 +137,22 @@ public final class TargetOptions implements OptionSection {
     return cluster != null ? cluster : SpecHere.cluster().orElse(null);
   }
 
-  /** Connects like {@link #open}, but for a change: never guesses among labs. */
+  /**
+   * Connects like {@link #open}, but for a change: never guesses among labs.
+   *
+   * @throws InvalidInputException if the selection is ambiguous or invalid
+   * @throws NoControllerException if there is no controller, or the lookup fails
+   */
   public ClusterClient openToChange() throws NoControllerException, InvalidInputException {
     return connect(true, chosen());
   }
 
-  /** Connects like {@link #openToChange}, to the cluster of a spec unless another one is named. */
+  /**
+   * Connects like {@link #openToChange}, to the cluster of a spec unless another one is named.
+   *
+   * @throws InvalidInputException if the selection is ambiguous or invalid
+   * @throws NoControllerException if there is no controller, or the lookup fails
+   */
   public ClusterClient openToApply(ClusterSpec spec)
       throws NoControllerException, InvalidInputException {
     return connect(true, cluster == null ? spec.cluster() : cluster);
@@ -216,7 +231,12 @@ public final class TargetOptions implements OptionSection {
     }
   }
 
-  /** Returns the selected installation. Does not accept a lab. */
+  /**
+   * Returns the selected installation. Does not accept a lab.
+   *
+   * @throws InvalidInputException if no installation is selected, or the selection is invalid
+   * @throws NoControllerException if the cloud's credentials are missing, or the lookup fails
+   */
   public Installation installation() throws NoControllerException, InvalidInputException {
     Site site = site();
     if (site == null) {

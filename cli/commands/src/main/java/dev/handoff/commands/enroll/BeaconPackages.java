@@ -24,6 +24,7 @@ public record BeaconPackages(Path folder, String version) {
    *
    * @param format {@code deb} or {@code rpm}
    * @param machine as {@code uname -m} prints it
+   * @throws IOException if the folder has no such package of this version, or cannot be listed
    */
   public Path select(String format, String machine) throws IOException {
     List<String> endings =

@@ -12,7 +12,11 @@ public final class NodeScript {
 
   private NodeScript() {}
 
-  /** Returns the script, which takes the name of a step and that step's arguments. */
+  /**
+   * Returns the script, which takes the name of a step and that step's arguments.
+   *
+   * @throws IOException if the script cannot be read from the command's jar
+   */
   public static String text() throws IOException {
     try (InputStream in = Objects.requireNonNull(NodeScript.class.getResourceAsStream("node.sh"))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -7,15 +7,26 @@ import java.nio.file.Path;
 /** A way to a node's shell. An {@link IOException} has a message for the user. */
 interface NodeShell {
 
-  /** Runs a script for {@code sh} as root. Returns its output, or fails with its errors. */
+  /**
+   * Runs a script for {@code sh} as root, and returns the script's output.
+   *
+   * @throws IOException if the node cannot be reached, or the script fails; the message has the
+   *     script's errors
+   */
   String run(NodeSpec node, String script) throws IOException;
 
   /**
    * Does the part of {@link #offer} that needs no node, so that it can fail before one is changed.
+   *
+   * @throws IOException if the file cannot be read or uploaded
    */
   default void stage(Path file) throws IOException {}
 
-  /** Makes a file available to a node, and returns a command that prints it there once. */
+  /**
+   * Makes a file available to a node, and returns a command that prints it there once.
+   *
+   * @throws IOException if the file cannot be read or transferred
+   */
   String offer(NodeSpec node, Path file) throws IOException;
 
   /** Quotes a text as one word for {@code sh}. */

@@ -26,10 +26,16 @@ interface IdLookup {
 
   /**
    * Takes the current instances of one of {@link #poolChoices} as the nodes, for the other lookups.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
    */
   default void pool(String group) throws IOException {}
 
-  /** Returns the architectures of a pool's current instances, as {@code uname -m} prints them. */
+  /**
+   * Returns the architectures of a pool's current instances, as {@code uname -m} prints them.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   default Set<String> machines(PoolSpec pool) throws IOException {
     return Set.of();
   }
@@ -38,27 +44,45 @@ interface IdLookup {
    * Finds a node. Call this for all nodes before the other lookups.
    *
    * @param instance the name or ID of its instance; empty if it has the name of the node
+   * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
+   * @throws IOException if the cloud denies the lookup or does not answer
    */
   NodeSpec node(String name, String instance) throws InvalidInputException, IOException;
 
   /** Returns the primary private IP of a node that was found. */
   String primaryIp(String node);
 
-  /** Returns the ID of an Elastic IP or reserved public IP. */
+  /**
+   * Returns the ID of an Elastic IP or reserved public IP.
+   *
+   * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   String publicIp(String resource, String given) throws InvalidInputException, IOException;
 
   /**
    * Proposes the secondary private IP on which a reserved public IP moves.
    *
    * @return empty if the nodes share no subnet
+   * @throws InvalidInputException if the lookup is offline, so that the user must name the IP
+   * @throws IOException if the cloud denies the lookup or does not answer
    */
   Optional<String> carrier(String publicIp) throws InvalidInputException, IOException;
 
-  /** Returns the IDs of the tables for a route, at least one. */
+  /**
+   * Returns the IDs of the tables for a route, at least one.
+   *
+   * @throws InvalidInputException if a name or ID is malformed, unknown or ambiguous
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   List<String> routeTables(String resource, List<String> given)
       throws InvalidInputException, IOException;
 
-  /** Returns the prefix length for a private IP. */
+  /**
+   * Returns the prefix length for a private IP.
+   *
+   * @throws InvalidInputException if the IP cannot move between the nodes, or the lookup is offline
+   */
   int prefix(String ip) throws InvalidInputException;
 
   /**
@@ -67,12 +91,21 @@ interface IdLookup {
    * @return what the user should change or know before the first failover
    * @throws InvalidInputException if an address can never move between the nodes, or if a resource
    *     belongs to another installation
+   * @throws IOException if the cloud denies the lookup or does not answer
    */
   List<String> check(ClusterSpec spec) throws InvalidInputException, IOException;
 
-  /** Returns the route tables that need an endpoint, so that all nodes reach the store. */
+  /**
+   * Returns the route tables that need an endpoint, so that all nodes reach the store.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   List<String> tablesWithoutStore(ClusterSpec spec) throws IOException;
 
-  /** Returns the values of Terraform variables that were found. Commas separate a list. */
+  /**
+   * Returns the values of Terraform variables that were found. Commas separate a list.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
   Map<String, String> variables(ClusterSpec spec) throws IOException;
 }

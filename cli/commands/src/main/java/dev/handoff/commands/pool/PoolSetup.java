@@ -51,7 +51,11 @@ public record PoolSetup(
     T run() throws IOException;
   }
 
-  /** Returns the running instances of a pool, the oldest first. */
+  /**
+   * Returns the running instances of a pool, the oldest first.
+   *
+   * @throws IOException if EC2 denies the lookup or does not answer
+   */
   public List<Member> members(PoolSpec pool) throws IOException {
     List<Filter> running =
         List.of(
@@ -79,7 +83,11 @@ public record PoolSetup(
                 instance.architecture() == ArchitectureValues.ARM64 ? "aarch64" : "x86_64"));
   }
 
-  /** Gives a running member the tags and the security group that new members are launched with. */
+  /**
+   * Gives a running member the tags and the security group that new members are launched with.
+   *
+   * @throws IOException if EC2 denies a call or does not answer
+   */
   public void join(NodeSpec member, MemberNeeds needs) throws IOException {
     if (needs.securityGroup() != null) {
       addSecurityGroup(member.networkInterface(), needs.securityGroup());
@@ -92,6 +100,8 @@ public record PoolSetup(
   /**
    * Removes the tags and the security group from a member, whether it joined or was launched with
    * them.
+   *
+   * @throws IOException if EC2 denies a call or does not answer
    */
   public void leave(NodeSpec member, MemberNeeds needs) throws IOException {
     if (needs.securityGroup() != null) {
@@ -133,7 +143,11 @@ public record PoolSetup(
         () -> ec2.modifyNetworkInterfaceAttribute(r -> r.networkInterfaceId(eni).groups(groups)));
   }
 
-  /** Returns whether the pool is in the live spec, so that the controller completes its hooks. */
+  /**
+   * Returns whether the pool is in the live spec, so that the controller completes its hooks.
+   *
+   * @throws IOException if the cluster's record cannot be read
+   */
   public boolean isFollowed(String cluster, PoolSpec pool, MemberNeeds needs) throws IOException {
     try (DynamoDbClient client = store.get()) {
       return switch (new DynamoDbClusterStore(client, new Tables(needs.installation()))
@@ -153,6 +167,8 @@ public record PoolSetup(
    *
    * @param report gets a line for the user about each step
    * @throws InvalidInputException if the user has to change the launch template first
+   * @throws IOException if the Auto Scaling group does not exist, or AWS denies a call or does not
+   *     answer
    */
   public void prepareLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
       throws InvalidInputException, IOException {
@@ -178,7 +194,13 @@ public record PoolSetup(
     }
   }
 
-  /** Undoes {@link #prepareLaunches}, so that the group needs nothing of the installation. */
+  /**
+   * Undoes {@link #prepareLaunches}, so that the group needs nothing of the installation.
+   *
+   * @throws InvalidInputException if the launch template cannot be changed safely
+   * @throws IOException if the Auto Scaling group does not exist, or AWS denies a call or does not
+   *     answer
+   */
   public void restoreLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
       throws InvalidInputException, IOException {
     try (AutoScalingClient client = scaling.get()) {

@@ -35,7 +35,11 @@ public final class WatchScreen implements AutoCloseable {
     display.clear();
   }
 
-  /** Takes over the terminal of this process. */
+  /**
+   * Takes over the terminal of this process.
+   *
+   * @throws IOException if the terminal cannot be opened
+   */
   public static WatchScreen open() throws IOException {
     return new WatchScreen(TerminalBuilder.builder().system(true).build());
   }

@@ -59,7 +59,11 @@ public final class Element {
     return Settings.of(attributes, line);
   }
 
-  /** Returns an attribute that must not be absent or empty. */
+  /**
+   * Returns an attribute that must not be absent or empty.
+   *
+   * @throws MalformedConfigurationException if the attribute is absent or empty
+   */
   public String required(String attribute) throws MalformedConfigurationException {
     String value = get(attribute, "");
     if (value.isEmpty()) {
@@ -69,7 +73,11 @@ public final class Element {
     return value;
   }
 
-  /** Parses an attribute in seconds since the epoch; null if it is absent. */
+  /**
+   * Parses an attribute in seconds since the epoch; null if it is absent.
+   *
+   * @throws MalformedConfigurationException if the attribute is not a whole number
+   */
   public @Nullable Instant time(String attribute) throws MalformedConfigurationException {
     return get(attribute) == null ? null : Instant.ofEpochSecond(settings().integer(attribute, 0));
   }

@@ -31,12 +31,23 @@ public final class XmlTree {
 
   private XmlTree() {}
 
+  /**
+   * Reads an XML file, and returns its root element.
+   *
+   * @throws IOException if the file cannot be read
+   * @throws MalformedConfigurationException if the file is empty, too large or not well-formed
+   */
   public static Element read(Path file) throws IOException, MalformedConfigurationException {
     try (InputStream in = Files.newInputStream(file)) {
       return read(in.readNBytes(MAX_BYTES + 1));
     }
   }
 
+  /**
+   * Parses an XML document, and returns its root element.
+   *
+   * @throws MalformedConfigurationException if the document is empty, too large or not well-formed
+   */
   public static Element read(byte[] document) throws MalformedConfigurationException {
     if (document.length == 0) {
       throw new MalformedConfigurationException("the file is empty");

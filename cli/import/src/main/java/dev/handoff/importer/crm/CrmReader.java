@@ -71,7 +71,12 @@ public final class CrmReader {
   /** Reads an element that crm prints as XML because its own syntax cannot express it. */
   @FunctionalInterface
   public interface XmlReader {
-    /** Adds the element that begins at {@code line} to the builder. */
+    /**
+     * Adds the element that begins at {@code line} to the builder.
+     *
+     * @throws MalformedConfigurationException if the XML is not well-formed, or the element is
+     *     invalid
+     */
     void read(String xml, int line, ConfigurationBuilder builder)
         throws MalformedConfigurationException;
   }
@@ -84,7 +89,12 @@ public final class CrmReader {
     return STATEMENTS.contains(lower) || UNSUPPORTED.containsKey(lower) || lower.equals("crm");
   }
 
-  /** Reads the text. */
+  /**
+   * Reads the text.
+   *
+   * @throws MalformedConfigurationException if a statement is invalid, or the configuration is too
+   *     large
+   */
   public static Configuration read(String text, XmlReader xml)
       throws MalformedConfigurationException {
     CrmReader reader = new CrmReader();

@@ -43,7 +43,11 @@ public final class ConfigurationBuilder {
     clusterName = name;
   }
 
-  /** Adds a node. An existing node keeps its position and gets the attributes. */
+  /**
+   * Adds a node. An existing node keeps its position and gets the attributes.
+   *
+   * @throws MalformedConfigurationException if there are more than {@value #MAX_ITEMS} nodes
+   */
   public void node(Node node) throws MalformedConfigurationException {
     Node known = nodes.get(node.name());
     nodes.put(
@@ -54,7 +58,12 @@ public final class ConfigurationBuilder {
     refuseTooMany(nodes.size(), "nodes", node.line());
   }
 
-  /** Adds a resource. */
+  /**
+   * Adds a resource.
+   *
+   * @throws MalformedConfigurationException if another resource has this id, or there are more than
+   *     {@value #MAX_ITEMS} resources
+   */
   public void resource(Entry entry) throws MalformedConfigurationException {
     if (resources.putIfAbsent(entry.id(), entry) != null) {
       throw new MalformedConfigurationException(
@@ -68,6 +77,11 @@ public final class ConfigurationBuilder {
     return resources.remove(id);
   }
 
+  /**
+   * Adds a constraint.
+   *
+   * @throws MalformedConfigurationException if there are more than {@value #MAX_ITEMS} constraints
+   */
   public void constraint(ConfiguredConstraint constraint) throws MalformedConfigurationException {
     constraints.add(constraint);
     refuseTooMany(constraints.size(), "constraints", constraint.line());
@@ -78,18 +92,28 @@ public final class ConfigurationBuilder {
     subject = id;
   }
 
-  /** Records a lost part that may affect placement. */
+  /**
+   * Records a lost part that may affect placement.
+   *
+   * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
+   */
   public void unread(int line, String what, String why) throws MalformedConfigurationException {
     ignored(Effect.PLACEMENT, line, what, why);
   }
 
-  /** Records a part that has no effect on the imported cluster. */
+  /**
+   * Records a part that has no effect on the imported cluster.
+   *
+   * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
+   */
   public void notNeeded(int line, String what, String why) throws MalformedConfigurationException {
     ignored(Effect.NONE, line, what, why);
   }
 
   /**
    * Records settings that apply only where a rule holds. Values may be secret and are not named.
+   *
+   * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
    */
   public void conditional(Effect effect, int line, Collection<String> names)
       throws MalformedConfigurationException {
@@ -100,7 +124,11 @@ public final class ConfigurationBuilder {
         "set by a rule, but the settings of a spec apply always and on every node");
   }
 
-  /** Records a part that the model does not hold. */
+  /**
+   * Records a part that the model does not hold.
+   *
+   * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
+   */
   public void ignored(Effect effect, int line, String what, String why)
       throws MalformedConfigurationException {
     unread.add(new IgnoredSetting(line, what, why, subject, effect));

@@ -41,7 +41,11 @@ public sealed interface ConfiguredConstraint {
     return id().isEmpty() ? what : what + " (" + id() + ")";
   }
 
-  /** Parses the score; 0 if there is none. */
+  /**
+   * Parses the score; 0 if there is none.
+   *
+   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   */
   default Score score() throws MalformedConfigurationException {
     return Values.score(describe(), settings().get("score"));
   }
@@ -79,7 +83,11 @@ public sealed interface ConfiguredConstraint {
     }
   }
 
-  /** Returns this constraint with each resource id replaced. Sets must be expanded first. */
+  /**
+   * Returns this constraint with each resource id replaced. Sets must be expanded first.
+   *
+   * @throws IllegalStateException if this is a constraint of sets
+   */
   default ConfiguredConstraint renamed(UnaryOperator<String> to) {
     return switch (this) {
       case Location l -> new Location(id(), line(), to.apply(l.resource), l.where, settings());
@@ -90,7 +98,14 @@ public sealed interface ConfiguredConstraint {
     };
   }
 
-  /** Returns the pairs that a constraint of sets stands for; otherwise this constraint. */
+  /**
+   * Returns the pairs that a constraint of sets stands for; otherwise this constraint.
+   *
+   * @throws MalformedConfigurationException if an option of a set is invalid, or there are too many
+   *     pairs
+   * @throws UnsupportedFeatureException if an order waits for only one of several resources ({@code
+   *     require-all=false})
+   */
   default List<ConfiguredConstraint> expanded()
       throws MalformedConfigurationException, UnsupportedFeatureException {
     return this instanceof OfSets sets ? new Sets(sets).pairs() : List.of(this);
@@ -127,7 +142,11 @@ public sealed interface ConfiguredConstraint {
   /** Resources that start one after the other. */
   record Order(String id, int line, String first, String then, Settings settings)
       implements ConfiguredConstraint {
-    /** Returns whether the order is optional, by its kind or else by a score of 0. */
+    /**
+     * Returns whether the order is optional, by its kind or else by a score of 0.
+     *
+     * @throws MalformedConfigurationException if the order has no kind, and its score is invalid
+     */
     public boolean isOptional() throws MalformedConfigurationException {
       if (settings.get("kind") == null) {
         return settings.get("score") != null && score().equals(Score.ZERO);

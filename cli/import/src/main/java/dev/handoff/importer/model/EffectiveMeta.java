@@ -22,21 +22,39 @@ public record EffectiveMeta(String id, Settings settings) {
     return Values.isDefault(settings.value(name, "default")) ? null : settings.get(name);
   }
 
-  /** Parses {@code priority} or {@code resource-stickiness}; 0 if it is not set. */
+  /**
+   * Parses {@code priority} or {@code resource-stickiness}; 0 if it is not set.
+   *
+   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   */
   public Score score(String name) throws MalformedConfigurationException {
     return Values.score(id + ": " + name, get(name));
   }
 
-  /** Parses {@code migration-threshold}. A negative one counts as 1. */
+  /**
+   * Parses {@code migration-threshold}. A negative one counts as 1.
+   *
+   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   */
   public Score threshold() throws MalformedConfigurationException {
     Score set = get("migration-threshold") == null ? Score.INFINITY : score("migration-threshold");
     return set.value() < 0 ? Score.of(1) : set;
   }
 
+  /**
+   * Returns whether {@code is-managed} is on and {@code maintenance} is off.
+   *
+   * @throws MalformedConfigurationException if one of the two is neither true nor false
+   */
   public boolean isManaged() throws MalformedConfigurationException {
     return flag("is-managed", true) && !flag("maintenance", false);
   }
 
+  /**
+   * Parses {@code critical}; true if it is not set.
+   *
+   * @throws MalformedConfigurationException if the value is neither true nor false
+   */
   public boolean isCritical() throws MalformedConfigurationException {
     return flag("critical", true);
   }
@@ -51,7 +69,11 @@ public record EffectiveMeta(String id, Settings settings) {
     return settings.value("target-role", "").matches("(?i)promoted|unpromoted|master|slave");
   }
 
-  /** Returns whether the {@code target-role} is Stopped. */
+  /**
+   * Returns whether the {@code target-role} is Stopped.
+   *
+   * @throws MalformedConfigurationException if the role is unknown
+   */
   public boolean isStopped() throws MalformedConfigurationException {
     Setting role = get("target-role");
     if (role != null && !hasCloneRole() && !role.value().matches("(?i)started|stopped")) {

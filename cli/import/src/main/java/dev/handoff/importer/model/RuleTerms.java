@@ -48,6 +48,8 @@ public final class RuleTerms {
    * Parses a comparison.
    *
    * @param type null means string for equality tests, otherwise number
+   * @throws MalformedConfigurationException if the operation or the type is unknown
+   * @throws UnsupportedFeatureException if the value is empty
    */
   public Rule comparison(String attribute, String operation, @Nullable String type, String value)
       throws MalformedConfigurationException, UnsupportedFeatureException {
@@ -106,7 +108,13 @@ public final class RuleTerms {
         line, 0, "'" + operation + "' is not an operation of a rule");
   }
 
-  /** Parses a date test. Pacemaker counts whole seconds, and ranges are inclusive. */
+  /**
+   * Parses a date test. Pacemaker counts whole seconds, and ranges are inclusive.
+   *
+   * @throws MalformedConfigurationException if the start or the end is not a date
+   * @throws UnsupportedFeatureException if the operation is not a {@code gt}, {@code lt} or {@code
+   *     in_range} with its date, or the time zone of a date is unknown
+   */
   public Rule date(String operation, @Nullable String start, @Nullable String end)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     String lower = operation.toLowerCase(Locale.ROOT);
@@ -145,7 +153,11 @@ public final class RuleTerms {
         .replaceFirst("([+-]\\d{2})$", "$1:00");
   }
 
-  /** Combines the tests by {@code boolean-op}. */
+  /**
+   * Combines the tests by {@code boolean-op}.
+   *
+   * @throws MalformedConfigurationException if there is no test
+   */
   public Rule joined(List<Rule> tests, String booleanOp) throws MalformedConfigurationException {
     if (tests.isEmpty()) {
       throw new MalformedConfigurationException(line, 0, "a rule without a test");

@@ -51,13 +51,21 @@ public record Settings(Map<String, Setting> byName) {
     return Values.isTrue(value(name, ""));
   }
 
-  /** Parses a boolean setting. */
+  /**
+   * Parses a boolean setting.
+   *
+   * @throws MalformedConfigurationException if the value is neither true nor false
+   */
   public boolean bool(String name, boolean otherwise) throws MalformedConfigurationException {
     Setting setting = get(name);
     return setting != null ? Values.bool(name, setting) : otherwise;
   }
 
-  /** Parses a whole number. */
+  /**
+   * Parses a whole number.
+   *
+   * @throws MalformedConfigurationException if the value is not a whole number
+   */
   public long integer(String name, long otherwise) throws MalformedConfigurationException {
     Setting s = get(name);
     return s != null ? Values.integer(name, s, "not a number") : otherwise;

@@ -31,7 +31,11 @@ public final class Values {
     return value != null && TRUE.contains(value.toLowerCase(Locale.ROOT));
   }
 
-  /** Parses a boolean. {@code what} names the setting in an error, here and below. */
+  /**
+   * Parses a boolean. {@code what} names the setting in an error, here and below.
+   *
+   * @throws MalformedConfigurationException if the value is neither true nor false
+   */
   public static boolean bool(String what, Setting setting) throws MalformedConfigurationException {
     if (!isTrue(setting.value()) && !FALSE.contains(setting.value().toLowerCase(Locale.ROOT))) {
       throw invalid(what, setting, "neither true nor false");
@@ -43,7 +47,11 @@ public final class Values {
     return value == null || value.replace("#", "").equalsIgnoreCase("default");
   }
 
-  /** Parses a score; 0 if it is not set. */
+  /**
+   * Parses a score; 0 if it is not set.
+   *
+   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   */
   public static Score score(String what, @Nullable Setting setting)
       throws MalformedConfigurationException {
     if (setting == null) {

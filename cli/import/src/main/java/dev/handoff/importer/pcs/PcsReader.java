@@ -57,7 +57,12 @@ public final class PcsReader {
     return colon > 0 && SECTIONS.contains(line.substring(0, colon));
   }
 
-  /** Reads the text. */
+  /**
+   * Reads the text.
+   *
+   * @throws MalformedConfigurationException if a section is invalid, or the configuration is too
+   *     large
+   */
   public static Configuration read(String text) throws MalformedConfigurationException {
     PcsReader reader = new PcsReader();
     List<PcsLine> outline = PcsLine.outline(text);

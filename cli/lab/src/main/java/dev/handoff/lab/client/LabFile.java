@@ -47,7 +47,11 @@ public final class LabFile implements AutoCloseable {
     return Path.of(System.getProperty("user.home"), ".handoff", "labs");
   }
 
-  /** Publishes how to reach this process. */
+  /**
+   * Publishes how to reach this process.
+   *
+   * @throws IOException if the directory or the file cannot be created
+   */
   public static LabFile write(Path directory, String cluster, String url, String token)
       throws IOException {
     Files.createDirectories(directory, PRIVATE_DIRECTORY);
@@ -60,7 +64,11 @@ public final class LabFile implements AutoCloseable {
     return new LabFile(file);
   }
 
-  /** Returns the running labs, newest first. Removes stale files. */
+  /**
+   * Returns the running labs, newest first. Removes stale files.
+   *
+   * @throws IOException if the directory cannot be listed
+   */
   public static List<Endpoint> running(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();

@@ -75,6 +75,11 @@ public final class LabSession implements AutoCloseable {
     }
   }
 
+  /**
+   * Starts a lab, and applies its first spec.
+   *
+   * @throws IOException if the lab cannot write its files, open a port or start a beacon
+   */
   public static LabSession start(
       OperatorCommand.Apply first, Settings settings, LabListener listener) throws IOException {
     return new LabSession(first, settings, listener);

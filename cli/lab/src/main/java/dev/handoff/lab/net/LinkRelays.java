@@ -41,7 +41,11 @@ public final class LinkRelays implements AutoCloseable {
   /** Where a beacon listens, and the address of its relay. */
   public record Route(InetSocketAddress listen, InetSocketAddress advertise) {}
 
-  /** Returns the addresses for a beacon that is about to start. */
+  /**
+   * Returns the addresses for a beacon that is about to start.
+   *
+   * @throws IOException if no UDP port on loopback is free
+   */
   public synchronized Route attach(String node) throws IOException {
     InetSocketAddress listen = freeAddress();
     beacons.put(node, listen);

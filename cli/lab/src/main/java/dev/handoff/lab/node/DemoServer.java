@@ -53,7 +53,11 @@ public final class DemoServer {
     this.server = server;
   }
 
-  /** Runs until killed. The optional argument is the port. */
+  /**
+   * Runs until killed. The optional argument is the port.
+   *
+   * @throws IOException if the server cannot listen on the port
+   */
   public static void main(String[] args) throws IOException {
     Map<String, String> environment = System.getenv();
     Optional<Integer> port = port(args, environment.get(PORT));

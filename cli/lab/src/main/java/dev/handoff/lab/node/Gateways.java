@@ -79,7 +79,11 @@ public final class Gateways implements AutoCloseable {
     }
   }
 
-  /** Returns the port of a node's gateway, which is fixed for the run. */
+  /**
+   * Returns the port of a node's gateway, which is fixed for the run.
+   *
+   * @throws UncheckedIOException if no port is free, or the lab is closed
+   */
   public synchronized int port(String node) {
     try {
       return of(node).port;

@@ -44,6 +44,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
      * Starts the beacon.
      *
      * @param directory for its configuration, state and log
+     * @throws IOException if the configuration cannot be written, or the process cannot be started
      */
     Process start(String node, String boot, Path directory) throws IOException;
   }

@@ -15,6 +15,7 @@ public final class ParentBoundProcess {
    * Takes the class name, followed by its arguments.
    *
    * @throws ReflectiveOperationException if there is no such {@code main}
+   * @throws IllegalStateException if that {@code main} throws
    */
   public static void main(String[] args) throws ReflectiveOperationException {
     exitWithLab();

@@ -31,7 +31,11 @@ public final class SpecFile {
     return parsed(file, yaml.load(file), variables, problems);
   }
 
-  /** Reads a spec from standard input. */
+  /**
+   * Reads a spec from standard input.
+   *
+   * @throws IOException if the stream cannot be read; an invalid spec is a result
+   */
   public static SpecResult read(InputStream in, Variables variables) throws IOException {
     Path name = Path.of("standard input");
     // The reader refuses what is too large, long before this limit.

@@ -10,7 +10,11 @@ public final class LineMode {
 
   private LineMode() {}
 
-  /** Runs until end of input or {@code quit}. */
+  /**
+   * Runs until end of input or {@code quit}.
+   *
+   * @throws IOException if the input cannot be read
+   */
   public static void run(Lab lab, BufferedReader in, Consumer<String> out) throws IOException {
     LabHelp.welcome(lab).forEach(out);
     Prompt prompt = new Prompt(lab, out);

@@ -37,7 +37,11 @@ public final class TerminalScreen implements AutoCloseable {
     reader.setCompleter(completer(List.of()));
   }
 
-  /** Takes over the terminal of this process. */
+  /**
+   * Takes over the terminal of this process.
+   *
+   * @throws IOException if the terminal cannot be opened
+   */
   public static TerminalScreen open(AnsiColors colors) throws IOException {
     return new TerminalScreen(TerminalBuilder.builder().system(true).dumb(true).build(), colors);
   }

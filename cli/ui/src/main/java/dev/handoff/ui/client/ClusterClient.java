@@ -14,21 +14,42 @@ import java.util.Optional;
 /** Access to one cluster, in a running lab or an installation. */
 public interface ClusterClient extends AutoCloseable {
 
-  /** Runs a command and returns the controller's reply. */
+  /**
+   * Runs a command and returns the controller's reply.
+   *
+   * @throws ClusterClientException if the command is invalid, or the controller refuses it or
+   *     cannot be reached
+   */
   String operate(OperatorCommand command) throws ClusterClientException;
 
-  /** Returns what applying a spec would do. It changes nothing, and needs only read access. */
+  /**
+   * Returns what applying a spec would do. It changes nothing, and needs only read access.
+   *
+   * @throws ClusterClientException if the spec is refused, or the cluster's state cannot be read
+   */
   ApplyPreview preview(ClusterSpec spec) throws ClusterClientException;
 
-  /** Returns the current state. */
+  /**
+   * Returns the current state.
+   *
+   * @throws ClusterClientException if the cluster is not found, or its state cannot be read
+   */
   ClusterView status() throws ClusterClientException;
 
-  /** Returns every reachable cluster, without address locations. */
+  /**
+   * Returns every reachable cluster, without address locations.
+   *
+   * @throws ClusterClientException if the clusters cannot be listed
+   */
   default List<ClusterView> overview() throws ClusterClientException {
     return List.of(status());
   }
 
-  /** Returns whether there are several clusters and none is selected. */
+  /**
+   * Returns whether there are several clusters and none is selected.
+   *
+   * @throws ClusterClientException if the clusters cannot be listed
+   */
   default boolean isAboutSeveral() throws ClusterClientException {
     return false;
   }
@@ -45,16 +66,30 @@ public interface ClusterClient extends AutoCloseable {
    * Returns the newest journal entries, oldest first.
    *
    * @param limit maximum number, clamped to 1 to 1,000
+   * @throws ClusterClientException if the cluster is not found, or its journal cannot be read
    */
   List<JournalEntry> history(int limit) throws ClusterClientException;
 
-  /** Explains the placement of a group or a resource's group. */
+  /**
+   * Explains the placement of a group or a resource's group.
+   *
+   * @throws ClusterClientException if there is no such group or resource, or the cluster's state
+   *     cannot be read
+   */
   Answer explain(String group) throws ClusterClientException;
 
-  /** Returns each node's newest beat. Safe to call many times a minute. */
+  /**
+   * Returns each node's newest beat. Safe to call many times a minute.
+   *
+   * @throws ClusterClientException if the cluster is not found, or its state cannot be read
+   */
   BeatSnapshot newestBeats() throws ClusterClientException;
 
-  /** Returns the cluster record. */
+  /**
+   * Returns the cluster record.
+   *
+   * @throws ClusterClientException if the cluster is not found, or its state cannot be read
+   */
   ClusterRecord record() throws ClusterClientException;
 
   /**

@@ -72,6 +72,11 @@ public final class LocalHttpServer implements AutoCloseable {
   /** Handles one request. */
   @FunctionalInterface
   public interface Handler {
+    /**
+     * Answers one request.
+     *
+     * @throws IOException if the handler cannot read or write what the answer needs
+     */
     Reply handle(Request request) throws IOException;
   }
 

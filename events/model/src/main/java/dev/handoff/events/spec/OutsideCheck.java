@@ -36,6 +36,8 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
   /**
    * Returns the monitor that asks an IP address. The host of a URL is still sent as the {@code
    * Host} header, and is the name that a certificate must have.
+   *
+   * @throws IllegalStateException if the check is neither TCP nor HTTP
    */
   public Monitor at(String address) {
     Check aimed =

@@ -30,7 +30,11 @@ import java.util.TreeMap;
 public final class GroupSteps {
   private GroupSteps() {}
 
-  /** Takes the next step of every group. */
+  /**
+   * Takes the next step of every group.
+   *
+   * @throws IllegalStateException if {@code choices} lacks a group of the spec
+   */
   public static Decision advance(
       Snapshot snapshot,
       ClusterRecord record,

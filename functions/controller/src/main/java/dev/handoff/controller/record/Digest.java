@@ -10,7 +10,11 @@ public final class Digest {
 
   private Digest() {}
 
-  /** Returns the first 64 bits of the text's SHA-256, in hexadecimal. */
+  /**
+   * Returns the first 64 bits of the text's SHA-256, in hexadecimal.
+   *
+   * @throws AssertionError if the JVM lacks SHA-256, which the Java platform requires
+   */
   public static String of(String text) {
     try {
       byte[] hash =

@@ -88,6 +88,8 @@ public final class PlacementPreview {
 
   /**
    * Returns why a group that serves does not move to {@link #node} yet; empty: nothing delays it.
+   *
+   * @throws java.util.NoSuchElementException if the spec has no such group
    */
   public Optional<String> awaitedProof(String group) {
     return new ProvenMoves(wanted.asked(), verdicts, now)

@@ -66,6 +66,7 @@ public final class RetryingCaller {
    * Like {@link #make}, but allows an expected error.
    *
    * @return empty on that error
+   * @throws CloudUnavailableException if the call fails with another error, and retries do not help
    */
   public <T> Optional<T> unless(Predicate<BmcException> expected, String what, Supplier<T> call) {
     for (int round = 1; ; round++) {

@@ -15,32 +15,52 @@ public final class BuildSteps {
 
   private BuildSteps() {}
 
-  /** Copies a file and creates the folder. Fails if the target exists. The copy is no program. */
+  /**
+   * Copies a file and creates the folder. Fails if the target exists. The copy is no program.
+   *
+   * @throws IOException if the source cannot be read, or the target exists or cannot be written
+   */
   public static Path copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
     return Files.setPosixFilePermissions(
         Files.copy(from, to), PosixFilePermissions.fromString("rw-r--r--"));
   }
 
-  /** Like {@link #copy}, but the copy is executable. */
+  /**
+   * Like {@link #copy}, but the copy is executable.
+   *
+   * @throws IOException if the source cannot be read, or the target exists or cannot be written
+   */
   public static void copyProgram(Path from, Path to) throws IOException {
     Files.setPosixFilePermissions(copy(from, to), PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  /** Writes a text file and creates the folder. */
+  /**
+   * Writes a text file and creates the folder.
+   *
+   * @throws IOException if the folder or the file cannot be written
+   */
   public static Path write(CharSequence text, Path file) throws IOException {
     Files.createDirectories(file.getParent());
     return Files.writeString(file, text);
   }
 
-  /** Lists the regular files below a folder, sorted by path. */
+  /**
+   * Lists the regular files below a folder, sorted by path.
+   *
+   * @throws IOException if the folder is missing or cannot be listed
+   */
   public static List<Path> files(Path folder) throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
       return all.filter(Files::isRegularFile).sorted().toList();
     }
   }
 
-  /** Deletes a folder with its contents, if it exists. */
+  /**
+   * Deletes a folder with its contents, if it exists.
+   *
+   * @throws IOException if something in the folder cannot be deleted
+   */
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;
@@ -56,6 +76,7 @@ public final class BuildSteps {
    * Runs a program and returns its standard output.
    *
    * @throws IOException if its exit code is not 0
+   * @throws InterruptedException if the thread is interrupted while it waits for the program
    */
   public static String run(String... command) throws IOException, InterruptedException {
     Process process =

@@ -15,7 +15,11 @@ public final class Checksums {
 
   private Checksums() {}
 
-  /** Returns what {@code sha256sum} prints for the file. */
+  /**
+   * Returns what {@code sha256sum} prints for the file.
+   *
+   * @throws IOException if the file cannot be read
+   */
   public static String sha256(Path file) throws IOException {
     return of("SHA-256", file);
   }

@@ -16,6 +16,8 @@ public final class DebPackage {
    * Writes {@code NAME_VERSION_ARCHITECTURE.deb} into a folder.
    *
    * @param sources contains {@code deb/} with the control file and the maintainer scripts
+   * @throws IOException if a source or a file of the contents cannot be read, or the package cannot
+   *     be written
    */
   public static Path write(PackageBuild build, Path sources, PackageContents contents, Path folder)
       throws IOException {

@@ -19,7 +19,11 @@ public final class Gzip {
 
   private Gzip() {}
 
-  /** Writes the file and creates its folder. */
+  /**
+   * Writes the file and creates its folder.
+   *
+   * @throws IOException if the folder or the file cannot be written
+   */
   public static void write(String text, Path file) throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new BestCompressionStream(packed)) {

@@ -27,7 +27,11 @@ public final class PackageContents {
 
   private final Map<String, Entry> entries = new TreeMap<>();
 
-  /** Adds a file, or all files below a folder. The mode is 755 for programs, and otherwise 644. */
+  /**
+   * Adds a file, or all files below a folder. The mode is 755 for programs, and otherwise 644.
+   *
+   * @throws IOException if the source is missing or cannot be listed
+   */
   public PackageContents add(String path, Path source) throws IOException {
     try (Stream<Path> all = Files.walk(source)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {

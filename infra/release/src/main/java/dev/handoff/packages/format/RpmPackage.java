@@ -26,6 +26,8 @@ public final class RpmPackage {
    * @param sources contains {@code rpm/} with the file {@code header} and the scripts. Name and
    *     description come from {@code deb/control}. The header's field {@code Owns} lists the
    *     folders that belong to this package and not to the system.
+   * @throws IOException if a source or a file of the contents cannot be read, or the package cannot
+   *     be written
    */
   public static Path write(PackageBuild build, Path sources, PackageContents contents, Path folder)
       throws IOException {

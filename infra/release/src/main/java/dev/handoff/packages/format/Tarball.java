@@ -19,7 +19,11 @@ public final class Tarball {
 
   private Tarball() {}
 
-  /** Writes the file and returns it. All entries belong to root and have the given time. */
+  /**
+   * Writes the file and returns it. All entries belong to root and have the given time.
+   *
+   * @throws IOException if a file of the contents cannot be read, or the archive cannot be written
+   */
   public static Path write(PackageContents contents, Instant time, Path file) throws IOException {
     return write("", contents, time, file);
   }

@@ -14,34 +14,60 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ServiceDriver {
 
-  /** Finds out whether the service runs, without changing anything. */
+  /**
+   * Finds out whether the service runs, without changing anything.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
   InspectionResult inspect(Service service, Task task) throws InterruptedException;
 
-  /** Checks whether a stopped service was started externally. */
+  /**
+   * Checks whether a stopped service was started externally.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
   default InspectionResult recheck(Service service, Task task) throws InterruptedException {
     return inspect(service, task);
   }
 
-  /** Examines the service's setup, without starting or stopping anything. */
+  /**
+   * Examines the service's setup, without starting or stopping anything.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
   default List<Advice> advice(Service service, Task task) throws InterruptedException {
     return List.of();
   }
 
-  /** Returns what is certainly not installed for a start. What a group may mount does not count. */
+  /**
+   * Returns what is certainly not installed for a start. What a group may mount does not count.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
   default Optional<String> missing(Service service, Task task) throws InterruptedException {
     return Optional.empty();
   }
 
-  /** Starts the service. Its monitors decide whether it is healthy. */
+  /**
+   * Starts the service. Its monitors decide whether it is healthy.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
   TaskResult start(Service service, Task task) throws InterruptedException;
 
   /**
    * Stops the service; {@link TaskResult.Ok} means that nothing of it is left. Killing the task
    * kills the service.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
   TaskResult stop(Service service, Task task) throws InterruptedException;
 
-  /** Runs the built-in check of this kind. */
+  /**
+   * Runs the built-in check of this kind.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
   TaskResult check(Service service, Task task) throws InterruptedException;
 
   /** Returns why this machine does not allow the service to start, or null. */

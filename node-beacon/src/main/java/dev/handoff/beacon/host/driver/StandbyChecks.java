@@ -35,6 +35,7 @@ public final class StandbyChecks {
    * Returns why the service could not be started; null: no reason is known.
    *
    * @param nowNanos monotonic nanoseconds
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
   public @Nullable String obstacle(Service service, ServiceDriver driver, long nowNanos)
       throws InterruptedException {

@@ -19,13 +19,21 @@ public final class AllowedCommands {
     this.allowed = allowed;
   }
 
-  /** As {@link CommandRun#run(List, Task)}. */
+  /**
+   * As {@link CommandRun#run(List, Task)}.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the command
+   */
   public Result run(List<String> command, Task task) throws InterruptedException {
     String refused = refusal(command, null);
     return refused == null ? CommandRun.run(command, task) : new Result.NotRun(refused);
   }
 
-  /** As {@link CommandRun#runLogged(List, Path, Task)}. */
+  /**
+   * As {@link CommandRun#runLogged(List, Path, Task)}.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the command
+   */
   public Result runLogged(List<String> command, Path log, Task task) throws InterruptedException {
     String refused = refusal(command, null);
     return refused == null ? CommandRun.runLogged(command, log, task) : new Result.NotRun(refused);

@@ -53,18 +53,30 @@ public final class CommandRun {
 
   private CommandRun() {}
 
-  /** Runs a command and captures its output. */
+  /**
+   * Runs a command and captures its output.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the command
+   */
   public static Result run(List<String> command, Task task) throws InterruptedException {
     return run(command, Map.of(), task);
   }
 
-  /** Runs a command with extra environment variables. */
+  /**
+   * Runs a command with extra environment variables.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the command
+   */
   public static Result run(List<String> command, Map<String, String> environment, Task task)
       throws InterruptedException {
     return capture(command, environment, task, new Tail(TAIL_BYTES), DRAIN_TIMEOUT);
   }
 
-  /** Runs a command whose whole output is the answer, and that leaves no daemon behind. */
+  /**
+   * Runs a command whose whole output is the answer, and that leaves no daemon behind.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the command
+   */
   public static Result query(List<String> command, Map<String, String> environment, Task task)
       throws InterruptedException {
     return capture(command, environment, task, new Tail(QUERY_BYTES), Duration.ofSeconds(5));
@@ -96,7 +108,11 @@ public final class CommandRun {
     return runLogged(command, Map.of(), log, task);
   }
 
-  /** Runs a logged command with extra environment variables. */
+  /**
+   * Runs a logged command with extra environment variables.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the command
+   */
   public static Result runLogged(
       List<String> command, Map<String, String> environment, Path log, Task task)
       throws InterruptedException {

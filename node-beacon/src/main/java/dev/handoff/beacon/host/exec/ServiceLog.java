@@ -32,7 +32,11 @@ public final class ServiceLog {
     }
   }
 
-  /** Keeps the log within its limit. It is emptied even if the disk has no room for the copy. */
+  /**
+   * Keeps the log within its limit. It is emptied even if the disk has no room for the copy.
+   *
+   * @throws IOException if the log cannot be copied or emptied
+   */
   public static synchronized void trim(Path log) throws IOException {
     if (Files.exists(log) && Files.size(log) > MAX_BYTES) {
       Path former = log.resolveSibling(log.getFileName() + ".1");

@@ -23,7 +23,11 @@ public final class Task {
     this.number = number;
   }
 
-  /** Runs a subtask and kills it after the timeout. */
+  /**
+   * Runs a subtask and kills it after the timeout.
+   *
+   * @throws InterruptedException if the thread is interrupted during the work
+   */
   public static <T> T within(Duration limit, Work<T> work) throws InterruptedException {
     Task task = new Task(0);
     Runnable cancelTimer = after(limit, task::kill);
@@ -36,11 +40,21 @@ public final class Task {
 
   /** Work that ends soon after its task is killed. */
   public interface Work<T> {
+    /**
+     * Does the work.
+     *
+     * @throws InterruptedException if the thread is interrupted during the work
+     */
     T run(Task task) throws InterruptedException;
   }
 
   /** Work without a result. */
   public interface Step {
+    /**
+     * Runs the step.
+     *
+     * @throws InterruptedException if the thread is interrupted during the step
+     */
     void run() throws InterruptedException;
   }
 

@@ -146,7 +146,11 @@ public final class MonitorRun {
     }
   }
 
-  /** Runs a check of any kind. The driver runs the service's own check. */
+  /**
+   * Runs a check of any kind. The driver runs the service's own check.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the check
+   */
   public static TaskResult run(Monitor monitor, OwnCheck own, Task task)
       throws InterruptedException {
     return switch (monitor.check()) {
@@ -180,6 +184,11 @@ public final class MonitorRun {
 
   /** The service kind's own check. */
   public interface OwnCheck {
+    /**
+     * Runs the service's own check.
+     *
+     * @throws InterruptedException if the thread is interrupted while it waits for the check
+     */
     TaskResult check(Task task) throws InterruptedException;
   }
 }

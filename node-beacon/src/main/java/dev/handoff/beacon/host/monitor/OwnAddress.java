@@ -17,7 +17,11 @@ import java.util.Optional;
 public final class OwnAddress {
   private OwnAddress() {}
 
-  /** Returns the result of a check from outside that must not run; empty for any other monitor. */
+  /**
+   * Returns the result of a check from outside that must not run; empty for any other monitor.
+   *
+   * @throws IllegalArgumentException if a check from outside is neither TCP nor HTTP
+   */
   public static Optional<TaskResult> refusal(Action.RunMonitor action) {
     if (!action.isOutsideCheck()) {
       return Optional.empty();

@@ -52,7 +52,11 @@ public final class ProbeRun {
     this.echo = echo;
   }
 
-  /** Runs a probe once. */
+  /**
+   * Runs a probe once.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the probe
+   */
   public Measurement run(Probe probe, Task task) throws InterruptedException {
     Duration timeout = probe.timing().timeout();
     return switch (probe) {

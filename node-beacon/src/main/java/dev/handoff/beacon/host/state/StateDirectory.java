@@ -141,12 +141,21 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** Saves the failures of this boot durably. */
+  /**
+   * Saves the failures of this boot durably.
+   *
+   * @throws IOException if the file cannot be written, for example because the disk is full
+   */
   public void saveFailures(String boot, Map<String, FailureRecord> failures) throws IOException {
     write(root.resolve("failures.json"), Json.write(new Failures(boot, failures)));
   }
 
-  /** Returns the saved plan; empty if it is missing or unreadable. */
+  /**
+   * Returns the saved plan; empty if it is missing or unreadable.
+   *
+   * @throws IOException if the directory was opened read-only, and the file exists but cannot be
+   *     read
+   */
   public Optional<Plan> plan() throws IOException {
     Path file = root.resolve("plan.json");
     // A beacon can fetch the plan again. A person who lacks a permission needs the error.
@@ -298,7 +307,11 @@ public final class StateDirectory implements AutoCloseable {
     replace(target, content);
   }
 
-  /** Replaces a file atomically and durably, even across a power loss. */
+  /**
+   * Replaces a file atomically and durably, even across a power loss.
+   *
+   * @throws IOException if the file cannot be written, renamed or synced
+   */
   public static void replace(Path target, String content) throws IOException {
     Path next = target.resolveSibling(target.getFileName() + ".next");
     try (FileChannel file =

@@ -22,6 +22,7 @@ public final class OwnUnit {
    * signalled directly, and {@code Restart=always} applies.
    *
    * @return false also outside the packaged unit, and when systemd does not answer
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public static boolean willRestart() throws InterruptedException {
     if (!runsThisProcess()) {

@@ -57,6 +57,7 @@ public final class SystemdDriver implements ServiceDriver {
    * Manages exactly these units from now on.
    *
    * @return the error, or null on success
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
    */
   public @Nullable String manageUnits(Map<String, ClusterUnits.Use> uses)
       throws InterruptedException {
@@ -74,7 +75,11 @@ public final class SystemdDriver implements ServiceDriver {
     units.leave();
   }
 
-  /** Releases all remaining units. */
+  /**
+   * Releases all remaining units.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
+   */
   public @Nullable String releaseUnits() throws InterruptedException {
     return applyAndReload(units::releaseAll);
   }
@@ -257,7 +262,11 @@ public final class SystemdDriver implements ServiceDriver {
             + unit.lastRun());
   }
 
-  /** Adjusts a monitor's result: a failure during a planned restart does not count. */
+  /**
+   * Adjusts a monitor's result: a failure during a planned restart does not count.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
+   */
   public TaskResult review(Service service, Monitor monitor, TaskResult outcome, Task task)
       throws InterruptedException {
     restoreDropIns();

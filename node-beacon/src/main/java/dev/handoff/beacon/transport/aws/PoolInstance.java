@@ -32,6 +32,7 @@ public final class PoolInstance {
    * Returns the instance id, which is the node's name.
    *
    * @throws IOException if the metadata service gives no answer for half a minute or more
+   * @throws InterruptedException if the thread is interrupted between two attempts
    */
   public String name() throws IOException, InterruptedException {
     for (int attempt = 1; ; attempt++) {

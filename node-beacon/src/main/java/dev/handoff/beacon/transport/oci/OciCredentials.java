@@ -19,6 +19,7 @@ interface OciCredentials {
    * Reports that a service rejected this key. May block for some seconds while it gets a new one.
    *
    * @return whether {@link #get} now returns a new key
+   * @throws IOException if a new key is needed, and cannot be fetched
    */
   boolean refused(SigningKey key) throws IOException;
 

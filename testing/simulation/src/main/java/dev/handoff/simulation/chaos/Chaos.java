@@ -45,7 +45,11 @@ public final class Chaos {
     this(Provider.AWS, bugs, workers);
   }
 
-  /** Prepares runs on the simulated cloud of this provider. */
+  /**
+   * Prepares runs on the simulated cloud of this provider.
+   *
+   * @throws IllegalArgumentException if {@code workers} is less than 1
+   */
   public Chaos(Provider provider, Set<PlantedBug> bugs, int workers) {
     this.provider = provider;
     if (workers < 1) {

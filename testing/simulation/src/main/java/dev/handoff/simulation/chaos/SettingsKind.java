@@ -27,7 +27,11 @@ public enum SettingsKind {
     this.description = description;
   }
 
-  /** Returns the settings of a seed's scenario, on any cloud. */
+  /**
+   * Returns the settings of a seed's scenario, on any cloud.
+   *
+   * @throws IllegalStateException if the shares of the constants add up to less than the whole
+   */
   public static SettingsKind of(long seed) {
     int lot = new SeededRandom(seed).fork("settings").below(SEEDS);
     for (SettingsKind settings : values()) {

@@ -60,7 +60,11 @@ public final class Fiber {
     awaitSuspension();
   }
 
-  /** Lets virtual time pass; called by the fiber itself. */
+  /**
+   * Lets virtual time pass; called by the fiber itself.
+   *
+   * @throws SimulationEnded if the simulation is over, so that the fiber's stack unwinds
+   */
   public void sleep(long nanos) {
     if (ended) {
       throw new SimulationEnded();

@@ -18,7 +18,11 @@ public final class OpenConnection implements AutoCloseable {
 
   private final Socket socket = new Socket();
 
-  /** Connects, and sends nothing. */
+  /**
+   * Connects, and sends nothing.
+   *
+   * @throws IOException if the server refuses the connection, or does not accept it in time
+   */
   public OpenConnection(InetSocketAddress server) throws IOException {
     socket.connect(server, CONNECT_TIMEOUT_MILLIS);
   }

@@ -18,6 +18,11 @@ public final class Poller {
   /** A condition to poll. */
   @FunctionalInterface
   public interface Condition<T> {
+    /**
+     * Checks the condition once.
+     *
+     * @throws ClusterClientException if the state that the condition depends on cannot be read
+     */
     PollResult<T> poll() throws ClusterClientException;
   }
 

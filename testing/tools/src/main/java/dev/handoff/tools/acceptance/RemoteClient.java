@@ -28,6 +28,11 @@ public final class RemoteClient implements Client {
   /** Reads the file of the client. */
   @FunctionalInterface
   public interface Source {
+    /**
+     * Returns the content of the client's file.
+     *
+     * @throws ClusterClientException if the file cannot be fetched
+     */
     String read() throws ClusterClientException;
   }
 

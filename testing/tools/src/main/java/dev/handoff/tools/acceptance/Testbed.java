@@ -37,15 +37,26 @@ public interface Testbed extends AutoCloseable {
    */
   Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException;
 
-  /** Undoes {@link #cause}, if it changed anything. */
+  /**
+   * Undoes {@link #cause}, if it changed anything.
+   *
+   * @throws ClusterClientException if the cloud or the node refuses the repair, or cannot be
+   *     reached
+   */
   void repair(AcceptanceCheck failure, String node) throws ClusterClientException;
 
-  /** Returns the times known so far at which the cloud accepted address moves. */
+  /**
+   * Returns the times known so far at which the cloud accepted address moves.
+   *
+   * @throws ClusterClientException if the cloud's record of calls cannot be read
+   */
   Failover.AcceptedCalls acceptedCalls() throws ClusterClientException;
 
   /**
    * Returns the subjects of alerts received since the last call, or empty if a run cannot receive
    * alerts on this cloud.
+   *
+   * @throws ClusterClientException if the alerts cannot be fetched
    */
   Optional<List<ReceivedAlert>> alerts() throws ClusterClientException;
 
@@ -61,13 +72,25 @@ public interface Testbed extends AutoCloseable {
   /** A client that continuously polls one address. */
   interface Client {
 
-    /** Starts a new measurement. */
+    /**
+     * Starts a new measurement.
+     *
+     * @throws ClusterClientException if the client's measurements cannot be fetched
+     */
     void mark() throws ClusterClientException;
 
-    /** Returns whether responses were steady for one second. */
+    /**
+     * Returns whether responses were steady for one second.
+     *
+     * @throws ClusterClientException if the client's measurements cannot be fetched
+     */
     boolean isServed() throws ClusterClientException;
 
-    /** Returns the longest time without a response since {@link #mark}. */
+    /**
+     * Returns the longest time without a response since {@link #mark}.
+     *
+     * @throws ClusterClientException if the client's measurements cannot be fetched
+     */
     Duration waited() throws ClusterClientException;
 
     /** Returns where the client runs. */
