@@ -41,6 +41,8 @@ final class MachineClock {
   }
 
   /**
+   * Creates a clock from the machine's sources of time.
+   *
    * @param monotonic nanoseconds; does not advance during a suspend
    * @param uptime nanoseconds since boot, including suspends; zero: unknown
    */

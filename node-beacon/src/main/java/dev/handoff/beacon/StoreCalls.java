@@ -29,6 +29,8 @@ final class StoreCalls {
   private final Consumer<Event> events;
 
   /**
+   * Creates the calls over a transport.
+   *
    * @param transport answers instead of throwing
    * @param previousBoot the machine's boot before this one; null: not known
    * @param events receives the answers, from many threads
@@ -60,7 +62,7 @@ final class StoreCalls {
     }
   }
 
-  /** Reports it if the cluster was destroyed since the last beat. */
+  /** Posts {@code OrdersGone} if the cluster was destroyed since the last beat. */
   void checkMembership() {
     try {
       Orders orders = transport.orders();

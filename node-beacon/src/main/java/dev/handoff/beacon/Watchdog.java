@@ -35,6 +35,8 @@ final class Watchdog {
   private boolean hasFailed;
 
   /**
+   * Creates a watchdog that sends keep-alives to systemd.
+   *
    * @param systemd null without systemd
    * @param timeout the watchdog timeout; zero disables keep-alives
    */

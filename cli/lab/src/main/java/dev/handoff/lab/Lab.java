@@ -71,7 +71,7 @@ public final class Lab implements AutoCloseable {
   private final Beacons beacons;
   private final Optional<LabPools> pools;
 
-  /** As it was applied, without the members of its pools. */
+  /** The spec as it was applied, without the members of its pools. */
   private volatile ClusterSpec spec;
 
   /** Creates the lab's cloud. */

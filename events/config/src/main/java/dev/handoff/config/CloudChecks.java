@@ -37,6 +37,8 @@ final class CloudChecks {
   private final Place interval;
 
   /**
+   * Creates the checks.
+   *
    * @param interval the position of the beat interval in the file
    */
   CloudChecks(Problems problems, Names names, ValueChecks values, Place interval) {

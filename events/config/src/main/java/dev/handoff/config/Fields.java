@@ -104,7 +104,7 @@ public final class Fields {
     }
   }
 
-  /** Whether it is a mapping at all. */
+  /** Returns whether the node that was read is a mapping at all. */
   public boolean readable() {
     return readable;
   }
@@ -217,7 +217,7 @@ public final class Fields {
     return node == null ? absent : scalars.bool(node, describeKey(key));
   }
 
-  /** True or false, or null if it is not there. */
+  /** Returns the boolean value of a key, or null if the key is missing. */
   @Nullable Boolean optionalBool(String key) {
     Node node = optional(key);
     return node == null ? null : (Boolean) scalars.bool(node, describeKey(key));

@@ -45,9 +45,9 @@ final class Networks {
   }
 
   /**
-   * A block in its canonical form, because route tables are searched for exactly this text. IPv6
-   * has many spellings of one block; the one of RFC 5952, which clouds print, is returned. Any
-   * other text stays as it is.
+   * Returns a CIDR block in its canonical form, because route tables are searched for exactly this
+   * text. IPv6 has many spellings of one block; the one of RFC 5952, which clouds print, is
+   * returned. Any other text stays as it is.
    */
   String destination(Fields fields, String key) {
     String text = fields.text(key, Formats.ANY);

@@ -27,7 +27,7 @@ public record Incident(String about, String id, Instant since, int times, @Nulla
     return new Incident(about, id, since, times, now);
   }
 
-  /** Whether nothing depends on it any more. */
+  /** Returns whether nothing depends on this incident any more. */
   public boolean isExpired(Instant now) {
     return over != null && !now.isBefore(over.plus(QUIET));
   }

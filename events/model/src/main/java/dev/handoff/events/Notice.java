@@ -8,7 +8,7 @@ public enum Notice {
   REBALANCE("has a rebalance recommendation"),
   /** A spot instance is interrupted within two minutes. */
   INTERRUPTION("has a spot notice"),
-  /** Its Auto Scaling group terminates or detaches it, or puts it on standby. */
+  /** The Auto Scaling group terminates or detaches the machine, or puts it on standby. */
   LIFECYCLE("is leaving its Auto Scaling group");
 
   private final String phrase;

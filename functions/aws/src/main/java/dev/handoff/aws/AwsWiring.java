@@ -113,7 +113,7 @@ final class AwsWiring {
         time);
   }
 
-  /** Logs to standard output, because it runs before any invocation. */
+  /** Creates the warm-up, which logs to standard output because it runs before any invocation. */
   @Singleton
   @SuppressWarnings("SystemOut")
   SnapStartWarmUp warmUp(Ports ports) {

@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 public final class EvaluationsFailedException extends RuntimeException {
 
   /**
+   * Creates the error of a run in which some clusters could not be evaluated.
+   *
    * @param failures why, by cluster
    * @param clusters how many were to be evaluated
    */

@@ -29,7 +29,7 @@ public record Candidate(String name, Availability availability, Map<String, Stri
     STANDBY,
     /** What runs there stays and is not managed; nothing new arrives. */
     MAINTENANCE,
-    /** It shuts down: what runs there is stopped or moved. */
+    /** The node shuts down: what runs there is stopped or moved. */
     LEAVING,
     /** Lost or switched off: nothing counts as running there. */
     OFFLINE

@@ -22,7 +22,7 @@ final class CloneDistribution {
   private final int usableNodes;
 
   /**
-   * Prepares it.
+   * Prepares the distribution of one clone.
    *
    * @param assign places an instance, with a preferred node or -1, and returns its node or -1
    */

@@ -35,7 +35,10 @@ record InitialSteps(ScoreTable table, Steps steps) {
     return false;
   }
 
-  /** Whether its configuration has changed, on a node that is online or in maintenance. */
+  /**
+   * Returns whether the member's configuration has changed, on a node that is online or in
+   * maintenance.
+   */
   private boolean needsRestart(int member) {
     Availability there = table.availability[table.current[member]];
     if (there != Availability.ONLINE && there != Availability.MAINTENANCE) {

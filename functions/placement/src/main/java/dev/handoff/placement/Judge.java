@@ -12,6 +12,8 @@ final class Judge {
   private final int member;
 
   /**
+   * Prepares the verdicts on the nodes for one member.
+   *
    * @param winner -1 when no node was chosen
    */
   Judge(ScoreTable table, ScoreTrace trace, int winner, int member) {

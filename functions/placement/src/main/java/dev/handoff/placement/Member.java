@@ -38,13 +38,13 @@ public record Member(String name, Settings settings, Observed observed) {
    * mandatory colocations and anti-colocations.
    */
   public enum Stay {
-    /** It may move. */
+    /** The resource may move. */
     FREE,
-    /** It is being handed over to the node. */
+    /** The resource is being handed over to the node. */
     HANDED_OVER,
     /** The node is currently unreadable. */
     UNREADABLE,
-    /** It has reached its move limit. */
+    /** The resource has reached its move limit. */
     PARKED
   }
 
@@ -84,24 +84,24 @@ public record Member(String name, Settings settings, Observed observed) {
 
   /** The reaction to a failed operation. */
   public enum Reaction {
-    /** Nothing failed, but its configuration has changed: it is restarted in place. */
+    /** Nothing failed, but the resource's configuration has changed: it is restarted in place. */
     RESTART,
     /**
-     * It is stopped and started again, where placement says. One that is not managed is left as it
-     * is, but what is ordered after it waits.
+     * The resource is stopped and started again, where placement says. One that is not managed is
+     * left as it is, but what is ordered after it waits.
      */
     RECOVER,
     /** The failure is ignored, and its fail-count causes no ban. */
     IGNORE,
-    /** It stays as it is, and its failures never expire. */
+    /** The resource stays as it is, and its failures never expire. */
     BLOCK,
-    /** It is stopped, and stays so everywhere. */
+    /** The resource is stopped, and stays so everywhere. */
     STOP,
     /** The node counts as standby, for everything. */
     STANDBY,
     /** The stop failed and there is no fencing: it cannot be moved. */
     STUCK,
-    /** It can never run on that node (not installed, not configured, not allowed). */
+    /** The resource can never run on that node (not installed, not configured, not allowed). */
     BAN
   }
 }

@@ -22,7 +22,9 @@ record Ordering(int first, int then, int kind) {
   /** Holds in one direction only. */
   static final int ASYMMETRICAL = 16;
 
-  /** Between resources that are kept apart: matters only where they meet on a node. */
+  /**
+   * An ordering between resources that are kept apart. It matters only where they meet on a node.
+   */
   static final int APART = 32;
 
   /** A group's pseudo-step is part of the graph because a member's step is. */
@@ -39,7 +41,7 @@ record Ordering(int first, int then, int kind) {
     return (kind & kinds) != 0;
   }
 
-  /** Whether it does more than order two steps that both happen. */
+  /** Returns whether the ordering does more than order two steps that both happen. */
   boolean isConsequential() {
     return (kind & CONSEQUENTIAL) != 0;
   }

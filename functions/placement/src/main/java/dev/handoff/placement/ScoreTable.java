@@ -35,7 +35,7 @@ final class ScoreTable {
   /** The node that a member runs on, -1 for none; the first one if there are several. */
   final int[] current;
 
-  /** On how many online nodes it runs. */
+  /** The number of online nodes on which each member runs. */
   final int[] activeOn;
 
   /** May be started, stopped and moved. */

@@ -114,14 +114,14 @@ final class Steps {
     return shown[step];
   }
 
-  /** True when it was optional before. */
+  /** Marks a step as required, and returns whether it was optional before. */
   boolean require(int step) {
     boolean changes = !required[step];
     required[step] = true;
     return changes;
   }
 
-  /** True when it was runnable before. */
+  /** Marks a step as not runnable, and returns whether it was runnable before. */
   boolean forbid(int step) {
     boolean changes = runnable[step];
     runnable[step] = false;

@@ -153,7 +153,7 @@ public sealed interface Term {
     }
   }
 
-  /** It is not managed and runs there, so it stays. */
+  /** The member is not managed and runs there, so it stays. */
   record NotManaged(String member) implements Term {
     @Override
     public Score score() {

@@ -17,7 +17,7 @@ public sealed interface UnitPlacement {
     };
   }
 
-  /** It runs on the best node. */
+  /** The resource runs on the best node. */
   record Runs() implements UnitPlacement {}
 
   /** No node is eligible. */
@@ -26,7 +26,7 @@ public sealed interface UnitPlacement {
   /** The operator wants it stopped. */
   record WantedStopped() implements UnitPlacement {}
 
-  /** It is not managed: it stays as it is. */
+  /** The resource is not managed: it stays as it is. */
   record NotManaged() implements UnitPlacement {}
 
   /** A failure keeps it from being touched, until cleanup. */
@@ -35,7 +35,7 @@ public sealed interface UnitPlacement {
   /** The cluster has no quorum. */
   record NoQuorum() implements UnitPlacement {}
 
-  /** A resource that it must start after, or run with, does not run. */
+  /** The resource must start after another one, or run with it, and that one does not run. */
   record Waits(String first) implements UnitPlacement {}
 
   /** An earlier stop or start is impossible, or the orderings form a cycle. */

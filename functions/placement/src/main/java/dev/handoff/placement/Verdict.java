@@ -39,7 +39,7 @@ public sealed interface Verdict {
     }
   }
 
-  /** It is not eligible; the term is the reason, or the strongest of them. */
+  /** The node is not eligible; the term is the reason, or the strongest of them. */
   record NotEligible(Term reason) implements Verdict {}
 
   /**
@@ -49,13 +49,13 @@ public sealed interface Verdict {
    */
   record LowerScore(String winner, Score by) implements Verdict {}
 
-  /** It ties with the winner, where the resource already runs. */
+  /** The node ties with the winner, where the resource already runs. */
   record NotWhereItRuns(String winner) implements Verdict {}
 
-  /** It ties with the winner, but has more resources. */
+  /** The node ties with the winner, but has more resources. */
   record MoreLoaded(String winner, int resources, int winners) implements Verdict {}
 
-  /** It ties with the winner, whose name sorts first. */
+  /** The node ties with the winner, whose name sorts first. */
   record LaterByName(String winner) implements Verdict {}
 
   /** Nothing was chosen: the resource stays as it is. */

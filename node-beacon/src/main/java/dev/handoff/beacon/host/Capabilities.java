@@ -14,7 +14,7 @@ public final class Capabilities {
 
   private Capabilities() {}
 
-  /** Returns whether it may send ICMP; false if unknown. */
+  /** Returns whether this process may send ICMP; false if unknown. */
   static boolean mayPing() {
     try {
       return mayPing(Files.readAllLines(STATUS));

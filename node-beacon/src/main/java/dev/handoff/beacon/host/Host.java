@@ -67,6 +67,8 @@ public final class Host {
   private final ProbeRun probes = new ProbeRun(Capabilities.mayPing());
 
   /**
+   * Creates the host, which carries out the loop's actions on this machine.
+   *
    * @param config the allowlist and the interface for addresses
    * @param events receives the results, from many threads
    * @param faults receives internal errors, from many threads

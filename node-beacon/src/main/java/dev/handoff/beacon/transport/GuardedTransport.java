@@ -19,6 +19,8 @@ public final class GuardedTransport implements Transport {
   private final Consumer<Throwable> log;
 
   /**
+   * Wraps a transport.
+   *
    * @param log receives each error with its stack trace
    */
   public GuardedTransport(Transport transport, Consumer<Throwable> log) {

@@ -37,6 +37,8 @@ public final class HttpTransport implements Transport {
   private final Map<String, List<String>> headers;
 
   /**
+   * Creates a transport to the lab's store.
+   *
    * @param base without a trailing slash
    * @param key this node's key in the store
    */

@@ -27,6 +27,8 @@ final class InterfaceFailover {
   }
 
   /**
+   * Creates a failover among network interfaces.
+   *
    * @param interfaces at least one
    * @param nanos a monotonic clock
    */

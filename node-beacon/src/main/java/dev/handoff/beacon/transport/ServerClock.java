@@ -22,6 +22,8 @@ public final class ServerClock implements InstantSource {
   private volatile Duration ahead = Duration.ZERO;
 
   /**
+   * Creates a clock without a correction yet.
+   *
    * @param machine the clock that is corrected
    */
   public ServerClock(InstantSource machine) {

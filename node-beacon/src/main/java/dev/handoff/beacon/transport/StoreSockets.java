@@ -37,6 +37,8 @@ final class StoreSockets extends SSLSocketFactory {
   private volatile @Nullable InetAddress used;
 
   /**
+   * Creates a factory of sockets for calls to the store.
+   *
    * @param networkInterface whose own address is the source; null: the machine's routing decides.
    *     The machine needs a routing rule for that source, which cloud images have
    */

@@ -46,6 +46,8 @@ public final class Drill {
   private final Time time;
 
   /**
+   * Creates a drill of the client's cluster.
+   *
    * @param time used to pause between polls
    */
   public Drill(ClusterClient client, Time time) {

@@ -31,7 +31,10 @@ public final class AwsInstallation implements Installation {
   private final DynamoDbClient dynamoDb;
   private final AwsClients clients;
 
-  /** Built at its first use: that takes most of a second, and few commands need it. */
+  /**
+   * The client of EC2, built on first use: building takes most of a second, and few commands need
+   * it.
+   */
   private @Nullable Ec2Client ec2;
 
   public AwsInstallation(Deployment deployment, AwsAccess access, Time time) {

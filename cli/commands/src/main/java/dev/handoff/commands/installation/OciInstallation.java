@@ -45,6 +45,8 @@ public final class OciInstallation implements Installation {
   private final RetryingCaller calls;
 
   /**
+   * Creates the clients for a deployment.
+   *
    * @param environment may override the endpoint, see {@link OciDeployment#settings}
    */
   public OciInstallation(

@@ -57,7 +57,8 @@ record UserData(String content) {
   }
 
   /**
-   * Returns it as EC2 takes it; null if it is empty. It is compressed only if it must be.
+   * Returns the user data as EC2 takes it; null if it is empty. It is compressed only if it must
+   * be.
    *
    * @throws IOException if it is too long even then
    */

@@ -16,13 +16,13 @@ public record Remark(Kind kind, String file, int line, String what, String why, 
     UNSUPPORTED_CLOUD("cloud not supported"),
     /** Dropped. The operator must act if it is needed. */
     LEFT_OUT("not carried over"),
-    /** It is in the spec, but may be wrong or unsafe. The operator must check it. */
+    /** The part is in the spec, but may be wrong or unsafe. The operator must check it. */
     REVIEW("to review"),
-    /** It is in the spec in another form or with another value. */
+    /** The part is in the spec in another form or with another value. */
     CHANGED("carried over differently"),
     /** Imported in full, with a note. */
     NOTE("note"),
-    /** Dropped, because it is redundant. */
+    /** The part is dropped, because it is redundant. */
     NOT_NEEDED("not needed");
 
     private final String label;

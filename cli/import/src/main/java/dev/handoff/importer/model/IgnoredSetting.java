@@ -14,11 +14,11 @@ public record IgnoredSetting(int line, String what, String why, String subject, 
   public enum Effect {
     /** The cluster behaves the same without it. */
     NONE,
-    /** It has an effect, but not on placement by scores. */
+    /** The part has an effect, but not on placement by scores. */
     OTHER,
-    /** It changes the defaults of operations, and so the meaning of a resource's history. */
+    /** The part changes the defaults of operations, and so the meaning of a resource's history. */
     OPERATIONS,
-    /** It can change where resources run. */
+    /** The part can change where resources run. */
     PLACEMENT
   }
 }

@@ -146,7 +146,7 @@ final class Layout {
     };
   }
 
-  /** Returns whether it is a location with a finite negative score. */
+  /** Returns whether the constraint is a location with a finite negative score. */
   static boolean avoids(ConfiguredConstraint constraint) throws MalformedConfigurationException {
     return constraint instanceof Location l
         && l.score().value() < 0

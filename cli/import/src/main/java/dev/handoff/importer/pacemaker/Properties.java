@@ -101,7 +101,7 @@ final class Properties {
             : "not a known property of Pacemaker");
   }
 
-  /** Pacemaker fences by default, but only if it has a device. */
+  /** Returns whether the cluster fences. Pacemaker does by default, but only if it has a device. */
   private boolean fences() throws MalformedConfigurationException {
     Setting enabled = remaining.takeFirst("fencing-enabled", "stonith-enabled");
     remaining.take("stonith-enabled");

@@ -67,7 +67,10 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
     }
   }
 
-  /** Returns whether it equals a colocation of the group, and no other score passes through it. */
+  /**
+   * Returns whether a colocation equals one of the group's own, and no other score passes through
+   * it.
+   */
   private boolean repeatsOnlyStickiness(
       Colocation c, Group group, List<ConfiguredConstraint> competing)
       throws MalformedConfigurationException {

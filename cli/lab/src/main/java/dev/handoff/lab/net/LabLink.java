@@ -6,8 +6,8 @@ public enum LabLink {
   STORE,
   /** The peer link; in a cluster without one, the beats of its peers. */
   PEERS,
-  /** The targets of its probes. */
+  /** The targets of the node's probes. */
   GATEWAY,
-  /** The clients of its services, on any address. */
+  /** The clients of the node's services, on any address. */
   CLIENTS
 }

@@ -70,7 +70,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
   }
 
   /**
-   * Boots; does nothing if it runs.
+   * Boots the machine, unless it is running.
    *
    * @throws IOException if the beacon cannot be started
    */
@@ -102,7 +102,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
             + directory.resolve("beacon.log"));
   }
 
-  /** Kills all its processes at once, like a power failure. */
+  /** Kills all processes of the machine at once, like a power failure. */
   @Override
   public synchronized void powerOff() {
     Process process = beacon;

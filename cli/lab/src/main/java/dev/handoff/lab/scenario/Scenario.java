@@ -17,7 +17,7 @@ public record Scenario(String name, ClusterSpec spec, Set<String> off, List<Plac
     steps = List.copyOf(steps);
   }
 
-  /** Whether it has texts for a reader. */
+  /** Returns whether the scenario has texts for a reader. */
   public boolean isStory() {
     return steps.stream().anyMatch(placed -> placed.step() instanceof ScenarioStep.Say);
   }

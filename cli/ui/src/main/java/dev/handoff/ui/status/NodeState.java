@@ -6,7 +6,7 @@ import dev.handoff.controller.record.NodeRecord;
 public enum NodeState {
   UNSEEN,
   PRESENT,
-  /** Its beat is too old or unreadable, and the controller has not declared it silent. */
+  /** The node's beat is too old or unreadable, and the controller has not declared it silent. */
   OVERDUE,
   SILENT,
   LEFT;

@@ -5,7 +5,10 @@ import dev.handoff.events.text.PlainText;
 /** The text is not valid JSON for the expected event. The message says what is wrong and where. */
 public final class MalformedMessageException extends Exception {
 
-  /** Messages quote what they refuse, and end up in records, logs and alerts. */
+  /**
+   * The longest message, in characters. Messages quote what they refuse, and end up in records,
+   * logs and alerts.
+   */
   private static final int MAX_LENGTH = 300;
 
   public MalformedMessageException(String message, Throwable cause) {

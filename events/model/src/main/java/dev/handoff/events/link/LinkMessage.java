@@ -16,11 +16,11 @@ public record LinkMessage(
 
   /** How the sender uses the store. The wire format uses the ordinal, so only append. */
   public enum Mode {
-    /** It writes a beat every interval, or tries to. */
+    /** The sender writes a beat every interval, or tries to. */
     NORMAL,
-    /** It writes rarely, because the link is healthy and nothing has changed. */
+    /** The sender writes rarely, because the link is healthy and nothing has changed. */
     QUIET,
-    /** It cannot reach the store, and its groups are as it last reported them. */
+    /** The sender cannot reach the store, and its groups are as it last reported them. */
     FAILSAFE,
     /** The beacon exits. The silence that follows says nothing about the machine. */
     CLOSING

@@ -60,7 +60,7 @@ public sealed interface Address extends Resource {
       this(name, allocation, privateIp, Map.of());
     }
 
-    /** Returns the private IP that it is bound to on a node; null: the primary one. */
+    /** Returns the private IP that this address is bound to on a node; null: the primary one. */
     public @Nullable String privateIpOn(String node) {
       return privateIps.isEmpty() ? privateIp : privateIps.get(node);
     }

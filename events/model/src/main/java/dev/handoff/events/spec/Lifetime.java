@@ -16,7 +16,7 @@ public record Lifetime(@Nullable Duration limit) {
   /** The maximum limit. For anything longer, use forever. */
   public static final Duration MAX_LIMIT = Duration.ofDays(3650);
 
-  /** Lasts until it is cleared. */
+  /** The lifetime of a command that lasts until it is cleared. */
   public static final Lifetime FOREVER = new Lifetime(null);
 
   private static final String FOREVER_WORD = "forever";

@@ -32,7 +32,7 @@ public record NodeSpec(
     this(name, instance, networkInterface, attributes, null);
   }
 
-  /** Whether it belongs to a pool. */
+  /** Returns whether the node belongs to a pool. */
   public boolean isMember() {
     return pool != null;
   }

@@ -20,7 +20,7 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
   /** One lost connection is no outage. */
   private static final Monitor.Retry RETRY = new Monitor.Retry(3, Duration.ofSeconds(1));
 
-  /** What follows if it fails while the owner reports that the group runs. */
+  /** What follows if the check fails while the owner reports that the group runs. */
   public enum OnFail {
     /** A critical alert. */
     ALERT,

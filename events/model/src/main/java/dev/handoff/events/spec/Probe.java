@@ -90,7 +90,7 @@ public sealed interface Probe {
     public enum Result {
       /** The number or word that it prints. It must exit with 0. */
       OUTPUT,
-      /** 1 if it exits with 0 within the timeout, and otherwise 0. */
+      /** 1 if the command exits with 0 within the timeout, and otherwise 0. */
       EXIT_CODE
     }
   }

@@ -36,7 +36,10 @@ public record Tables(String prefix) {
   static final String CLUSTER = "cluster";
   static final String ENTRY = "entry";
 
-  /** Only record items have it, so the index holds one small entry per cluster. */
+  /**
+   * The attribute that the index of clusters is keyed by. Only record items have it, so the index
+   * holds one small entry per cluster.
+   */
   static final String REGISTRY = "registry";
 
   static final String REGISTRY_INDEX = "clusters";

@@ -194,7 +194,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
         .because(w.detail().isEmpty() ? List.of() : List.of(w.detail()));
   }
 
-  /** Returns the condition as it follows what clients get, which has named the group already. */
+  /** Returns the condition of a warning, for a sentence that has named the group already. */
   private static String phrase(Warning w) {
     return switch (w.kind()) {
       case GROUP_DOWN ->

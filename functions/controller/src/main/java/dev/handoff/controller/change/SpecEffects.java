@@ -29,6 +29,8 @@ public final class SpecEffects {
   private boolean interrupts;
 
   /**
+   * Compares the current record with the next one.
+   *
    * @param next the record that the command would commit
    */
   public SpecEffects(Evidence evidence, ClusterRecord next) {

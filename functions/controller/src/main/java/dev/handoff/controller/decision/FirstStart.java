@@ -107,7 +107,10 @@ final class FirstStart {
     return lines;
   }
 
-  /** Its beat shows nothing running, but it has just read a start order of the former record. */
+  /**
+   * Returns whether a node whose beat shows nothing running may have just read a start order of the
+   * former record.
+   */
   private static boolean mayFollowAFormerRecord(ClusterRecord record, GroupSpec group, Beat beat) {
     Holder holder = record.group(group.name()).holders().get(beat.node());
     boolean hadOrders = !beat.incarnation().isEmpty() || (holder != null && holder.boot() != null);

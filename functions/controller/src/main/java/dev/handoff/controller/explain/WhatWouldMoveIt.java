@@ -66,7 +66,7 @@ final class WhatWouldMoveIt {
         .toList();
   }
 
-  /** Describes what would bring it to another node, apart from failures of its services. */
+  /** Describes what would bring the group to another node, apart from failures of its services. */
   private List<String> better(String node) {
     Score here = score(node).total();
     List<NodeScore> others = others(node);

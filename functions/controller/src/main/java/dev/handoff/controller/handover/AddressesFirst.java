@@ -57,9 +57,9 @@ final class AddressesFirst {
   }
 
   /**
-   * Such groups begin their handovers in one commit. If each waited for its own addresses, one
-   * could move and the other be called off, or an address could leave before the groups that depend
-   * on it have stopped.
+   * Returns whether a constraint ties the group to another one. Such groups begin their handovers
+   * in one commit. If each waited for its own addresses, one could move and the other be called
+   * off, or an address could leave before the groups that depend on it have stopped.
    */
   private static boolean isTiedToAnotherGroup(HandoverContext c) {
     return c.cluster().constraints().stream()

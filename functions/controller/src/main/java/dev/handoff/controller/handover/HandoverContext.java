@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything beside its assignment that the next step of one group depends on.
+ * Everything that the next step of one group depends on, beside the group's assignment.
  *
  * @param hasNewBeat whether this evaluation has read a beat that the record had not seen
  * @param orders the group's stored order for the present boot of each node, with all failures that

@@ -77,7 +77,7 @@ public sealed interface LivenessVerdict {
   record NeverHeard() implements LivenessVerdict {}
 
   /**
-   * Its beat could not be read: nothing may be concluded.
+   * The node's beat could not be read: nothing may be concluded.
    *
    * @param recheckDelay the time after which an unchanged malformed beat allows a verdict; zero:
    *     the store did not answer, and no wait is known to help

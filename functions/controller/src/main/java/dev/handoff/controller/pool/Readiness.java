@@ -46,7 +46,7 @@ public final class Readiness {
     public enum Kind {
       /** The member is up now. That ends the wait once it has lasted for a minute. */
       UNPROVEN,
-      /** It may pass, as a service that is still starting does. */
+      /** The obstacle may go away, as when a service is still starting. */
       PASSING,
       /** Waiting will not help. */
       LASTING

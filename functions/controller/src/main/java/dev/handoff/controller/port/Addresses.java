@@ -91,16 +91,20 @@ public interface Addresses {
   /** Where an address points. */
   sealed interface Place {
 
-    /** It points entirely to this node of the spec. */
+    /** The address points entirely to this node of the spec. */
     record AtNode(String node) implements Place {}
 
-    /** It is a route, and points entirely to the gateway that its {@code otherwise} names. */
+    /**
+     * The address is a route, and points entirely to the gateway that its {@code otherwise} names.
+     */
     record AtFallback(String gateway) implements Place {}
 
-    /** It points outside this cluster, or to several targets (a route in several tables). */
+    /**
+     * The address points outside this cluster, or to several targets (a route in several tables).
+     */
     record Elsewhere(String detail) implements Place {}
 
-    /** It is attached to nothing. */
+    /** The address is attached to nothing. */
     record Nowhere() implements Place {}
 
     /** The cloud did not answer, or the address does not exist, or is hidden by permissions. */

@@ -87,7 +87,7 @@ public interface ClusterStore {
   /** The result of a compare-and-swap. */
   sealed interface Commit {
 
-    /** It is done, by this call or by an earlier try of this call whose reply was lost. */
+    /** The write is done, by this call or by an earlier try of this call whose reply was lost. */
     record Committed(long version) implements Commit {}
 
     /** Another writer committed first. This is normal. */
@@ -96,7 +96,7 @@ public interface ClusterStore {
     /** The record exceeds the store's size limit. Nothing was written; a retry will not help. */
     record TooLarge(String detail) implements Commit {}
 
-    /** It may or may not have happened: neither success nor failure. */
+    /** The write may or may not have happened: neither success nor failure. */
     record Unknown(String detail) implements Commit {}
   }
 }

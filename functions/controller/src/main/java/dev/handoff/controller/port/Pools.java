@@ -82,7 +82,7 @@ public interface Pools {
 
   /** What the cloud says of one instance. */
   enum State {
-    /** It may still run, even if it is shutting down. */
+    /** The instance may still run, even if it is shutting down. */
     EXISTS,
     TERMINATED,
     /** The cloud does not know the id: the instance is very new, or was terminated long ago. */

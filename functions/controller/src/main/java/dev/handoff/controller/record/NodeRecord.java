@@ -152,7 +152,10 @@ public record NodeRecord(
         presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, newer, standings);
   }
 
-  /** Whether its beats arrive, but isolation keeps it from running an exclusive service. */
+  /**
+   * Returns whether the node's beats arrive, but isolation keeps it from running an exclusive
+   * service.
+   */
   public boolean staysIsolated() {
     return isolated != null && isolated.lasts();
   }

@@ -59,7 +59,7 @@ public record OperatorConstraint(
      */
     NOT_REACHED;
 
-    /** Whether it comes from an operator's move. */
+    /** Returns whether the constraint comes from an operator's move. */
     public boolean isMove() {
       return this == PREFER || this == MOVE || this == AWAY;
     }

@@ -39,14 +39,15 @@ public record PoolMember(
 
   /** How far a member is. */
   public enum Stage {
-    /** It could not take over yet, so its launch hook waits. */
+    /** The member could not take over yet, so its launch hook waits. */
     JOINING,
     /** The same, and an alert has said why. */
     UNFIT,
-    /** Its launch hook is completed. */
+    /** The member's launch hook is completed. */
     READY,
     /**
-     * It is terminated and no longer a node. It is remembered for a while, to name its successor.
+     * The member is terminated and no longer a node. It is remembered for a while, to name its
+     * successor.
      */
     GONE
   }

@@ -26,7 +26,7 @@ public final class FailoverWarnings {
   private final Map<String, LivenessVerdict> verdicts;
   private final Instant now;
 
-  /** Null until it is needed, because it runs placement. */
+  /** The preview; null until it is needed, because creating it runs placement. */
   private @Nullable PlacementPreview preview;
 
   public FailoverWarnings(

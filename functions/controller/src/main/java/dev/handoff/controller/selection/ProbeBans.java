@@ -30,7 +30,7 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
                     && AttributeCondition.holds(by.rule(), beat.attributes()));
   }
 
-  /** Returns the spec in which they ban every node but this one. */
+  /** Returns the spec in which these rules ban every node but this one. */
   ClusterSpec sparing(String node) {
     Rule others = new Rule.Compare("#uname", Rule.Operator.NE, node, Rule.Type.STRING);
     return spec.withConstraints(

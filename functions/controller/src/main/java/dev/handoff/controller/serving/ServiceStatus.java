@@ -31,7 +31,7 @@ public record ServiceStatus(
     INTENDED,
     /** A handover or a start is under way, and nothing blocks it. */
     TRANSIENT,
-    /** Nothing is known that would end it. */
+    /** Nothing is known that would end the outage. */
     LASTING
   }
 
@@ -59,7 +59,9 @@ public record ServiceStatus(
     return state == State.SERVED;
   }
 
-  /** Whether it should be served, is not, and no handover is about to change that. */
+  /**
+   * Returns whether the group should be served, is not, and no handover is about to change that.
+   */
   public boolean isDown() {
     return state == State.NOT_SERVED && outage == Outage.LASTING;
   }

@@ -44,7 +44,7 @@ public final class Serving {
   private final Map<String, Place> places;
   private final Instant now;
 
-  /** Null until it is needed, because it runs placement. */
+  /** The possible takeovers; null until they are needed, because finding them runs placement. */
   private @Nullable Takeovers takeovers;
 
   /**

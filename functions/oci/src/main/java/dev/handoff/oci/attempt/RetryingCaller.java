@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetryingCaller {
 
-  /** Their pauses add up to more than a second, the window in which Streaming throttles reads. */
+  /**
+   * The most attempts of a call. Their pauses add up to more than a second, the window in which
+   * Streaming throttles reads.
+   */
   private static final int MAX_ATTEMPTS = 6;
 
   /** No retry starts after this time, because a blocked evaluation cannot fail over. */

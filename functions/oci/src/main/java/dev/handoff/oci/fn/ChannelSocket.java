@@ -13,6 +13,8 @@ final class ChannelSocket extends Socket {
   private final SocketChannel channel;
 
   /**
+   * Wraps a channel as a socket.
+   *
    * @param channel connected, and blocking
    */
   ChannelSocket(SocketChannel channel) {

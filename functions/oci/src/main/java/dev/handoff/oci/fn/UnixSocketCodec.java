@@ -55,6 +55,8 @@ public final class UnixSocketCodec implements EventCodec {
   private final Path socket;
 
   /**
+   * Creates a codec for the socket that the platform names.
+   *
    * @param listener {@code FN_LISTENER}, such as {@code unix:/tmp/iofs/lsnr.sock}
    * @throws IllegalArgumentException if it names no socket
    */

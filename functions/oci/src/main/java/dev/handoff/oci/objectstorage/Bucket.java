@@ -42,7 +42,10 @@ public final class Bucket {
   /** Maximum number of names per page. */
   static final int PAGE_SIZE = 1_000;
 
-  /** Required: without it, the next write would be unconditional. */
+  /**
+   * The header with an object's version. It is required: without it, the next write would be
+   * unconditional.
+   */
   private static final String ETAG = "ETag";
 
   private final ObjectStorage client;

@@ -47,6 +47,8 @@ public final class AddressDriver implements ServiceDriver {
   private final AddressWatch watch;
 
   /**
+   * Creates a driver for the addresses of this machine.
+   *
    * @param configured the interface for addresses; null: the one in their network
    * @param cloud lists the addresses assigned to an interface; null: not available
    * @param removed called when another program removes an address, with the task that added or

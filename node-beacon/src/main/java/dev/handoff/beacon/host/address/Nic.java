@@ -110,7 +110,7 @@ record Nic(
     return !hex.isEmpty() && hex.chars().allMatch(digit -> digit == '0');
   }
 
-  /** Whether it has this address. */
+  /** Returns whether the interface has this address. */
   boolean has(InetAddress address) {
     return addresses.stream().anyMatch(network -> network.address().equals(address));
   }

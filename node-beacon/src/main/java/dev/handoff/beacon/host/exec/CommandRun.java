@@ -47,7 +47,7 @@ public final class CommandRun {
       }
     }
 
-    /** It could not be run at all. */
+    /** The command could not be run at all. */
     record NotRun(String why) implements Result {}
   }
 

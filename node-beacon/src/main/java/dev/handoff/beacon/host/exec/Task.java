@@ -17,6 +17,8 @@ public final class Task {
   private Consumer<SupervisedPid> launches = _ -> {};
 
   /**
+   * Creates a task that has not been killed.
+   *
    * @param number the task's id in the loop; zero for a subtask
    */
   public Task(long number) {

@@ -76,7 +76,10 @@ final class HttpCheck {
         (address, connectTimeout) -> ask(url, address, connectTimeout, tls));
   }
 
-  /** Throws only if it cannot connect. Once an address has accepted, its answer counts. */
+  /**
+   * Sends the request to one address, and throws only if no connection is made. Once an address has
+   * accepted, its answer counts.
+   */
   private TaskResult ask(
       URL url, InetAddress address, Duration connectTimeout, @Nullable SSLSocketFactory tls)
       throws IOException {

@@ -40,6 +40,8 @@ public final class ProbeRun {
   }
 
   /**
+   * Creates a runner of probes.
+   *
    * @param mayPing whether this process may send ICMP
    */
   public ProbeRun(boolean mayPing) {

@@ -64,7 +64,7 @@ public final class ClusterUnits {
   enum Use {
     EXCLUSIVE,
     EVERYWHERE,
-    /** It is not managed, but an agent needs it to stop its service. */
+    /** The unit is not managed, but an agent needs it to stop its service. */
     NEEDED
   }
 

@@ -160,7 +160,10 @@ public final class SystemdDriver implements ServiceDriver {
     return reason.isEmpty() ? started : new TaskResult.Failed("did not start: " + reason);
   }
 
-  /** A socket fails when it cannot start its unit, as on a standby. The owner needs it again. */
+  /**
+   * Restores the units that trigger this one. A socket fails when it cannot start its unit, as on a
+   * standby. The owner needs it again.
+   */
   private void restoreTriggers(String unit, Task task) throws InterruptedException {
     for (String trigger : systemctl.show(unit, task).unit().triggers()) {
       if (systemctl.run(task, trigger, "is-failed") instanceof TaskResult.Ok) {

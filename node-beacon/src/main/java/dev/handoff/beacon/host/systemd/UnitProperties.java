@@ -84,7 +84,9 @@ record UnitProperties(Map<String, String> values) {
     return text(name).isEmpty() ? List.of() : List.of(text(name).split(" ", -1));
   }
 
-  /** Whether systemd can start it again after a crash, before a monitor has seen that. */
+  /**
+   * Returns whether systemd can start the unit again after a crash, before a monitor has seen that.
+   */
   boolean restartsByItself() {
     return !triggers().isEmpty() || hasRestartPolicy();
   }
@@ -93,12 +95,15 @@ record UnitProperties(Map<String, String> values) {
     return !text("Restart").isEmpty() && !text("Restart").equals("no");
   }
 
-  /** When it last became active, on the clock of {@link System#nanoTime} (CLOCK_MONOTONIC). */
+  /**
+   * Returns when the unit last became active, on the clock of {@link System#nanoTime}
+   * (CLOCK_MONOTONIC).
+   */
   long activeSince() {
     return number("ActiveEnterTimestampMonotonic") * 1000;
   }
 
-  /** The process id of its main process; zero: it has none. */
+  /** Returns the id of the unit's main process; zero: there is none. */
   long mainPid() {
     return number("MainPID");
   }

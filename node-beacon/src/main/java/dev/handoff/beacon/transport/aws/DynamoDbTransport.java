@@ -50,6 +50,8 @@ public final class DynamoDbTransport implements Transport {
   private record ParsedOrders(String json, Orders orders) {}
 
   /**
+   * Creates a transport over a table.
+   *
    * @param key of this node's items
    */
   DynamoDbTransport(DynamoDbClient client, String table, NodeKey key) {

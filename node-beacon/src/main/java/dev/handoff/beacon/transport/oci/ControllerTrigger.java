@@ -71,6 +71,8 @@ final class ControllerTrigger {
   private long routineNanos;
 
   /**
+   * Creates a trigger for one cluster.
+   *
    * @param function the function's base URL
    * @param interval interval of routine calls; zero: never
    */
@@ -180,6 +182,8 @@ final class ControllerTrigger {
   }
 
   /**
+   * Returns the request that invokes the function.
+   *
    * @param reason {@code beat} for an urgent beat, {@code tick} for a periodic full evaluation
    */
   private static OciRequest event(URI invoke, String reason, String cluster) {

@@ -52,6 +52,8 @@ public final class OciTransport implements Transport {
   private final Set<String> inaccessible = new HashSet<>();
 
   /**
+   * Creates a transport from its parts.
+   *
    * @param streams opens a peer's stream by its key
    * @param log receives problems that are not returned to the caller
    */

@@ -21,6 +21,8 @@ final class OwnStream {
   private final URI url;
 
   /**
+   * Creates a writer of this node's stream.
+   *
    * @param url the stream's base URL
    */
   OwnStream(OciCall call, URI url) {

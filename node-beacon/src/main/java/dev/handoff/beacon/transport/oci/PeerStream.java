@@ -116,6 +116,8 @@ final class PeerStream {
   }
 
   /**
+   * Creates a reader of one peer's stream.
+   *
    * @param url the stream's base URL
    * @param key the peer's key in the plan
    * @param nanos a monotonic clock

@@ -27,6 +27,8 @@ final class SessionTokenCache {
   record SavedSession(String boot, String id, String pem) {}
 
   /**
+   * Creates a cache in a file.
+   *
    * @param boot id of the machine's boot
    */
   SessionTokenCache(Path file, String boot) {

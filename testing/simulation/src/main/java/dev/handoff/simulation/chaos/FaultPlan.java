@@ -36,7 +36,7 @@ final class FaultPlan {
           FaultKind.CLOUD_SLOW,
           FaultKind.OPERATOR);
 
-  /** So many times more often than another kind of its scenario is an everyday kind drawn. */
+  /** The weight of an everyday kind of fault in a draw; the other kinds of a scenario have 1. */
   private static final int EVERYDAY_WEIGHT = 3;
 
   /** The share of faults that wait for a handover to change its phase. */

@@ -116,7 +116,7 @@ final class SpecVariants {
     return (beat.link() == null ? Specs.withLink(build()) : build().withLink(null)).beat();
   }
 
-  /** Without its constraints, the group may well start on another node. */
+  /** Renames a group. Without its constraints, the group may well start on another node. */
   private void rename(int index, String name, UnaryOperator<Resource> change) {
     GroupSpec old = with(groups.get(index), change);
     groups.set(

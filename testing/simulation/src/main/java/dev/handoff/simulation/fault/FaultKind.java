@@ -127,7 +127,7 @@ public enum FaultKind {
     return isNodeFault() ? "a node " + phrase : phrase;
   }
 
-  /** Whether it happens in a cloud of this provider. */
+  /** Returns whether the fault happens in a cloud of this provider. */
   public boolean happensAt(Provider provider) {
     return switch (this) {
       case PEERS_LATE, CURSORS_EXPIRE, CLOUD_UNASSIGNS, ETAGS_CHANGE -> provider == Provider.OCI;
@@ -136,21 +136,25 @@ public enum FaultKind {
     };
   }
 
-  /** Whether it affects all clusters, which share the functions, the store and the cloud. */
+  /**
+   * Returns whether the fault affects all clusters, which share the functions, the store and the
+   * cloud.
+   */
   public boolean isGlobal() {
     return !isNodeFault() && this != ADDRESS_STRAYS && compareTo(OPERATOR) < 0;
   }
 
   /**
-   * Whether it is a fault of the store, the functions or the cloud that a handover may wait for.
+   * Returns whether this is a fault of the store, the functions or the cloud that a handover may
+   * wait for.
    */
   public boolean delaysAHandover() {
     return isGlobal() && this != NOTIFIER_FAILS && this != JOURNAL_DOWN && this != FUNCTION_DOUBLED;
   }
 
   /**
-   * Whether it may keep the controller from seeing an outage, or from reporting it. A cloud that
-   * only fails to do what it is asked does not.
+   * Returns whether the fault may keep the controller from seeing an outage, or from reporting it.
+   * A cloud that only fails to do what it is asked does not.
    */
   public boolean delaysAnAlert() {
     return switch (this) {
@@ -167,22 +171,25 @@ public enum FaultKind {
     };
   }
 
-  /** Whether it affects one node. */
+  /** Returns whether the fault affects one node. */
   public boolean isNodeFault() {
     return compareTo(STORE_DOWN) < 0;
   }
 
-  /** Whether it is a firewall rule, which changes nothing for a node's beacon and services. */
+  /**
+   * Returns whether the fault is a firewall rule, which changes nothing for a node's beacon and
+   * services.
+   */
   public boolean isOfFirewall() {
     return this == DROPS_CLIENTS || this == PORT_BLOCKED;
   }
 
-  /** Whether it affects only the peer link. */
+  /** Returns whether the fault affects only the peer link. */
   public boolean isOfLink() {
     return compareTo(LINK_CUT) >= 0 && compareTo(LINK_FORGED) <= 0;
   }
 
-  /** Whether it affects only clusters with a pool. */
+  /** Returns whether the fault affects only clusters with a pool. */
   public boolean isOfPool() {
     return this == LISTING_FAILS || compareTo(REPLACED) >= 0;
   }

@@ -9,7 +9,7 @@ public final class Condition {
 
   Condition() {}
 
-  /** Notes whether it holds from now on. */
+  /** Notes whether the condition holds from now on. */
   public void set(boolean next, long nowNanos) {
     if (next && !holds) {
       beganNanos = nowNanos;
@@ -23,12 +23,14 @@ public final class Condition {
     return holds;
   }
 
-  /** Whether it held at that time or later. */
+  /** Returns whether the condition held at that time or later. */
   boolean heldSince(long sinceNanos) {
     return holds || endedNanos >= sinceNanos;
   }
 
-  /** Returns how long it has lasted if it ends at this very moment, and otherwise zero. */
+  /**
+   * Returns how long the condition has lasted if it ends at this very moment, and otherwise zero.
+   */
   long justEndedAfterNanos(long nowNanos) {
     return !holds && endedNanos == nowNanos ? endedNanos - beganNanos : 0;
   }

@@ -40,7 +40,9 @@ public enum Excuse {
     return invariant;
   }
 
-  /** Returns its name on the page and in the summary of a run, such as {@code wrong-clock}. */
+  /**
+   * Returns the excuse's name on the page and in the summary of a run, such as {@code wrong-clock}.
+   */
   public String key() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -87,7 +87,7 @@ public sealed interface Fact {
       return entries.stream().map(JournalEntry::details).toList();
     }
 
-    /** Whether it begins a new record, which knows nothing of an earlier one. */
+    /** Returns whether the commit begins a new record, which knows nothing of an earlier one. */
     public boolean creates() {
       return entries.stream()
           .anyMatch(e ->

@@ -193,7 +193,9 @@ public final class NodeGroundTruth {
     return leftNanos;
   }
 
-  /** Whether it was silent for so long without a break, at some moment since then. */
+  /**
+   * Returns whether the machine was silent for so long without a break, at some moment since then.
+   */
   boolean wasSilentFor(long nanos, long sinceNanos, long nowNanos) {
     return nowNanos - lastHeardNanos >= nanos
         || silences.stream()

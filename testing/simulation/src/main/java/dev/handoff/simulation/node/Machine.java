@@ -193,7 +193,7 @@ public final class Machine {
     return on && host.service(service).runs;
   }
 
-  /** Whether it runs here, and no start of it is still under way. */
+  /** Returns whether the service runs here, and no start of it is still under way. */
   public boolean hasStarted(String service) {
     return runs(service) && !host.service(service).starts;
   }
@@ -204,7 +204,7 @@ public final class Machine {
 
   // Lifecycle.
 
-  /** Powers it on; a while later its beacon starts. */
+  /** Powers the machine on; a while later its beacon starts. */
   public void powerOn() {
     if (on || lost) {
       return;
@@ -475,7 +475,9 @@ public final class Machine {
     host.killAll(lease.kills());
   }
 
-  /** Whether its plan says of a group that it is not managed, as in maintenance. */
+  /**
+   * Returns whether the machine's plan says of a group that it is not managed, as in maintenance.
+   */
   public boolean hasUnmanagedGroup() {
     Plan plan = keptPlan;
     return plan != null && !plan.groups().stream().allMatch(GroupSpec::isManaged);

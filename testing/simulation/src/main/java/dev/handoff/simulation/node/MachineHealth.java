@@ -19,12 +19,14 @@ public final class MachineHealth {
     return machine.isOn() && !machine.isFrozen() && !machine.network().isPartitioned();
   }
 
-  /** Whether its firewall drops what clients and other nodes send to its services. */
+  /**
+   * Returns whether the machine's firewall drops what clients and other nodes send to its services.
+   */
   public boolean dropsClients() {
     return machine.network().has(FaultKind.DROPS_CLIENTS);
   }
 
-  /** Whether it is being shut down. */
+  /** Returns whether the machine is being shut down. */
   public boolean isLeaving() {
     return machine.truth().isLeaving();
   }
@@ -66,7 +68,10 @@ public final class MachineHealth {
         && !machine.uplink().isSlow();
   }
 
-  /** Whether its beacon can use its plan and check these services, and its probes pass. */
+  /**
+   * Returns whether the machine's beacon can use its plan and check these services, and its probes
+   * pass.
+   */
   public boolean canManage(List<Service> services) {
     SimulatedHost host = machine.host();
     boolean probes = machine.hasProbes() && host.gatewaysLost + host.probesBlind > 0;

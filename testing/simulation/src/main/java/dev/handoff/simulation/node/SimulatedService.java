@@ -37,13 +37,13 @@ final class SimulatedService {
   int unknown;
   int dependencyLost;
 
-  /** Whether it is being restarted externally. */
+  /** Whether the service is being restarted externally. */
   boolean restarting;
 
-  /** Whether it is an address that the kernel has removed at the end of its lifetime. */
+  /** Whether the service is an address that the kernel has removed at the end of its lifetime. */
   boolean expired;
 
-  /** Its definition, if it was sent SIGKILL and has not died yet. */
+  /** The service's definition, if it was sent SIGKILL and has not died yet. */
   @Nullable Service killPending;
 
   SimulatedService(String name) {

@@ -34,6 +34,8 @@ final class SimulatedTransport implements Transport {
   int newerPlans;
 
   /**
+   * Creates the transport of one simulated node.
+   *
    * @param mailboxes finds a peer's mailbox by its key
    */
   SimulatedTransport(

@@ -35,7 +35,7 @@ public final class InstanceBook {
       return node;
     }
 
-    /** Whether it is launched, and not shutting down yet. */
+    /** Returns whether the instance is launched, and not shutting down yet. */
     public boolean runsAt(long nanos) {
       return launchedNanos <= nanos && nanos < shuttingDownNanos;
     }

@@ -52,7 +52,7 @@ public final class Fiber {
             });
   }
 
-  /** Runs it until it sleeps for the first time or ends. */
+  /** Runs the fiber until it sleeps for the first time or ends. */
   public void start() {
     running = true;
     driver = Thread.currentThread();

@@ -37,6 +37,8 @@ public final class RemoteClient implements Client {
   }
 
   /**
+   * Creates a client whose measurements come from another machine.
+   *
    * @param url the polled URL to report on
    */
   public RemoteClient(Source source, String url) {

@@ -16,7 +16,7 @@ enum OnFail {
   STOP,
   STANDBY;
 
-  /** Returns whether it persists after a later success. */
+  /** Returns whether the reaction persists after a later success. */
   boolean isPersistent() {
     return this == MIGRATE || this == STOP || this == STANDBY;
   }

@@ -25,6 +25,8 @@ public final class Simulate {
   private boolean invalid;
 
   /**
+   * Creates a run of the command.
+   *
    * @param now the time to use if a CIB has none
    * @param json whether the lines are JSON objects
    */

@@ -32,6 +32,8 @@ final class Messages implements AutoCloseable {
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(CALL_TIMEOUT).build();
 
   /**
+   * Creates the messages for these machines.
+   *
    * @param urls by the name of a machine
    */
   Messages(Map<String, URI> urls, Time time) {
