@@ -25,7 +25,7 @@ public record Candidate(String name, Availability availability, Map<String, Stri
   /** Whether a node can take resources, and what happens to those that it runs. */
   public enum Availability {
     ONLINE,
-    /** The operator wants it empty. */
+    /** The operator wants the node empty. */
     STANDBY,
     /** What runs there stays and is not managed; nothing new arrives. */
     MAINTENANCE,

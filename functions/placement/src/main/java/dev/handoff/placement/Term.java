@@ -188,7 +188,7 @@ public sealed interface Term {
     }
   }
 
-  /** The operator wants it stopped. */
+  /** The operator wants the resource stopped. */
   record TargetRole(String member) implements Excludes {
 
     @Override

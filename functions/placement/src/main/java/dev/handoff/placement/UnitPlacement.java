@@ -23,13 +23,13 @@ public sealed interface UnitPlacement {
   /** No node is eligible. */
   record NoEligibleNode() implements UnitPlacement {}
 
-  /** The operator wants it stopped. */
+  /** The operator wants the resource stopped. */
   record WantedStopped() implements UnitPlacement {}
 
   /** The resource is not managed: it stays as it is. */
   record NotManaged() implements UnitPlacement {}
 
-  /** A failure keeps it from being touched, until cleanup. */
+  /** A failure keeps the resource from being touched, until cleanup. */
   record Blocked() implements UnitPlacement {}
 
   /** The cluster has no quorum. */

@@ -50,7 +50,7 @@ public record OciConfig(
   public sealed interface Identity {
 
     /**
-     * The instance itself.
+     * The instance principal: the instance signs with its own identity.
      *
      * @param metadata the instance metadata service
      * @param federation the identity service, for example {@code

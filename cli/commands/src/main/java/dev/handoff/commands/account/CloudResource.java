@@ -24,12 +24,12 @@ public record CloudResource(String id, List<String> names, String attachedTo) {
         attachedTo);
   }
 
-  /** Whether the text is exactly its ID or one of its names. */
+  /** Returns whether the text is exactly the resource's ID or one of its names. */
   public boolean matches(String text) {
     return id.equals(text) || names.contains(text);
   }
 
-  /** Returns what a person knows it by, such as the address of a public IP. */
+  /** Returns what a person knows the resource by, such as the address of a public IP. */
   public String shortName() {
     return PlainText.line(names.isEmpty() ? id : names.getFirst(), 300);
   }

@@ -41,7 +41,7 @@ final class VrrpGroup {
     return name;
   }
 
-  /** Returns the longest {@code preempt_delay} of its instances; zero: none has one. */
+  /** Returns the longest {@code preempt_delay} of the group's instances; zero: none has one. */
   Duration preemptDelay() {
     return Duration.ofSeconds(preemptDelaySeconds);
   }

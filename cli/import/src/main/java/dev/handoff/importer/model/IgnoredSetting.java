@@ -12,7 +12,7 @@ package dev.handoff.importer.model;
 public record IgnoredSetting(int line, String what, String why, String subject, Effect effect) {
   /** What a part changes in Pacemaker. */
   public enum Effect {
-    /** The cluster behaves the same without it. */
+    /** The cluster behaves the same without the part. */
     NONE,
     /** The part has an effect, but not on placement by scores. */
     OTHER,

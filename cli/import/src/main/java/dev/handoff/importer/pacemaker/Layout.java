@@ -131,7 +131,7 @@ final class Layout {
     return ids;
   }
 
-  /** Returns whether the first of its ends cannot run without the second. */
+  /** Returns whether the first resource of a constraint cannot run without the second. */
   static boolean isMandatory(ConfiguredConstraint constraint) {
     Settings settings = constraint.settings();
     String score = settings.value("score", "");

@@ -7,7 +7,7 @@ import dev.handoff.events.text.Kebab;
 /** What the controller has decided for a group. It does not say whether the group is served. */
 public enum GroupState {
   ACTIVE,
-  /** Only a part of it runs. */
+  /** Only a part of the group runs. */
   PARTIAL,
   STOPPED,
   MOVING,

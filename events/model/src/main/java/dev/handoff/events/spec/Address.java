@@ -162,7 +162,7 @@ public sealed interface Address extends Resource {
       this(name, id, null, null);
     }
 
-    /** Returns the secondary private IP that gets its traffic, if it has one. */
+    /** Returns the secondary private IP that gets the traffic of this address, if there is one. */
     public Optional<PrivateIp> carrier() {
       return Optional.ofNullable(privateIp).map(address -> new PrivateIp(name, address, prefix));
     }

@@ -63,8 +63,8 @@ public record Monitor(
   public sealed interface Check {
 
     /**
-     * Returns the URL or port that it asks, without credentials and query, so fit for a mail; null:
-     * it asks none.
+     * Returns the URL or port that the monitor asks, without credentials and query, so fit for a
+     * mail; null: it asks none.
      */
     default @Nullable String target() {
       return switch (this) {

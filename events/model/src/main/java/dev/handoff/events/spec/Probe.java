@@ -88,7 +88,7 @@ public sealed interface Probe {
 
     /** The part of a command's result that becomes the attribute. */
     public enum Result {
-      /** The number or word that it prints. It must exit with 0. */
+      /** The number or word that the command prints. It must exit with 0. */
       OUTPUT,
       /** 1 if the command exits with 0 within the timeout, and otherwise 0. */
       EXIT_CODE

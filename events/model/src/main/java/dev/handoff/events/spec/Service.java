@@ -46,7 +46,7 @@ public record Service(
 
   /** Where a service runs. */
   public enum Runs {
-    /** On the owner of its group only. */
+    /** The service runs only on the owner of its group. */
     ACTIVE,
     /** On every node, always: a handover neither starts nor stops it. */
     EVERYWHERE

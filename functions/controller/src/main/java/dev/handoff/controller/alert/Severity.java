@@ -4,7 +4,7 @@ package dev.handoff.controller.alert;
 enum Severity {
   /** No action is needed: an incident has ended, or the change was requested. */
   INFO,
-  /** The controller handles it. A person should check within the day. */
+  /** The controller handles the problem. A person should check within the day. */
   WARNING,
   /** A person must act. */
   CRITICAL

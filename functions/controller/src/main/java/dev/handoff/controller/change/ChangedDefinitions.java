@@ -95,7 +95,10 @@ public final class ChangedDefinitions {
     return added;
   }
 
-  /** Otherwise only the schedule would find them, and report that somebody else had moved them. */
+  /**
+   * Starts a move of the addresses that a spec adds to a group. Otherwise only the schedule would
+   * find those addresses, and report that somebody else had moved them.
+   */
   private static Assignment withNewAddresses(
       ClusterRecord before, ClusterRecord next, GroupSpec group, Instant now) {
     Assignment assignment = next.group(group.name());

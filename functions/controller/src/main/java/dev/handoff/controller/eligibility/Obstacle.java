@@ -19,12 +19,15 @@ public record Obstacle(Kind kind, String reason) {
     NOT_READY
   }
 
-  /** Whether only the node's beat shows it. Placement scores the other kinds from the record. */
+  /**
+   * Returns whether only the node's beat shows the obstacle. Placement scores the other kinds from
+   * the record.
+   */
   public boolean isReported() {
     return kind == Kind.NO_PLAN || kind == Kind.NOT_READY;
   }
 
-  /** Whether a short wait will not end it. */
+  /** Returns whether a short wait will not end the obstacle. */
   public boolean isLasting() {
     return kind != Kind.NOT_READY;
   }

@@ -24,7 +24,7 @@ final class AddressCheck {
   /** The least time between two attempts. The nodes' reminders add the backoff. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-  /** The same, once the cloud has refused the addresses for {@link #LASTING}. */
+  /** The delay before a retry, once the cloud has refused the addresses for {@link #LASTING}. */
   private static final Duration SLOW_RETRY_DELAY = Duration.ofSeconds(10);
 
   private static final Duration LASTING = Duration.ofSeconds(30);

@@ -44,9 +44,9 @@ public record Handover(
     STOPPED,
     /** Only a part of the group runs. */
     INCOMPLETE,
-    /** The new owner did not start it. */
+    /** The new owner did not start the group. */
     START_FAILED,
-    /** A newer handover superseded it. */
+    /** A newer handover superseded this one. */
     OVERTAKEN
   }
 

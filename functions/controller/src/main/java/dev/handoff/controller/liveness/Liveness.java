@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A wall clock alone never makes a node silent. It only decides whether a watcher's report is
  * accepted at once, or after a second read.
  *
- * <p>Each node is judged by {@linkplain ClusterRecord#timingOf the slowest timing that it may
- * follow}. If a spec shortens the timeout from 60 s to 16 s, a node that has not read it still
- * beats rarely, and still takes up to 60 s to stop its services when it is cut off.
+ * <p>Each node is judged by {@linkplain dev.handoff.controller.record.ClusterRecord#timingOf the
+ * slowest timing that it may follow}. If a spec shortens the timeout from 60 s to 16 s, a node that
+ * has not read it still beats rarely, and still takes up to 60 s to stop its services when it is
+ * cut off.
  *
  * <p>Not promised: that a silent node has stopped serving. That is what isolation and fencing are
  * for.

@@ -122,7 +122,10 @@ public sealed interface LivenessVerdict {
     return false;
   }
 
-  /** Whether the node is lost by its peers' word alone. That is no reason to power it off. */
+  /**
+   * Returns whether only the reports of peers say that the node is lost. That is no reason to power
+   * it off.
+   */
   default boolean isOnlyAccused() {
     return false;
   }

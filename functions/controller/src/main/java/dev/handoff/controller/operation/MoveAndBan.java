@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MoveAndBan {
 
-  /** The same move or ban within this time is a duplicate, and does not extend the first. */
+  /** A repeated move or ban within this time is a duplicate, and does not extend the first. */
   private static final Duration DUPLICATE_WINDOW = Duration.ofMinutes(1);
 
   private final Request request;

@@ -148,7 +148,9 @@ public interface Addresses {
     /** The cloud turned every call away because of its request limit. None can take effect. */
     record Throttled(Address address, String detail) implements Moved {}
 
-    /** No definite answer within the deadline: it may have happened, or may still happen. */
+    /**
+     * No definite answer within the deadline: the change may have happened, or may still happen.
+     */
     record Unknown(Address address, String detail) implements Moved {}
 
     /** No call was made, because a newer evaluation has taken over. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param textDigest the {@link Digest} of the text that the spec was applied from; null: it had
  *     none
- * @param incarnation the id of this record; see {@link Stamp}
+ * @param incarnation the id of this record; see {@link dev.handoff.events.Stamp}
  * @param specNumber grows with each spec that is applied; see {@link PlanVersions}
  * @param nodes what is known of each node of the spec, by name
  * @param groups who owns each group of the spec, by name

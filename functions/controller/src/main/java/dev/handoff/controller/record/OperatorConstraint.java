@@ -64,7 +64,10 @@ public record OperatorConstraint(
       return this == PREFER || this == MOVE || this == AWAY;
     }
 
-    /** Whether the controller has set it after a failure, so that a cleanup ends it. */
+    /**
+     * Returns whether the controller has set the constraint after a failure, so that a cleanup ends
+     * it.
+     */
     public boolean isFailure() {
       return this == START_FAILED || this == ADDRESS_REFUSED || this == NOT_REACHED;
     }

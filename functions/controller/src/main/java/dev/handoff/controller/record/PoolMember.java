@@ -41,7 +41,7 @@ public record PoolMember(
   public enum Stage {
     /** The member could not take over yet, so its launch hook waits. */
     JOINING,
-    /** The same, and an alert has said why. */
+    /** The member cannot take over, and an alert has said why. */
     UNFIT,
     /** The member's launch hook is completed. */
     READY,
@@ -61,7 +61,7 @@ public record PoolMember(
     return stage == Stage.JOINING || stage == Stage.UNFIT;
   }
 
-  /** Whether the cloud will surely take it away. */
+  /** Returns whether the cloud will surely take the member away. */
   public boolean isLeaving() {
     return notice != null && notice.isFinal();
   }

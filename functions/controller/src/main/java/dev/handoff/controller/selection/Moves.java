@@ -37,8 +37,7 @@ public final class Moves {
   /**
    * Returns the record with the operator constraints that placement must follow now. Expired ones
    * are removed. A move to a node that cannot run the group becomes a preference. A move away that
-   * would stop the group is omitted, and so are a {@linkplain RefusedNodes refusal} of the cloud
-   * and the drain of a node.
+   * would stop the group is omitted, and so are a refusal by the cloud and the drain of a node.
    */
   static ClusterRecord inForce(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {

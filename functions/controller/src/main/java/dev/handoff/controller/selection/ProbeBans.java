@@ -20,7 +20,7 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
     return beat.beacon().isMeasuring() || excludes(beat);
   }
 
-  /** Whether one of them holds for the node of this beat. */
+  /** Returns whether one of these rules holds for the node of this beat. */
   boolean excludes(Beat beat) {
     return !beat.beacon().isMeasuring()
         && spec.constraints().stream()

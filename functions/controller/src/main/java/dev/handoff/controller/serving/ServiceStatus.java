@@ -27,7 +27,7 @@ public record ServiceStatus(
 
   /** The kind of outage of a group that is not known to be served. */
   public enum Outage {
-    /** The spec stops it. */
+    /** The spec stops the group. */
     INTENDED,
     /** A handover or a start is under way, and nothing blocks it. */
     TRANSIENT,

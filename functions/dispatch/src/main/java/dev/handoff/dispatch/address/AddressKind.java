@@ -23,7 +23,7 @@ public interface AddressKind<A extends Address> {
     ONE,
     /** The caller needs the result. */
     UNTIL_TIMEOUT,
-    /** The same for a routine check. It pauses longer, so that other reads get their turn. */
+    /** A routine check needs the result. It pauses longer, so that other reads get their turn. */
     PATIENT
   }
 

@@ -116,8 +116,8 @@ record Nic(
   }
 
   /**
-   * Returns the prefix length of an address that it {@linkplain #has has}. If the address exists
-   * with two prefixes, Java reports the first for both.
+   * Returns the prefix length of an address that the interface {@linkplain #has has}. If the
+   * address exists with two prefixes, Java reports the first for both.
    */
   int prefix(InetAddress address) {
     return addresses.stream()

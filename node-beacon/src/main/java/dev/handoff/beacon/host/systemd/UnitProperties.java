@@ -70,7 +70,7 @@ record UnitProperties(Map<String, String> values) {
     return number("Job") != 0;
   }
 
-  /** The sockets, timers and paths that start it. */
+  /** Returns the sockets, timers and paths that start the unit. */
   List<String> triggers() {
     return units("TriggeredBy");
   }

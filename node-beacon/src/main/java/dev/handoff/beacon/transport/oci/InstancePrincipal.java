@@ -34,7 +34,7 @@ final class InstancePrincipal implements OciCredentials {
   /** Leaves a slow machine time for a key pair, and the margin time for several attempts. */
   static final Duration FETCH_TIMEOUT = Duration.ofMinutes(1);
 
-  /** Longer than any token lasts, so the SDK renews it. */
+  /** A margin longer than any token lasts, so that the SDK renews the token. */
   private static final Duration ALWAYS = Duration.ofDays(365);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);

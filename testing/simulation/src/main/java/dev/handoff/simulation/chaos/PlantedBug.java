@@ -21,7 +21,7 @@ public enum PlantedBug {
     this.invariant = invariant;
   }
 
-  /** Name of the checker that must report it, as {@link Invariants#names} has it. */
+  /** Name of the checker that must report the bug, as {@link Invariants#names} has it. */
   public String invariant() {
     return invariant;
   }

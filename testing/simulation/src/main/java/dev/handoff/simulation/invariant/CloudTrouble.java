@@ -45,7 +45,7 @@ final class CloudTrouble {
     return untilNanos;
   }
 
-  /** The same for the faults that delay an alert. */
+  /** Until when the faults that delay an alert have an effect. */
   long alertsUntilNanos() {
     return alertsUntilNanos;
   }

@@ -35,7 +35,7 @@ public enum Excuse {
     this.invariant = invariant;
   }
 
-  /** Returns the name of the checker that grants it. */
+  /** Returns the name of the checker that grants the excuse. */
   public String invariant() {
     return invariant;
   }

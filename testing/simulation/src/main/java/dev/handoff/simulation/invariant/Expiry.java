@@ -27,12 +27,12 @@ record Expiry(long sinceNanos, long earliestNanos, long latestNanos) {
         truth.storedNanos() + lifetime.toNanos() + errorNanos);
   }
 
-  /** Whether no function can have ended it yet. */
+  /** Returns whether no function can have seen the expiry yet. */
   boolean isAhead(GroundTruth truth, long nowNanos) {
     return nowNanos + truth.clockErrorNanos(sinceNanos) < earliestNanos;
   }
 
-  /** Whether this function has to see that it has ended. */
+  /** Returns whether this function has to see that the lifetime has ended. */
   boolean isOver(FunctionView to, GroundTruth truth) {
     return to.begunNanos() - truth.clockErrorNanos(to.begunNanos()) > latestNanos;
   }

@@ -21,7 +21,7 @@ final class OpenAlerts {
     }
   }
 
-  /** Returns those that name this group, or no group. */
+  /** Returns the open alerts that name this group, or no group. */
   Stream<Alert> about(String group) {
     return byIncident.values().stream()
         .flatMap(List::stream)

@@ -29,7 +29,7 @@ final class ServedDuringFaults implements Invariant {
     /** When Handoff last had no way to know of the failure, or was not meant to act. */
     long unseenNanos;
 
-    /** When a person last knew of it. */
+    /** When a person last knew of the outage. */
     long knownNanos;
 
     boolean counted;

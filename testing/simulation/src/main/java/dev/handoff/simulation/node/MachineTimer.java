@@ -15,7 +15,7 @@ final class MachineTimer {
     this.expired = expired;
   }
 
-  /** Sets the machine's uptime at which it expires; the maximum value: never. */
+  /** Sets the machine's uptime at which the timer expires; the maximum value: never. */
   void set(long nextUptimeNanos) {
     uptimeNanos = nextUptimeNanos;
     if (uptimeNanos < queuedNanos) {

@@ -370,7 +370,10 @@ final class SimulatedHost {
     }
   }
 
-  /** A socket, a package script or a person starts it; nobody can do that to a child process. */
+  /**
+   * A socket, a package script or a person starts the service; nobody can do that to a child
+   * process.
+   */
   void startFromOutside(Service spec) {
     SimulatedService service = service(spec);
     if (!service.runs && !(spec.kind() instanceof Kind.Supervised)) {

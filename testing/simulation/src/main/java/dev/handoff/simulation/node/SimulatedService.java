@@ -17,7 +17,7 @@ final class SimulatedService {
   final String name;
   boolean runs;
 
-  /** Whether the beacon's start of it has not ended yet; it may run by then. */
+  /** Whether the beacon's start of the service has not ended yet; it may run by then. */
   boolean starts;
 
   Health health = Health.GOOD;
