@@ -18,10 +18,10 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.AwsFaults;
+import dev.handoff.testing.aws.AwsFaults.Fault;
 import dev.handoff.testing.aws.EventSource;
 import dev.handoff.testing.aws.EventSource.RetryPolicy;
-import dev.handoff.testing.aws.FaultyFront;
-import dev.handoff.testing.aws.FaultyFront.Fault;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ class FailuresIT {
   private static final String SCHEDULE = "{\"schedule\": true}";
 
   private URI aws;
-  private FaultyFront front;
+  private AwsFaults front;
   private Ec2Fixture world;
   private SubscribedQueue people;
   private QueueOfFailures failures;
@@ -56,7 +56,7 @@ class FailuresIT {
   @BeforeEach
   void start(TestInfo test) throws Exception {
     aws = AwsServer.require();
-    front = FaultyFront.before(aws);
+    front = AwsFaults.before(aws);
     world = new Ec2Fixture(aws);
     people = new SubscribedQueue(aws);
     failures = new QueueOfFailures(aws);

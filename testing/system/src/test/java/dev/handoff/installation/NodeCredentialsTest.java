@@ -9,6 +9,9 @@ import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.beacon.config.ConfigReader;
+import dev.handoff.beacon.config.ConfigResult;
+import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.StoredPlan;
 import dev.handoff.beacon.transport.Transport;
@@ -27,7 +30,10 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.installation.iam.GuardedDynamoDb;
 import dev.handoff.installation.iam.GuardedDynamoDb.Caller;
+import dev.handoff.testing.aws.Ec2Metadata;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +47,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.helpers.NOPLogger;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -55,6 +64,9 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
  * plan.
  */
 class NodeCredentialsTest {
+
+  /** The access key of the role's session. */
+  private static final String ACCESS_KEY = "ASIANODE";
 
   private static final String ACCOUNT = "111122223333";
   private static final String TABLE = "handoff-nodes";
@@ -73,7 +85,7 @@ class NodeCredentialsTest {
   private DynamoDbClient controller;
   private NodeChannel channel;
   private GuardedDynamoDb guarded;
-  private EmulatedInstance instance;
+  private Ec2Metadata instance;
   private Transport beacon;
   private DynamoDbClient process;
 
@@ -94,11 +106,11 @@ class NodeCredentialsTest {
             "arn:aws:dynamodb:eu-central-1:" + ACCOUNT + ":table/",
             "node",
             Map.of(
-                EmulatedInstance.ACCESS_KEY,
+                ACCESS_KEY,
                 new Caller(Policies.policy("node"), Map.of("ec2:SourceInstanceARN", self))));
-    instance = new EmulatedInstance(ACCOUNT, self.substring(ARN.length()));
-    beacon = instance.beacon(folder, guarded.endpoint());
-    process = EmulatedInstance.process(guarded.endpoint());
+    instance = new Ec2Metadata(ACCOUNT, self.substring(ARN.length()), ACCESS_KEY);
+    beacon = beacon(guarded.endpoint());
+    process = process(guarded.endpoint());
   }
 
   @AfterEach
@@ -253,5 +265,34 @@ class NodeCredentialsTest {
 
   private static AttributeValue text(String text) {
     return AttributeValue.fromS(text);
+  }
+
+  /** The real transport of this machine's beacon. */
+  private Transport beacon(URI store) throws IOException {
+    String yaml =
+        """
+        cluster: web
+        node: a
+        state-directory: %s
+        transport: {type: dynamodb, table: handoff-nodes, region: eu-central-1, endpoint: "%s",
+                    metadata: "%s"}
+        """
+            .formatted(folder, store, instance.endpoint());
+    Path file = Files.writeString(folder.resolve("beacon.yaml"), yaml);
+    return switch (ConfigReader.read(file, Map.of())) {
+      case ConfigResult.Valid valid -> Transports.open(valid.config(), NOPLogger.NOP_LOGGER);
+      case ConfigResult.Invalid invalid -> throw new AssertionError(invalid.problems());
+    };
+  }
+
+  /** Any other process of this machine, with AWS's own client. */
+  private static DynamoDbClient process(URI store) {
+    return DynamoDbClient.builder()
+        .region(Region.EU_CENTRAL_1)
+        .endpointOverride(store)
+        .credentialsProvider(
+            StaticCredentialsProvider.create(
+                AwsSessionCredentials.create(ACCESS_KEY, "secret", "token")))
+        .build();
   }
 }

@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.BeaconMain;
 import dev.handoff.beacon.footprint.FaultyCloud;
-import dev.handoff.beacon.footprint.FaultyFront;
-import dev.handoff.beacon.footprint.FaultyFront.FrontAnswer;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.Ec2Metadata;
+import dev.handoff.testing.http.FaultInjectingProxy;
+import dev.handoff.testing.http.FaultInjectingProxy.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,11 +75,11 @@ class CloudFaultsTest {
             .formatted(transport.equals(AWS) ? "__type" : "code");
     cloud
         .store()
-        .answer(request -> request.path().equals("/v1/x509") ? null : new FrontAnswer(403, error));
+        .inject(request -> request.path().equals("/v1/x509") ? null : new Answer(403, error));
     start(transport);
     awaitLog("Denied: not you");
 
-    cloud.store().answer(_ -> null);
+    cloud.store().inject(_ -> null);
 
     awaitLog(ACTIVE);
   }
@@ -93,12 +94,12 @@ class CloudFaultsTest {
     cloud.store().setClockAhead(ahead);
     cloud
         .store()
-        .answer(request -> {
+        .inject(request -> {
           if (isOnTime(AMZ_DATE.parse(request.header("x-amz-date"), Instant::from), ahead)) {
             return null;
           }
           refusals.incrementAndGet();
-          return new FrontAnswer(
+          return new Answer(
               400, "{\"__type\": \"x#InvalidSignatureException\", \"message\": \"expired\"}");
         });
 
@@ -115,12 +116,12 @@ class CloudFaultsTest {
     cloud.store().setClockAhead(SKEW);
     cloud
         .store()
-        .answer(request -> {
+        .inject(request -> {
           String date = request.header("date");
           return !date.isEmpty()
                   && isOnTime(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from), SKEW)
               ? null
-              : new FrontAnswer(401, "{\"code\": \"NotAuthenticated\", \"message\": \"no\"}");
+              : new Answer(401, "{\"code\": \"NotAuthenticated\", \"message\": \"no\"}");
         });
 
     start(OCI);
@@ -143,13 +144,13 @@ class CloudFaultsTest {
   @ParameterizedTest
   @ValueSource(strings = {AWS, OCI})
   void keepsBeatingWhileTheMetadataServiceHangsAtARenewal(String transport) throws Exception {
-    FaultyFront metadata = open(false).startMetadata();
+    FaultInjectingProxy metadata = open(false).startMetadata();
     cloud.issueTokensFor(Duration.ofMinutes(4));
     String role =
         "{'AccessKeyId': 'AK', 'SecretAccessKey': 'SK', 'Token': 't', 'Expiration': '%s'}";
-    metadata.answer(request ->
-        request.path().endsWith("/security-credentials/role")
-            ? new FrontAnswer(200, role.replace('\'', '"').formatted(Instant.now().plusSeconds(8)))
+    metadata.inject(request ->
+        request.path().endsWith(Ec2Metadata.CREDENTIALS)
+            ? new Answer(200, role.replace('\'', '"').formatted(Instant.now().plusSeconds(8)))
             : null);
     start(transport);
     awaitLog(ACTIVE);
@@ -206,13 +207,13 @@ class CloudFaultsTest {
     AtomicInteger reads = new AtomicInteger();
     cloud
         .store()
-        .answer(request -> {
+        .inject(request -> {
           if (!request.header("x-amz-target").endsWith("BatchGetItem")
               || !request.body().contains(FaultyCloud.PEER)) {
             return null;
           }
           reads.incrementAndGet();
-          return new FrontAnswer(200, batch);
+          return new Answer(200, batch);
         });
 
     // A small heap shows that the beacon limits what it parses, and does not just have room.

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.testing.aws.FaultyFront;
-import dev.handoff.testing.aws.FaultyFront.Fault;
+import dev.handoff.testing.aws.AwsFaults;
+import dev.handoff.testing.aws.AwsFaults.Fault;
 import java.net.URI;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +20,7 @@ class CallLimitsTest {
 
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final FaultyFront front = FaultyFront.before(URI.create("http://127.0.0.1:1"));
+  private final AwsFaults front = AwsFaults.before(URI.create("http://127.0.0.1:1"));
 
   @AfterEach
   void stop() {

@@ -15,7 +15,7 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.ClusterStoreContract;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.AwsFaults;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,7 +32,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   private final DynamoDbClusterStore store =
       new DynamoDbClusterStore(dynamoDb.client, dynamoDb.tables);
   private final AtomicInteger names = new AtomicInteger();
-  private final FaultyFront front = FaultyFront.before(DynamoDbLocalServer.shared().endpoint());
+  private final AwsFaults front = AwsFaults.before(DynamoDbLocalServer.shared().endpoint());
   private final DynamoDbClient frontClient =
       new AwsClients(LocalSettings.of("store", front.endpoint()), DynamoDbLocalServer.CREDENTIALS)
           .dynamoDb();
@@ -87,7 +87,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   @Test
   void recognizesOwnCommitAfterLostReply() {
     String cluster = freshName();
-    front.next("PutItem", FaultyFront.Fault.LOSE_REPLY);
+    front.next("PutItem", AwsFaults.Fault.LOSE_REPLY);
 
     long version =
         assertInstanceOf(
@@ -99,7 +99,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   @Test
   void retriesThrottledCommit() {
     String cluster = freshName();
-    front.next("PutItem", FaultyFront.Fault.THROTTLE_JSON, FaultyFront.Fault.SERVER_ERROR);
+    front.next("PutItem", AwsFaults.Fault.THROTTLE_JSON, AwsFaults.Fault.SERVER_ERROR);
 
     assertInstanceOf(
         Commit.Committed.class, throughFront.commit(cluster, 0, Samples.record(cluster, 2)));
@@ -108,7 +108,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   @Test
   void unansweredCommitIsUnknown() {
     String cluster = freshName();
-    front.always("PutItem", FaultyFront.Fault.SERVER_ERROR);
+    front.always("PutItem", AwsFaults.Fault.SERVER_ERROR);
     try {
       assertInstanceOf(
           Commit.Unknown.class, throughFront.commit(cluster, 0, Samples.record(cluster, 2)));
@@ -119,8 +119,8 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
 
   @Test
   void aStoreThatRefusesIsUnreadableAndCannotBeListed() {
-    front.always("GetItem", FaultyFront.Fault.FORBID_JSON);
-    front.always("Query", FaultyFront.Fault.FORBID_JSON);
+    front.always("GetItem", AwsFaults.Fault.FORBID_JSON);
+    front.always("Query", AwsFaults.Fault.FORBID_JSON);
     try {
       assertInstanceOf(Reading.Unreadable.class, throughFront.read("web"));
       assertThrows(CloudUnavailableException.class, throughFront::clusters);

@@ -23,7 +23,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.AwsFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   private final DynamoDbTables dynamoDb = new DynamoDbTables("channel");
   private final NodeChannel channel = dynamoDb.channel();
   private final AtomicInteger names = new AtomicInteger();
-  private final FaultyFront front = FaultyFront.before(DynamoDbLocalServer.shared().endpoint());
+  private final AwsFaults front = AwsFaults.before(DynamoDbLocalServer.shared().endpoint());
   private final DynamoDbClient frontClient =
       new AwsClients(LocalSettings.of("channel", front.endpoint()), DynamoDbLocalServer.CREDENTIALS)
           .dynamoDb();
@@ -206,7 +206,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   void ordersWhoseReplyWasLostAreDone() {
     ClusterSpec spec = freshSpec(1);
     NodeSpec node = Samples.node(spec, "n1");
-    front.next("UpdateItem", FaultyFront.Fault.LOSE_REPLY);
+    front.next("UpdateItem", AwsFaults.Fault.LOSE_REPLY);
 
     assertEquals(new Sent.Done(), throughFront.send(spec, node, Samples.orders(4), null));
     assertEquals(Optional.of(Samples.orders(4)), orders(spec, node));
@@ -215,7 +215,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   @Test
   void nodesAreUnreadableWhenDynamoDbRefuses() {
     ClusterSpec spec = freshSpec(2);
-    front.always("BatchGetItem", FaultyFront.Fault.FORBID_JSON);
+    front.always("BatchGetItem", AwsFaults.Fault.FORBID_JSON);
     try {
       throughFront
           .read(spec)
@@ -231,7 +231,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
     ClusterSpec spec = freshSpec(1);
     NodeSpec node = Samples.node(spec, "n1");
     List.of("UpdateItem", "PutItem", "DeleteItem")
-        .forEach(call -> front.always(call, FaultyFront.Fault.FORBID_JSON));
+        .forEach(call -> front.always(call, AwsFaults.Fault.FORBID_JSON));
     try {
       Plan plan = Samples.plan("p1", spec, node);
       assertInstanceOf(Sent.Failed.class, throughFront.send(spec, node, Samples.orders(1), null));

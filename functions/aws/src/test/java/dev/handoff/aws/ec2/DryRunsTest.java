@@ -17,9 +17,9 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.testing.aws.FaultyFront;
-import dev.handoff.testing.aws.FaultyFront.Call;
-import dev.handoff.testing.aws.FaultyFront.Fault;
+import dev.handoff.testing.aws.AwsFaults;
+import dev.handoff.testing.aws.AwsFaults.Call;
+import dev.handoff.testing.aws.AwsFaults.Fault;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +52,7 @@ class DryRunsTest {
           "UnassignIpv6Addresses",
           "UnassignPrivateIpAddresses");
 
-  private final FaultyFront front = FaultyFront.before(URI.create("http://127.0.0.1:1"));
+  private final AwsFaults front = AwsFaults.before(URI.create("http://127.0.0.1:1"));
   private final Ec2Client ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
   private final DryRuns dryRuns =
       new DryRuns(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()));

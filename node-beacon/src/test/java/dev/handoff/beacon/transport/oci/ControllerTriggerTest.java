@@ -1,5 +1,6 @@
 package dev.handoff.beacon.transport.oci;
 
+import static dev.handoff.beacon.transport.oci.NodeOnOci.error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,9 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.transport.StoreUnavailableException;
-import dev.handoff.beacon.transport.oci.FakeOci.Call;
-import dev.handoff.beacon.transport.oci.FakeOci.Reply;
-import java.io.IOException;
+import dev.handoff.testing.oci.Fault;
+import dev.handoff.testing.oci.OciRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -28,12 +28,12 @@ class ControllerTriggerTest {
   private final Queue<Runnable> aside = new ArrayDeque<>();
   private final List<String> log = new ArrayList<>();
   private long nanos;
-  private FakeOci oci;
+  private NodeOnOci oci;
   private ControllerTrigger trigger;
 
   @BeforeEach
-  void opensTheCloud() throws IOException {
-    oci = new FakeOci();
+  void opensTheCloud() {
+    oci = new NodeOnOci();
     trigger = summons(EVERY);
   }
 
@@ -47,9 +47,9 @@ class ControllerTriggerTest {
     trigger.beatStored(true);
     runAll();
 
-    Call call = calls().getFirst();
-    assertEquals("{\"beat\":{\"cluster\":\"web\"}}", call.body());
-    assertNotEquals("detached", call.header("fn-invoke-type"));
+    OciRequest call = calls().getFirst();
+    assertEquals("{\"beat\":{\"cluster\":\"web\"}}", call.text());
+    assertNotEquals("detached", call.header("fn-invoke-type").orElse(""));
     assertEquals("/20181201/functions/ocid1.fnfunc.oc1.f/actions/invoke", call.target().toString());
   }
 
@@ -71,7 +71,7 @@ class ControllerTriggerTest {
     runAll();
 
     assertEquals(1, calls().size());
-    assertEquals("{\"tick\":{\"cluster\":\"web\"}}", calls().getFirst().body());
+    assertEquals("{\"tick\":{\"cluster\":\"web\"}}", calls().getFirst().text());
   }
 
   @Test
@@ -83,8 +83,8 @@ class ControllerTriggerTest {
     }
 
     assertEquals(31, calls().size());
-    assertEquals("{\"tick\":{\"cluster\":\"web\"}}", calls().getLast().body());
-    assertEquals("detached", calls().getLast().header("fn-invoke-type"));
+    assertEquals("{\"tick\":{\"cluster\":\"web\"}}", calls().getLast().text());
+    assertEquals("detached", calls().getLast().header("fn-invoke-type").orElse(""));
   }
 
   @Test
@@ -99,7 +99,7 @@ class ControllerTriggerTest {
 
   @Test
   void nextBeatRetriesFailedCall() {
-    oci.fault(1, call -> true, Reply.error(503, "ServiceUnavailable"));
+    oci.fault(1, call -> true, error(503, "ServiceUnavailable"));
     trigger.beatStored(true);
     runAll();
 
@@ -120,7 +120,7 @@ class ControllerTriggerTest {
 
   @Test
   void retriesWithBackoff() {
-    oci.fault(1_000, call -> true, Reply.error(429, "TooManyRequests"));
+    oci.fault(1_000, call -> true, error(429, "TooManyRequests"));
     trigger.beatStored(true);
     runAll();
 
@@ -137,7 +137,7 @@ class ControllerTriggerTest {
 
   @Test
   void urgentBeatSkipsBackoff() {
-    oci.fault(10, call -> true, Reply.error(429, "TooManyRequests"));
+    oci.fault(10, call -> true, error(429, "TooManyRequests"));
     for (int i = 0; i < 10; i++) {
       trigger.beatStored(true);
       runAll();
@@ -149,10 +149,7 @@ class ControllerTriggerTest {
   @Test
   void urgentBeatDuringCallTriggersAnother() {
     trigger.beatStored(true);
-    oci.afterReply(call -> {
-      oci.afterReply(later -> {});
-      trigger.beatStored(true);
-    });
+    oci.faults.next(call -> true, new Fault.BeforeReply(() -> trigger.beatStored(true)));
     runAll();
 
     assertEquals(2, calls().size());
@@ -180,7 +177,7 @@ class ControllerTriggerTest {
     trigger.beatStored(false);
     runAll();
 
-    assertEquals("{\"beat\":{\"cluster\":\"web\"}}", calls().getFirst().body());
+    assertEquals("{\"beat\":{\"cluster\":\"web\"}}", calls().getFirst().text());
   }
 
   @Test
@@ -188,7 +185,7 @@ class ControllerTriggerTest {
     trigger.now();
     assertEquals(1, calls().size());
 
-    oci.fault(1, call -> true, Reply.error(404, "NotAuthorizedOrNotFound"));
+    oci.fault(1, call -> true, error(404, "NotAuthorizedOrNotFound"));
     StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, trigger::now);
     assertEquals(
         "the call of the function failed: 404 NotAuthorizedOrNotFound: played",
@@ -204,7 +201,7 @@ class ControllerTriggerTest {
         new HostEnvironment(() -> nanos, aside::add, RecordedLog.into(log)));
   }
 
-  private List<Call> calls() {
+  private List<OciRequest> calls() {
     return oci.calls("POST", "/actions/invoke");
   }
 

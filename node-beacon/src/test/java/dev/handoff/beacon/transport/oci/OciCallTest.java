@@ -1,20 +1,20 @@
 package dev.handoff.beacon.transport.oci;
 
+import static dev.handoff.beacon.transport.oci.NodeOnOci.error;
+import static dev.handoff.beacon.transport.oci.NodeOnOci.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
-import dev.handoff.beacon.transport.oci.FakeOci.Call;
-import dev.handoff.beacon.transport.oci.FakeOci.Reply;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,12 +26,12 @@ class OciCallTest {
 
   private static final String MESSAGE = "{\"messages\": [{\"value\": \"\"}]}";
 
-  private FakeOci oci;
+  private NodeOnOci oci;
   private CachedSignatureGet request;
 
   @BeforeEach
-  void opensTheCloud() throws IOException {
-    oci = new FakeOci();
+  void opensTheCloud() {
+    oci = new NodeOnOci();
     oci.put("nodes/web/a/orders", "content");
     request = new CachedSignatureGet(oci.object("nodes%2Fweb%2Fa%2Forders"));
   }
@@ -67,7 +67,9 @@ class OciCallTest {
 
   @Test
   void stopsReusingSignaturesAfterRejection() throws Exception {
-    oci.requireFreshSignatures();
+    Set<String> seen = new HashSet<>();
+    oci.faults.always(
+        call -> !seen.add(call.header("authorization").orElse("")), error(401, "NotAuthenticated"));
     Instant[] now = {Instant.now()};
     OciCall call = oci.call(() -> now[0]);
     call.sendCached(request, Map.of());
@@ -85,22 +87,20 @@ class OciCallTest {
   @Test
   void rejectionCorrectsClockSkew() throws Exception {
     InstantSource wrong = () -> Instant.now().minus(SKEW);
-    oci.fault(1, call -> true, Reply.error(401, "NotAuthenticated"));
     OciCall call = oci.call(wrong);
 
     Response answer =
         call.send(OciRequest.post(oci.stream("ocid1.stream.oc1.a/messages"), MESSAGE));
 
     assertEquals(200, answer.status());
-    List<Call> calls = oci.calls("POST", "messages");
-    assertNotEquals(calls.getFirst().header("date"), calls.getLast().header("date"));
     assertTrue(Duration.between(Instant.now(), call.clock().instant()).abs().compareTo(SKEW) < 0);
   }
 
   @Test
   void replacesRejectedKeyIfPossible() throws Exception {
-    SigningKey better = FakeOci.key("better");
-    SigningKey[] current = {FakeOci.KEY};
+    SigningKey better = NodeOnOci.key("better");
+    oci.server.key("better", NodeOnOci.USER.publicKey(), NodeOnOci.USER.ocid());
+    SigningKey[] current = {NodeOnOci.KEY};
     OciCredentials credentials =
         new OciCredentials() {
           @Override
@@ -116,8 +116,8 @@ class OciCallTest {
         };
     oci.fault(
         9,
-        call -> call.header("authorization").contains(FakeOci.KEY.id()),
-        Reply.error(401, "NotAuthenticated"));
+        call -> call.header("authorization").orElse("").contains(NodeOnOci.KEY.id()),
+        error(401, "NotAuthenticated"));
     OciCall call =
         new OciCall(new StoreHttp(List.of()), credentials, new ServerClock(InstantSource.system()));
 
@@ -130,11 +130,11 @@ class OciCallTest {
     oci.fault(
         1,
         call -> true,
-        new Reply(
+        reply(
             429,
             "{\"code\": \"TooManyRequests\", \"message\": \"slow down\"}",
             Map.of("opc-request-id", "4711")));
-    oci.fault(1, call -> true, new Reply(502, "<html>bad gateway</html>", Map.of()));
+    oci.fault(1, call -> true, reply(502, "<html>bad gateway</html>", Map.of()));
     OciCall call = oci.call();
 
     Response throttled = call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders")));
@@ -146,6 +146,7 @@ class OciCallTest {
   }
 
   private Stream<String> signatures() {
-    return oci.calls("GET", "/o/nodes").stream().map(call -> call.header("authorization"));
+    return oci.calls("GET", "/o/nodes").stream()
+        .map(call -> call.header("authorization").orElse(""));
   }
 }

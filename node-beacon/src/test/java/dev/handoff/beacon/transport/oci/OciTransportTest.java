@@ -1,5 +1,10 @@
 package dev.handoff.beacon.transport.oci;
 
+import static dev.handoff.beacon.transport.oci.NodeOnOci.OWN;
+import static dev.handoff.beacon.transport.oci.NodeOnOci.PEER;
+import static dev.handoff.beacon.transport.oci.NodeOnOci.USER;
+import static dev.handoff.beacon.transport.oci.NodeOnOci.error;
+import static dev.handoff.beacon.transport.oci.NodeOnOci.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,16 +20,21 @@ import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.beacon.transport.TransportContract;
-import dev.handoff.beacon.transport.oci.FakeOci.Call;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
+import dev.handoff.testing.oci.Fault;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.Principal;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -38,21 +48,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the transport as built from a configuration with an API key. */
 class OciTransportTest extends TransportContract {
 
-  private static final String OWN = "ocid1.stream.oc1.a";
-  private static final String PEER = "ocid1.stream.oc1.b";
   private static final Orders ORDERS = new Orders("boot", 3, "v1", List.of());
 
   @TempDir Path folder;
 
   private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
-  private FakeOci oci;
+  private NodeOnOci oci;
   private OciTransport transport;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
-    oci = new FakeOci();
+    oci = new NodeOnOci();
     Path key = folder.resolve("key.pem");
-    Files.writeString(key, Pems.of("PRIVATE KEY", FakeOci.KEYS.getPrivate().getEncoded()));
+    Files.writeString(key, USER.privateKey());
     transport = open(config(oci.url(), key));
   }
 
@@ -74,7 +82,7 @@ class OciTransportTest extends TransportContract {
 
   @Override
   protected String storedBeat() {
-    return oci.messages(OWN).getLast();
+    return oci.streaming.texts(OWN).getLast();
   }
 
   @Override
@@ -109,12 +117,12 @@ class OciTransportTest extends TransportContract {
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(beat));
 
-    assertEquals(List.of(Json.write(beat)), oci.messages(OWN));
-    Call call = oci.calls("POST", "/messages").getFirst();
+    assertEquals(List.of(Json.write(beat)), oci.streaming.texts(OWN));
+    OciRequest call = oci.calls("POST", "/messages").getFirst();
     String key =
         call.json().getAsJsonArray("messages").get(0).getAsJsonObject().get("key").getAsString();
-    assertEquals("a", FakeOci.decoded(key));
-    assertTrue(call.header("authorization").contains("keyId=\"ocid1.tenancy.t/ocid1.user.u/f\""));
+    assertEquals("a", new String(Base64.getDecoder().decode(key), StandardCharsets.UTF_8));
+    assertTrue(call.header("authorization").orElse("").contains("keyId=\"" + USER.keyId() + "\""));
   }
 
   @Test
@@ -122,7 +130,7 @@ class OciTransportTest extends TransportContract {
     oci.fault(
         1,
         call -> call.has("POST", "/messages"),
-        new FakeOci.Reply(
+        reply(
             200,
             "{\"failures\": 1, \"entries\": [{\"error\": \"throttled\","
                 + " \"errorMessage\": \"too fast\"}]}",
@@ -131,13 +139,13 @@ class OciTransportTest extends TransportContract {
     assertEquals(
         new Reply.Failed("PutMessages rejected the beat: throttled: too fast"),
         transport.publish(Beats.beat(1, false)));
-    assertEquals(List.of(), oci.messages(OWN));
+    assertEquals(List.of(), oci.streaming.texts(OWN));
   }
 
   @Test
   void responseWithoutResultFails() {
     for (String answer : List.of("{}", "{\"entries\": []}", "{\"entries\": [{}]}", "well", "")) {
-      oci.fault(1, call -> call.has("POST", "/messages"), new FakeOci.Reply(200, answer, Map.of()));
+      oci.fault(1, call -> call.has("POST", "/messages"), reply(200, answer, Map.of()));
 
       assertInstanceOf(Reply.Failed.class, transport.publish(Beats.beat(1, false)), answer);
     }
@@ -147,23 +155,21 @@ class OciTransportTest extends TransportContract {
   void aBeatIsNotAcknowledgedWhileTheOrdersCannotBeRead() {
     oci.put("nodes/web/a/orders", Json.write(ORDERS));
     transport.publish(Beats.beat(1, false));
-    oci.fault(1, call -> call.has("GET", "/o/"), FakeOci.Reply.error(503, "ServiceUnavailable"));
+    oci.fault(1, call -> call.has("GET", "/o/"), error(503, "ServiceUnavailable"));
 
     Reply.Failed reply =
         assertInstanceOf(Reply.Failed.class, transport.publish(Beats.beat(2, false)));
 
     assertTrue(reply.detail().endsWith("503 ServiceUnavailable: played"), reply::detail);
-    assertEquals(2, oci.messages(OWN).size());
+    assertEquals(2, oci.streaming.texts(OWN).size());
   }
 
   @Test
   void anUrgentBeatCallsTheFunctionOnceItIsStored() throws Exception {
     BlockingQueue<Integer> stored = new LinkedBlockingQueue<>();
-    oci.afterReply(call -> {
-      if (call.has("POST", "/actions/invoke")) {
-        stored.add(oci.messages(OWN).size());
-      }
-    });
+    oci.faults.always(
+        call -> call.has("POST", "/actions/invoke"),
+        new Fault.BeforeReply(() -> stored.add(oci.streaming.texts(OWN).size())));
 
     transport.publish(Beats.beat(1, false));
     transport.publish(Beats.beat(2, true));
@@ -174,10 +180,7 @@ class OciTransportTest extends TransportContract {
 
   @Test
   void acknowledgesBeatsDuringFunctionOutage() throws Exception {
-    oci.fault(
-        1,
-        call -> call.has("POST", "/actions/invoke"),
-        FakeOci.Reply.error(503, "ServiceUnavailable"));
+    oci.fault(1, call -> call.has("POST", "/actions/invoke"), error(503, "ServiceUnavailable"));
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(Beats.beat(1, true)));
 
@@ -187,10 +190,7 @@ class OciTransportTest extends TransportContract {
 
   @Test
   void theLastBeatOfANodeThatLeavesWaitsForTheFunction() {
-    oci.fault(
-        1,
-        call -> call.has("POST", "/actions/invoke"),
-        FakeOci.Reply.error(503, "ServiceUnavailable"));
+    oci.fault(1, call -> call.has("POST", "/actions/invoke"), error(503, "ServiceUnavailable"));
     Beat last = Beats.leaving(1);
 
     assertEquals(
@@ -202,8 +202,7 @@ class OciTransportTest extends TransportContract {
 
   @Test
   void unstoredBeatTriggersNoCall() {
-    oci.fault(
-        1, call -> call.has("POST", "/messages"), FakeOci.Reply.error(500, "InternalServerError"));
+    oci.fault(1, call -> call.has("POST", "/messages"), error(500, "InternalServerError"));
 
     assertEquals(
         new Reply.Failed("PutMessages was refused: 500 InternalServerError: played"),
@@ -220,10 +219,12 @@ class OciTransportTest extends TransportContract {
     assertEquals(List.of(new PeerBeat(PEER, "boot", 7)), transport.peers(both));
     assertEquals(List.of(new PeerBeat(PEER, "boot", 7)), transport.peers(both));
 
-    assertEquals(
-        "node c is not watched: the beats of ocid1.stream.oc1.c cannot be read:"
-            + " 404 NotAuthorizedOrNotFound: played",
-        log.poll());
+    String line = String.valueOf(log.poll());
+    assertTrue(
+        line.startsWith(
+            "node c is not watched: the beats of ocid1.stream.oc1.c cannot be read:"
+                + " 404 NotAuthorizedOrNotFound: "),
+        line);
     assertEquals(null, log.poll());
   }
 
@@ -235,7 +236,7 @@ class OciTransportTest extends TransportContract {
     assertEquals(
         "there is no plan of this node yet: "
             + oci.url()
-            + "/n/ns/b/handoff/o/nodes%2Fweb%2Fa%2Fplan",
+            + "/n/localns/b/handoff/o/nodes%2Fweb%2Fa%2Fplan",
         thrown.getMessage());
   }
 
@@ -258,9 +259,9 @@ class OciTransportTest extends TransportContract {
   private static OciConfig config(URI url, Path key) {
     return new OciConfig(
         new OciConfig.Stream(url, OWN),
-        new OciConfig.Bucket(url, "ns", "handoff"),
-        new OciConfig.Function(url, "ocid1.fnfunc.oc1.f", Duration.ZERO),
-        new OciConfig.Identity.ApiKey("ocid1.tenancy.t", "ocid1.user.u", "f", key),
+        new OciConfig.Bucket(url, LocalOci.NAMESPACE, NodeOnOci.BUCKET),
+        new OciConfig.Function(url, NodeOnOci.FUNCTION, Duration.ZERO),
+        new OciConfig.Identity.ApiKey(Principal.TENANCY, USER.ocid(), USER.fingerprint(), key),
         List.of());
   }
 }

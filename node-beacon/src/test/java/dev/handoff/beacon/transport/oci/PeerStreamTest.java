@@ -1,5 +1,7 @@
 package dev.handoff.beacon.transport.oci;
 
+import static dev.handoff.beacon.transport.oci.NodeOnOci.error;
+import static dev.handoff.beacon.transport.oci.NodeOnOci.reply;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,8 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
-import dev.handoff.beacon.transport.oci.FakeOci.Reply;
-import java.io.IOException;
+import dev.handoff.testing.oci.OciRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -20,16 +21,15 @@ import org.junit.jupiter.api.Test;
 
 class PeerStreamTest {
 
-  private static final String STREAM = "ocid1.stream.oc1.b";
+  private static final String STREAM = NodeOnOci.PEER;
 
-  private FakeOci oci;
+  private NodeOnOci oci;
   private long nanos;
   private PeerStream peer;
 
   @BeforeEach
-  void opensTheCloud() throws IOException {
-    oci = new FakeOci();
-    oci.messages(STREAM);
+  void opensTheCloud() {
+    oci = new NodeOnOci();
     peer = stream();
   }
 
@@ -49,7 +49,7 @@ class PeerStreamTest {
   void continuesFromCursor() throws Exception {
     beats(1, 2);
     peer.newest();
-    oci.forgetCalls();
+    oci.faults.heal();
 
     assertEquals(beat(2), peer.newest());
     beats(3, 3);
@@ -62,7 +62,7 @@ class PeerStreamTest {
   @Test
   void readsUseOneCallAndMostlyRepeatIt() throws Exception {
     peer.newest();
-    oci.forgetCalls();
+    oci.faults.heal();
     for (int i = 1; i <= 12; i++) {
       beats(i, i);
       assertEquals(beat(i), peer.newest());
@@ -76,7 +76,7 @@ class PeerStreamTest {
   void advancesCursorBeforeExpiry() throws Exception {
     beats(1, 1);
     peer.newest();
-    oci.forgetCalls();
+    oci.faults.heal();
 
     peer.newest();
     nanos += PeerStream.CURSOR_REFRESH_INTERVAL.toNanos();
@@ -92,7 +92,7 @@ class PeerStreamTest {
     beats(1, 2);
     peer.newest();
     oci.expireCursors();
-    oci.forgetCalls();
+    oci.faults.heal();
     beats(3, 3);
 
     assertEquals(beat(3), peer.newest());
@@ -106,7 +106,7 @@ class PeerStreamTest {
     beats(1, 1);
     peer.newest();
     for (int status : List.of(400, 404, 409, 410)) {
-      oci.fault(1, call -> call.has("GET", "/messages"), Reply.error(status, "Cursor"));
+      oci.fault(1, call -> call.has("GET", "/messages"), error(status, "Cursor"));
 
       assertEquals(beat(1), peer.newest(), () -> "after " + status);
     }
@@ -116,7 +116,7 @@ class PeerStreamTest {
   void discardsCursorAfterPause() throws Exception {
     beats(1, 1);
     peer.newest();
-    oci.forgetCalls();
+    oci.faults.heal();
     nanos += PeerStream.MAX_CURSOR_AGE.toNanos() + 1;
 
     assertEquals(beat(1), peer.newest());
@@ -130,7 +130,7 @@ class PeerStreamTest {
     beats(1, 1);
     peer.newest();
     beats(2, 720);
-    oci.age(STREAM);
+    oci.streaming.backdate(STREAM, Duration.ofHours(1));
     beats(721, 726);
     nanos += Duration.ofHours(2).toNanos();
 
@@ -142,8 +142,7 @@ class PeerStreamTest {
     beats(1, 2);
     peer.newest();
     oci.expireCursors();
-    oci.fault(
-        1, call -> call.body().contains("AFTER_OFFSET"), Reply.error(400, "InvalidParameter"));
+    oci.fault(1, call -> call.text().contains("AFTER_OFFSET"), error(400, "InvalidParameter"));
 
     assertEquals(beat(2), peer.newest());
     beats(3, 3);
@@ -153,7 +152,7 @@ class PeerStreamTest {
   @Test
   void extendsLookbackIfNothingIsFound() throws Exception {
     oci.append(STREAM, Beats.beat(1, false));
-    oci.findOnly(Duration.ofSeconds(100));
+    oci.streaming.backdate(STREAM, Duration.ofSeconds(100));
 
     assertNull(peer.newest(), "nothing 15 and 30 s back");
     assertEquals(beat(1), peer.newest(), "nothing 60, but something 120 s back");
@@ -165,11 +164,11 @@ class PeerStreamTest {
   @Test
   void searchesEmptyStreamOnce() throws Exception {
     for (int i = 0; i < 4; i++) {
-      oci.forgetCalls();
+      oci.faults.heal();
       assertNull(peer.newest());
       assertTrue(oci.calls("GET", "/messages").size() <= 2, "others read, too");
     }
-    oci.forgetCalls();
+    oci.faults.heal();
 
     assertNull(peer.newest());
     assertEquals(List.of(), oci.calls("POST", "/cursors"));
@@ -182,7 +181,7 @@ class PeerStreamTest {
   void ignoresMalformedBeat() throws Exception {
     beats(1, 1);
     peer.newest();
-    oci.append(STREAM, "{");
+    oci.streaming.publish(STREAM, "", "{");
 
     assertNull(peer.newest());
     beats(2, 2);
@@ -206,9 +205,7 @@ class PeerStreamTest {
     beats(2, 250);
     int[] count = {0};
     oci.fault(
-        1,
-        call -> call.has("GET", "/messages") && ++count[0] == 2,
-        Reply.error(429, "TooManyRequests"));
+        1, call -> call.has("GET", "/messages") && ++count[0] == 2, error(429, "TooManyRequests"));
     assertThrows(StoreUnavailableException.class, peer::newest);
 
     assertEquals(beat(250), peer.newest());
@@ -218,7 +215,9 @@ class PeerStreamTest {
   void skipsOversizedBacklog() throws Exception {
     beats(1, 1);
     peer.newest();
-    oci.append(STREAM, "x".repeat(2_000_000));
+    for (int i = 0; i < 90; i++) {
+      oci.streaming.publish(STREAM, "", "x".repeat(10_000));
+    }
 
     assertEquals(beat(1), peer.newest());
     beats(2, 2);
@@ -229,7 +228,7 @@ class PeerStreamTest {
   void throttledReadIsInconclusive() throws Exception {
     beats(1, 1);
     peer.newest();
-    oci.fault(1, call -> call.has("GET", "/messages"), Reply.error(429, "TooManyRequests"));
+    oci.fault(1, call -> call.has("GET", "/messages"), error(429, "TooManyRequests"));
 
     StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, peer::newest);
 
@@ -241,7 +240,7 @@ class PeerStreamTest {
 
   @Test
   void doesNotLoopOnRejectedNewCursor() {
-    oci.fault(99, call -> call.has("GET", "/messages"), Reply.error(400, "InvalidParameter"));
+    oci.fault(99, call -> call.has("GET", "/messages"), error(400, "InvalidParameter"));
 
     assertThrows(StoreUnavailableException.class, peer::newest);
 
@@ -250,7 +249,7 @@ class PeerStreamTest {
 
   @Test
   void malformedResponseIsInconclusive() {
-    oci.fault(1, call -> call.has("GET", "/messages"), new Reply(200, "{}", Map.of()));
+    oci.fault(1, call -> call.has("GET", "/messages"), reply(200, "{}", Map.of()));
 
     assertThrows(StoreUnavailableException.class, peer::newest);
   }
@@ -261,7 +260,7 @@ class PeerStreamTest {
   }
 
   private long requests() {
-    return oci.calls("GET", "/messages").stream().map(FakeOci.Call::target).distinct().count();
+    return oci.calls("GET", "/messages").stream().map(OciRequest::target).distinct().count();
   }
 
   private void beats(int from, int to) {

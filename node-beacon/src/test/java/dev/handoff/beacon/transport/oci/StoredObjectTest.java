@@ -1,15 +1,16 @@
 package dev.handoff.beacon.transport.oci;
 
+import static dev.handoff.beacon.transport.oci.NodeOnOci.error;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.transport.StoreUnavailableException;
-import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import dev.handoff.events.Orders;
 import dev.handoff.events.json.Json;
-import java.io.IOException;
+import dev.handoff.testing.oci.Fault;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -25,12 +26,12 @@ class StoredObjectTest {
   private static final Orders FIRST = new Orders("boot", 1, "v1", List.of());
   private static final Orders SECOND = new Orders("boot", 2, "v1", List.of());
 
-  private FakeOci oci;
+  private NodeOnOci oci;
   private StoredObject<Orders> orders;
 
   @BeforeEach
-  void opensTheCloud() throws IOException {
-    oci = new FakeOci();
+  void opensTheCloud() {
+    oci = new NodeOnOci();
     orders =
         new StoredObject<>(
             oci.call(),
@@ -56,7 +57,9 @@ class StoredObjectTest {
         oci.calls("GET", "orders").stream()
             .map(call -> call.headers().getOrDefault("if-none-match", "none"))
             .toList();
-    assertEquals(List.of("none", "tag-1", "tag-1"), conditions);
+    String tag = conditions.getLast();
+    assertNotEquals("none", tag);
+    assertEquals(List.of("none", tag, tag), conditions);
   }
 
   @Test
@@ -65,7 +68,7 @@ class StoredObjectTest {
 
     oci.put(NAME, Json.write(FIRST));
     orders.read();
-    oci.delete(NAME);
+    oci.storage.remove(NodeOnOci.BUCKET, NAME);
     assertNull(orders.read());
 
     oci.put(NAME, Json.write(SECOND));
@@ -74,7 +77,7 @@ class StoredObjectTest {
 
   @Test
   void missingBucketIsAnError() {
-    oci.fault(1, call -> true, Reply.error(404, "BucketNotFound"));
+    oci.fault(1, call -> true, error(404, "BucketNotFound"));
 
     StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, orders::read);
 
@@ -98,15 +101,13 @@ class StoredObjectTest {
     oci.put(NAME, Json.write(FIRST));
     CountDownLatch arrived = new CountDownLatch(1);
     CountDownLatch released = new CountDownLatch(1);
-    boolean[] first = {true};
     // The first request is handled at once, but its response is delayed.
-    oci.afterReply(call -> {
-      if (first[0]) {
-        first[0] = false;
-        arrived.countDown();
-        await(released);
-      }
-    });
+    oci.faults.next(
+        call -> true,
+        new Fault.BeforeReply(() -> {
+          arrived.countDown();
+          await(released);
+        }));
     CompletableFuture<@Nullable Orders> slow = CompletableFuture.supplyAsync(this::read);
     await(arrived);
     oci.put(NAME, Json.write(SECOND));

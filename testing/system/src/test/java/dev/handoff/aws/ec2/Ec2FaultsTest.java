@@ -17,8 +17,8 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.aws.FaultyFront;
-import dev.handoff.testing.aws.FaultyFront.Fault;
+import dev.handoff.testing.aws.AwsFaults;
+import dev.handoff.testing.aws.AwsFaults.Fault;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
-/** Injects faults that moto cannot produce, using a {@link FaultyFront}. */
+/** Injects faults that moto cannot produce, using a {@link AwsFaults}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests, or all are skipped
 @Requires(Tool.MOTO)
@@ -47,7 +47,7 @@ class Ec2FaultsTest {
           Duration.ofSeconds(1),
           Duration.ofSeconds(10));
 
-  private FaultyFront front;
+  private AwsFaults front;
   private Ec2Fixture world;
   private Ec2Client ec2;
   private Addresses addresses;
@@ -55,7 +55,7 @@ class Ec2FaultsTest {
   @BeforeAll
   void start() {
     URI behind = AwsServer.require();
-    front = FaultyFront.before(behind);
+    front = AwsFaults.before(behind);
     world = new Ec2Fixture(behind);
     ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), BRIEF);
     addresses = Ec2Addresses.of(new Ec2Calls(ec2, BRIEF, new SystemTime()), "none");

@@ -13,7 +13,7 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.AwsFaults;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.ec2.model.InstanceStateName;
 class Ec2FenceTest extends FenceContract {
 
   private final Map<String, Duration> beatAges = new HashMap<>();
-  private FaultyFront front;
+  private AwsFaults front;
   private Ec2Fixture world;
   private Ec2Client ec2;
   private Fence fence;
@@ -39,7 +39,7 @@ class Ec2FenceTest extends FenceContract {
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
-    front = FaultyFront.before(behind);
+    front = AwsFaults.before(behind);
     world = new Ec2Fixture(behind);
     ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
     fence =
@@ -81,7 +81,7 @@ class Ec2FenceTest extends FenceContract {
   void skipsOsShutdown() {
     fence.powerOff(running());
 
-    List<FaultyFront.Call> calls = front.calls("StopInstances");
+    List<AwsFaults.Call> calls = front.calls("StopInstances");
     assertEquals(1, calls.size(), calls::toString);
     assertTrue(calls.getFirst().body().contains("SkipOsShutdown=true"), calls::toString);
   }
@@ -89,7 +89,7 @@ class Ec2FenceTest extends FenceContract {
   @Test
   void anInstanceThatHangsInStoppingIsStoppedByForce() {
     NodeSpec node = running();
-    front.next("StopInstances", FaultyFront.Fault.STOPPING);
+    front.next("StopInstances", AwsFaults.Fault.STOPPING);
 
     assertEquals(new Fenced.Off(), fence.powerOff(node));
 
@@ -100,7 +100,7 @@ class Ec2FenceTest extends FenceContract {
 
   @Test
   void missingPermissionIsRefused() {
-    front.always("StopInstances", FaultyFront.Fault.FORBID);
+    front.always("StopInstances", AwsFaults.Fault.FORBID);
 
     String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();
     assertTrue(detail.contains("not permitted"), detail);
@@ -110,7 +110,7 @@ class Ec2FenceTest extends FenceContract {
   void aTerminatedMachineIsOff() {
     NodeSpec node = running();
     world.ec2.terminateInstances(r -> r.instanceIds(node.instance()));
-    front.next("StopInstances", FaultyFront.Fault.WRONG_STATE);
+    front.next("StopInstances", AwsFaults.Fault.WRONG_STATE);
 
     assertEquals(new Fenced.Off(), fence.powerOff(node));
   }
@@ -119,14 +119,14 @@ class Ec2FenceTest extends FenceContract {
   void aSpotInstanceThatEc2HasReclaimedIsOff() {
     NodeSpec node = running();
     world.ec2.terminateInstances(r -> r.instanceIds(node.instance()));
-    front.always("StopInstances", FaultyFront.Fault.UNSUPPORTED);
+    front.always("StopInstances", AwsFaults.Fault.UNSUPPORTED);
 
     assertEquals(new Fenced.Off(), fence.powerOff(node));
   }
 
   @Test
   void aSpotInstanceThatRunsIsRefusedWithAdvice() {
-    front.always("StopInstances", FaultyFront.Fault.UNSUPPORTED);
+    front.always("StopInstances", AwsFaults.Fault.UNSUPPORTED);
 
     String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();
     assertTrue(detail.endsWith("terminate it"), detail);
@@ -136,7 +136,7 @@ class Ec2FenceTest extends FenceContract {
   void aStoppedMachineIsOffEvenWithoutThePermission() {
     NodeSpec node = running();
     world.ec2.stopInstances(r -> r.instanceIds(node.instance()));
-    front.always("StopInstances", FaultyFront.Fault.FORBID);
+    front.always("StopInstances", AwsFaults.Fault.FORBID);
 
     assertEquals(new Fenced.Off(), fence.powerOff(node));
   }
@@ -159,8 +159,8 @@ class Ec2FenceTest extends FenceContract {
   void anUnreadableStateIsNotTakenForAVanishedInstance() {
     NodeSpec node = running();
     beatAges.put(String.valueOf(node.instance()), Duration.ofDays(1));
-    front.always("StopInstances", FaultyFront.Fault.WRONG_STATE);
-    front.always("DescribeInstances", FaultyFront.Fault.FORBID);
+    front.always("StopInstances", AwsFaults.Fault.WRONG_STATE);
+    front.always("DescribeInstances", AwsFaults.Fault.FORBID);
 
     assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node));
   }

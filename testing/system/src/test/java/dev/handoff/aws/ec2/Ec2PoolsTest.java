@@ -14,8 +14,8 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.aws.FaultyFront;
-import dev.handoff.testing.aws.FaultyFront.Fault;
+import dev.handoff.testing.aws.AwsFaults;
+import dev.handoff.testing.aws.AwsFaults.Fault;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,7 @@ class Ec2PoolsTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Ec2Timeouts PATIENT = new Ec2Timeouts(LONG, LONG, LONG, LONG);
 
-  private FaultyFront front;
+  private AwsFaults front;
   private Ec2Fixture world;
   private Ec2Client ec2;
   private Ec2Calls calls;
@@ -43,7 +43,7 @@ class Ec2PoolsTest {
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
-    front = FaultyFront.before(behind);
+    front = AwsFaults.before(behind);
     world = new Ec2Fixture(behind);
     ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), PATIENT);
     calls = new Ec2Calls(ec2, PATIENT, new SystemTime());

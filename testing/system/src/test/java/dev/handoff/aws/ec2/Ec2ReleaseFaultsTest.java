@@ -13,8 +13,8 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.aws.FaultyFront;
-import dev.handoff.testing.aws.FaultyFront.Fault;
+import dev.handoff.testing.aws.AwsFaults;
+import dev.handoff.testing.aws.AwsFaults.Fault;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ class Ec2ReleaseFaultsTest {
           Duration.ofSeconds(1),
           Duration.ofSeconds(10));
 
-  private FaultyFront front;
+  private AwsFaults front;
   private Ec2Fixture world;
   private Ec2Client ec2;
   private Addresses addresses;
@@ -46,7 +46,7 @@ class Ec2ReleaseFaultsTest {
   @BeforeAll
   void start() {
     URI behind = AwsServer.require();
-    front = FaultyFront.before(behind);
+    front = AwsFaults.before(behind);
     world = new Ec2Fixture(behind);
     ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), BRIEF);
     addresses = Ec2Addresses.of(new Ec2Calls(ec2, BRIEF, new SystemTime()), "none");

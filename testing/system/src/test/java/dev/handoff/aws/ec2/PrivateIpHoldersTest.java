@@ -11,7 +11,7 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.AwsFaults;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 @Requires(Tool.MOTO)
 class PrivateIpHoldersTest {
 
-  private FaultyFront front;
+  private AwsFaults front;
   private Ec2Fixture world;
   private Ec2Client ec2;
   private Addresses addresses;
@@ -32,7 +32,7 @@ class PrivateIpHoldersTest {
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
-    front = FaultyFront.before(behind);
+    front = AwsFaults.before(behind);
     world = new Ec2Fixture(behind);
     ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
     addresses = Ec2Addresses.of(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "none");
@@ -67,7 +67,7 @@ class PrivateIpHoldersTest {
 
   @Test
   void aFailoverDoesNotWaitUntilTheHolderCanBeRead() {
-    front.always("DescribeNetworkInterfaces", FaultyFront.Fault.FORBID);
+    front.always("DescribeNetworkInterfaces", AwsFaults.Fault.FORBID);
 
     assertEquals(new Moved.Accepted(world.privateIp()), move());
   }

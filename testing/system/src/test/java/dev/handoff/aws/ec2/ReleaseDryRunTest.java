@@ -11,7 +11,7 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.AwsFaults;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -24,14 +24,14 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 @Requires(Tool.MOTO)
 class ReleaseDryRunTest {
 
-  private FaultyFront front;
+  private AwsFaults front;
   private Ec2Fixture world;
   private Ec2Client ec2;
 
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
-    front = FaultyFront.before(behind);
+    front = AwsFaults.before(behind);
     world = new Ec2Fixture(behind);
     ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
   }
@@ -60,7 +60,7 @@ class ReleaseDryRunTest {
   @Test
   void refusalIsMarkedAsReleaseOnly() {
     atNode();
-    front.always("DisassociateAddress", FaultyFront.Fault.FORBID);
+    front.always("DisassociateAddress", AwsFaults.Fault.FORBID);
 
     assertEquals(List.of(Decision.RELEASE_REFUSED), results());
   }

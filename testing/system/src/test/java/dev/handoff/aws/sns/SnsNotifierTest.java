@@ -16,7 +16,7 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Alert;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.aws.FaultyFront;
+import dev.handoff.testing.aws.AwsFaults;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
 @Requires(Tool.MOTO)
 class SnsNotifierTest extends NotifierContract {
 
-  private FaultyFront front;
+  private AwsFaults front;
   private SubscribedQueue queue;
   private SnsClient client;
   private Notifier notifier;
@@ -41,7 +41,7 @@ class SnsNotifierTest extends NotifierContract {
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
-    front = FaultyFront.before(behind);
+    front = AwsFaults.before(behind);
     queue = new SubscribedQueue(behind);
     client =
         new AwsClients(Ec2Fixture.settings(front.endpoint()), DynamoDbLocalServer.CREDENTIALS)
@@ -98,7 +98,7 @@ class SnsNotifierTest extends NotifierContract {
 
   @Test
   void temporaryErrorIsRetryable() {
-    front.always("Publish", FaultyFront.Fault.SERVER_ERROR);
+    front.always("Publish", AwsFaults.Fault.SERVER_ERROR);
 
     assertInstanceOf(
         Notifier.Delivery.Failed.class, notifier.send(topic(), Samples.alert("web", 7)));
@@ -106,7 +106,7 @@ class SnsNotifierTest extends NotifierContract {
 
   @Test
   void anAlertWhoseReplyWasLostArrivesAtLeastOnce() {
-    front.next("Publish", FaultyFront.Fault.LOSE_REPLY);
+    front.next("Publish", AwsFaults.Fault.LOSE_REPLY);
 
     assertEquals(
         new Notifier.Delivery.Delivered(), notifier.send(topic(), Samples.alert("web", 7)));

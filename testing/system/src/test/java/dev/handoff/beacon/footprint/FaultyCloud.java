@@ -1,15 +1,17 @@
 package dev.handoff.beacon.footprint;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.testing.http.FaultInjectingProxy;
+import dev.handoff.testing.oci.LocalOci;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -17,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -40,11 +43,13 @@ public final class FaultyCloud implements AutoCloseable {
   private final Path keys;
   private final SSLContext tls;
   private final Stores stores;
-  private final HttpServer storeService;
-  private final HttpServer metadataService;
-  private final FaultyFront store;
+  private final URI dynamoDb;
+  private final LocalOci oci;
+  private final URI ec2Metadata;
+  private final URI ociMetadata;
+  private final FaultInjectingProxy store;
   private final int metadataPort;
-  private final List<FaultyFront> fronts = new ArrayList<>();
+  private final List<FaultInjectingProxy> fronts = new ArrayList<>();
   private @Nullable Process beacon;
 
   /**
@@ -59,8 +64,10 @@ public final class FaultyCloud implements AutoCloseable {
     this.keys = keys;
     tls = Stores.tls(keys, Footprint.PASSWORD);
     stores = new Stores(plan(withPeer));
-    storeService = stores.withoutTls();
-    metadataService = Stores.metadata(keys, Footprint.PASSWORD);
+    dynamoDb = stores.dynamoDb(null);
+    oci = stores.oci(null);
+    ec2Metadata = stores.ec2Metadata();
+    ociMetadata = stores.ociMetadata(keys, Footprint.PASSWORD);
     store = storeAt(FIRST_ADDRESS, 0);
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       metadataPort = free.getLocalPort();
@@ -93,7 +100,7 @@ public final class FaultyCloud implements AutoCloseable {
   }
 
   /** Returns the store at {@link #FIRST_ADDRESS}. */
-  public FaultyFront store() {
+  public FaultInjectingProxy store() {
     return store;
   }
 
@@ -102,26 +109,30 @@ public final class FaultyCloud implements AutoCloseable {
     var _ = storeAt(address, store.port());
   }
 
-  private FaultyFront storeAt(String address, int port) throws IOException {
+  private FaultInjectingProxy storeAt(String address, int port) throws IOException {
     InetAddress local = InetAddress.ofLiteral(address);
-    return front(tls.getServerSocketFactory().createServerSocket(port, 50, local), storeService);
+    return front(
+        tls.getServerSocketFactory().createServerSocket(port, 50, local),
+        request -> request.header("x-amz-target").isEmpty() ? oci.endpoint() : dynamoDb);
   }
 
   /** Starts the metadata service, whose port was closed until now. */
-  public FaultyFront startMetadata() throws IOException {
+  public FaultInjectingProxy startMetadata() throws IOException {
     return front(
-        new ServerSocket(metadataPort, 50, InetAddress.getLoopbackAddress()), metadataService);
+        new ServerSocket(metadataPort, 50, InetAddress.getLoopbackAddress()),
+        request -> request.path().startsWith("/opc/") ? ociMetadata : ec2Metadata);
   }
 
-  private FaultyFront front(ServerSocket socket, HttpServer service) {
-    FaultyFront front = new FaultyFront(socket, service.getAddress());
+  private FaultInjectingProxy front(
+      ServerSocket socket, Function<FaultInjectingProxy.Request, URI> services) {
+    FaultInjectingProxy front = new FaultInjectingProxy(socket, services);
     fronts.add(front);
     return front;
   }
 
   /** Sets how long the next tokens of Oracle's identity service last. */
   public void issueTokensFor(Duration lifetime) {
-    stores.tokenLifetime = lifetime;
+    oci.identity().issueTokensFor(lifetime);
   }
 
   /** Sets the addresses of the store's name, in order. With none, the look-up fails. */
@@ -164,14 +175,11 @@ public final class FaultyCloud implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     if (beacon != null) {
       var _ = beacon.destroyForcibly().onExit().join();
     }
-    for (FaultyFront front : fronts) {
-      front.close();
-    }
-    storeService.stop(0);
-    metadataService.stop(0);
+    fronts.forEach(FaultInjectingProxy::close);
+    stores.close();
   }
 }

@@ -1,6 +1,5 @@
 package dev.handoff.beacon.footprint;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
@@ -11,10 +10,11 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.testing.FreeUdpPort;
+import dev.handoff.testing.http.LoopbackServer;
+import dev.handoff.testing.oci.LocalOci;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -22,7 +22,7 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
+import javax.net.ssl.SSLContext;
 
 /**
  * Measures resident memory, CPU and start-up time of a beacon that beats once a second and has
@@ -59,26 +59,31 @@ public final class Footprint {
 
   public static void main(String[] args) throws Exception {
     Path folder = Files.createTempDirectory("footprint");
-    HttpServer service = service();
+    LoopbackServer service = service();
     String kind = args[0].replace(LINK, "");
     boolean link = args[0].endsWith(LINK);
-    int port = service.getAddress().getPort();
+    int port = service.port();
     Stores stores = new Stores(link ? plan(port, withLink()) : plan(port, BEAT));
     if (link) {
       stores.peer.start();
     }
     boolean tls = !kind.equals("http");
     Path keys = folder.resolve("keys.p12");
-    HttpServer store = tls ? stores.withTls(withKeys(keys), PASSWORD) : stores.plain();
-    HttpServer metadata = tls ? Stores.metadata(keys, PASSWORD) : Stores.metadata();
-    Path config =
-        config(folder, kind, store.getAddress().getPort(), metadata.getAddress().getPort());
+    SSLContext context = tls ? Stores.tls(withKeys(keys), PASSWORD) : null;
+    URI store =
+        switch (kind) {
+          case "http" -> stores.plain();
+          case "dynamodb" -> stores.dynamoDb(context);
+          default -> stores.oci(context).endpoint();
+        };
+    URI metadata = kind.equals("oci") ? stores.ociMetadata(keys, PASSWORD) : stores.ec2Metadata();
+    Path config = config(folder, kind, store.getPort(), metadata.getPort());
     List<String> command = new ArrayList<>(List.of(args).subList(2, args.length));
     command.addAll(List.of("--config", config.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     if (tls) {
       builder.environment().put("JDK_JAVA_OPTIONS", trusting(keys, args[2]));
-      Stores.warmUp(keys, PASSWORD, store.getAddress().getPort());
+      Stores.warmUp(keys, PASSWORD, store.getPort());
     }
     long launched = System.nanoTime();
     Process beacon = builder.start();
@@ -88,9 +93,8 @@ public final class Footprint {
       beacon.destroy();
       beacon.waitFor();
       stores.peer.close();
-      store.stop(0);
-      metadata.stop(0);
-      service.stop(0);
+      stores.close();
+      service.close();
     }
   }
 
@@ -183,18 +187,8 @@ public final class Footprint {
     return new Monitor(check, INTERVAL, Duration.ofSeconds(3), Monitor.OnFail.RESTART);
   }
 
-  static HttpServer service() throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.createContext(
-        "/",
-        exchange -> {
-          exchange.sendResponseHeaders(200, -1);
-          exchange.close();
-        });
-    server.start();
-    return server;
+  static LoopbackServer service() {
+    return LoopbackServer.start(exchange -> LoopbackServer.reply(exchange, 200, ""));
   }
 
   private static String local(int port) {
@@ -209,8 +203,9 @@ public final class Footprint {
               "{type: dynamodb, table: nodes, region: eu-central-1, credentials: instance,"
                   + " metadata: 'http://127.0.0.1:%2$d', endpoint: 'https://localhost:%1$d'}";
           default ->
-              "{type: oci, region: eu-frankfurt-1, namespace: ns, bucket: handoff,"
-                  + " stream: ocid1.stream.oc1.a, function: ocid1.fnfunc.oc1.f,"
+              "{type: oci, region: eu-frankfurt-1, "
+                  + "namespace: %s, bucket: %s, stream: %s, function: %s,"
+                      .formatted(LocalOci.NAMESPACE, Stores.BUCKET, Stores.STREAM, Stores.FUNCTION)
                   + " metadata: 'http://127.0.0.1:%2$d', federation: 'https://localhost:%1$d',"
                   + " messages: 'https://localhost:%1$d', invoke: 'https://localhost:%1$d',"
                   + " objects: 'https://localhost:%1$d'}";

@@ -1,7 +1,7 @@
 package dev.handoff.beacon.footprint;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.events.Plan;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,11 +31,10 @@ public final class Soak {
   public static void main(String[] args) throws Exception {
     Duration pause = Duration.ofSeconds(Long.parseLong(args[0])).dividedBy(SAMPLES);
     Path folder = Files.createTempDirectory("soak");
-    HttpServer service = Footprint.service();
-    Plan plan = Footprint.plan(service.getAddress().getPort(), BEAT);
+    LoopbackServer service = Footprint.service();
+    Plan plan = Footprint.plan(service.port(), BEAT);
     Stores stores = new Stores(plan);
-    HttpServer store = stores.plain();
-    Path config = Footprint.config(folder, "http", store.getAddress().getPort(), 0);
+    Path config = Footprint.config(folder, "http", stores.plain().getPort(), 0);
     List<String> command = new ArrayList<>(List.of(args).subList(1, args.length));
     command.addAll(List.of("--config", config.toString()));
     Process beacon = new ProcessBuilder(command).inheritIO().start();
@@ -45,8 +44,8 @@ public final class Soak {
     } finally {
       beacon.destroy();
       beacon.waitFor();
-      store.stop(0);
-      service.stop(0);
+      stores.close();
+      service.close();
     }
     System.exit(grew ? 1 : 0);
   }

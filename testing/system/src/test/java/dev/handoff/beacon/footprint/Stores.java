@@ -1,43 +1,62 @@
 package dev.handoff.beacon.footprint;
 
+import static dev.handoff.testing.http.LoopbackServer.reply;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import dev.handoff.beacon.transport.oci.SecurityTokens;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
+import dev.handoff.testing.aws.Ec2Metadata;
+import dev.handoff.testing.http.LoopbackServer;
+import dev.handoff.testing.oci.Functions;
+import dev.handoff.testing.oci.InstanceKeys;
+import dev.handoff.testing.oci.LocalObjectStorage;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.LocalStreaming;
+import dev.handoff.testing.oci.OciMetadata;
+import dev.handoff.testing.oci.OciReply;
+import dev.handoff.testing.oci.OciRequest;
+import dev.handoff.testing.oci.OciService;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
-/** Stores on loopback that answer every beat with the same orders: active. */
-final class Stores {
+/**
+ * Stores on loopback that answer every beat with the same orders: active. Oracle Cloud is the
+ * emulator. DynamoDB is a stub, because DynamoDB Local cannot report that a beat has arrived.
+ */
+final class Stores implements AutoCloseable {
+
+  static final String STREAM = "ocid1.stream.oc1.a";
+  static final String FUNCTION = "ocid1.fnfunc.oc1.f";
+  static final String BUCKET = "handoff";
 
   /** The boot that the orders are for. */
   static final String BOOT = "boot-1";
@@ -51,8 +70,8 @@ final class Stores {
   /** It appears in the orders once it is started. */
   final QuietPeer peer = new QuietPeer();
 
-  /** How long the next tokens of Oracle's identity service last. */
-  volatile Duration tokenLifetime = Duration.ofHours(1);
+  private final LocalObjectStorage storage = new LocalObjectStorage(InstantSource.system());
+  private final List<Runnable> closers = new ArrayList<>();
 
   Stores(Plan plan) {
     this.plan = plan;
@@ -62,23 +81,57 @@ final class Stores {
     return beats.get();
   }
 
-  /** As the lab's embedded cloud. */
-  HttpServer plain() throws IOException {
-    HttpServer server = HttpServer.create(loopback(), 0);
-    server.createContext("/", this::answer);
-    return started(server);
+  /** Starts a store like the lab's embedded cloud. */
+  URI plain() {
+    return started(LoopbackServer.start(this::answer));
   }
 
-  /** As DynamoDB and as Oracle Cloud, with TLS. */
-  HttpServer withTls(Path keyStore, String password) throws IOException, GeneralSecurityException {
-    HttpsServer server = HttpsServer.create(loopback(), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(tls(keyStore, password)));
-    return asClouds(server);
+  /** Starts a store like DynamoDB; without TLS if the context is null. */
+  URI dynamoDb(@Nullable SSLContext tls) {
+    return started(
+        tls == null
+            ? LoopbackServer.start(this::answerAsDynamoDb)
+            : LoopbackServer.start(tls, this::answerAsDynamoDb));
   }
 
-  /** As DynamoDB and as Oracle Cloud, without TLS. */
-  HttpServer withoutTls() throws IOException {
-    return asClouds(HttpServer.create(loopback(), 0));
+  /** Starts the emulator of Oracle Cloud; without TLS if the context is null. */
+  LocalOci oci(@Nullable SSLContext tls) {
+    storage.bucket(BUCKET).put(BUCKET, "nodes/web/a/plan", Json.write(plan));
+    storeOrders();
+    LocalStreaming streaming = new LocalStreaming(InstantSource.system());
+    streaming.create(STREAM, "a");
+    Functions functions = new Functions();
+    functions.adopt(FUNCTION, _ -> new byte[0]);
+    OciService[] services = {this::noteBeat, streaming, storage, functions};
+    LocalOci oci = tls == null ? LocalOci.start(services) : LocalOci.startWithTls(tls, services);
+    oci.identity().issueTokensFor(Duration.ofHours(1));
+    closers.add(oci::close);
+    return oci;
+  }
+
+  /** Starts the metadata service of EC2. */
+  URI ec2Metadata() {
+    Ec2Metadata metadata = new Ec2Metadata("123456789012", "i-0a", "AK");
+    closers.add(metadata::close);
+    return metadata.endpoint();
+  }
+
+  /** Starts the metadata service of Oracle Cloud, for an instance with the store's own keys. */
+  URI ociMetadata(Path keyStore, String password) throws IOException, GeneralSecurityException {
+    KeyStore keys = KeyStore.getInstance(keyStore.toFile(), password.toCharArray());
+    String alias = keys.aliases().nextElement();
+    OciMetadata metadata =
+        new OciMetadata(
+            new InstanceKeys(
+                (X509Certificate) keys.getCertificate(alias),
+                (PrivateKey) keys.getKey(alias, password.toCharArray())));
+    closers.add(metadata::close);
+    return metadata.endpoint();
+  }
+
+  @Override
+  public void close() {
+    closers.forEach(Runnable::run);
   }
 
   static SSLContext tls(Path keyStore, String password)
@@ -93,55 +146,6 @@ final class Stores {
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(managers.getKeyManagers(), null, null);
     return tls;
-  }
-
-  private HttpServer asClouds(HttpServer server) {
-    server.createContext("/", this::answerAsDynamoDb);
-    server.createContext("/20180418/", this::answerAsStreaming);
-    server.createContext("/20181201/", exchange -> reply(exchange, 202, "", Map.of()));
-    server.createContext("/n/", this::answerAsObjectStorage);
-    server.createContext("/v1/x509", this::answerAsIdentityService);
-    return started(server);
-  }
-
-  /** As the instance metadata services of both clouds. */
-  static HttpServer metadata(Path keyStore, String password)
-      throws IOException, GeneralSecurityException {
-    KeyStore keys = KeyStore.getInstance(keyStore.toFile(), password.toCharArray());
-    String alias = keys.aliases().nextElement();
-    byte[] key = keys.getKey(alias, password.toCharArray()).getEncoded();
-    String certificate = pem("CERTIFICATE", keys.getCertificate(alias).getEncoded());
-    HttpServer server = metadata();
-    server.createContext(
-        "/opc/v2/identity/key.pem", exchange -> reply(exchange, pem("PRIVATE KEY", key)));
-    server.createContext("/opc/v2/identity/", exchange -> reply(exchange, certificate));
-    return server;
-  }
-
-  /** As the instance metadata service of EC2, with credentials of a role. */
-  static HttpServer metadata() throws IOException {
-    HttpServer server = HttpServer.create(loopback(), 0);
-    server.createContext("/", exchange -> reply(exchange, "role"));
-    server.createContext(
-        "/latest/meta-data/services/partition", exchange -> reply(exchange, "aws"));
-    server.createContext(
-        "/latest/meta-data/iam/security-credentials/role",
-        exchange ->
-            reply(
-                exchange,
-                """
-                {"AccessKeyId": "AK", "SecretAccessKey": "SK", "Token": "token",
-                 "Expiration": "%s"}
-                """
-                    .formatted(Instant.now().plus(Duration.ofHours(6)))));
-    server.createContext(
-        "/latest/dynamic/instance-identity/document",
-        exchange ->
-            reply(
-                exchange,
-                "{'region': 'eu-central-1', 'accountId': '123456789012', 'instanceId': 'i-0a'}"
-                    .replace('\'', '"')));
-    return started(server);
   }
 
   /**
@@ -161,17 +165,15 @@ final class Stores {
       HttpsURLConnection call = (HttpsURLConnection) store.toURL().openConnection();
       call.setSSLSocketFactory(tls.getSocketFactory());
       call.setRequestProperty("X-Amz-Target", "DynamoDB_20120810.GetItem");
-      if (call.getResponseCode() != 200) {
-        throw new IOException("the store answers " + call.getResponseCode());
-      }
+      // Oracle Cloud refuses the request, but only the handshake matters.
+      var _ = call.getResponseCode();
       call.disconnect();
     }
   }
 
-  private static HttpServer started(HttpServer server) {
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.start();
-    return server;
+  private URI started(LoopbackServer server) {
+    closers.add(server::close);
+    return server.endpoint();
   }
 
   private void answer(HttpExchange exchange) throws IOException {
@@ -180,11 +182,11 @@ final class Stores {
       case "/beats" -> {
         peer.onBeat(body);
         beats.incrementAndGet();
-        reply(exchange, orders());
+        reply(exchange, 200, orders());
       }
-      case "/orders" -> reply(exchange, "[" + orders() + "]");
-      case "/peers" -> reply(exchange, "[]");
-      default -> reply(exchange, Json.write(plan));
+      case "/orders" -> reply(exchange, 200, "[" + orders() + "]");
+      case "/peers" -> reply(exchange, 200, "[]");
+      default -> reply(exchange, 200, Json.write(plan));
     }
   }
 
@@ -199,10 +201,10 @@ final class Stores {
                 .getAsJsonObject("ExpressionAttributeValues");
         peer.onBeat(values.getAsJsonObject(":beat").get("S").getAsString());
         beats.incrementAndGet();
-        reply(exchange, "{}");
+        reply(exchange, 200, "{}");
       }
-      case "GetItem" -> reply(exchange, holder("Item", "plan", Json.write(plan)));
-      default -> reply(exchange, batch(JsonParser.parseString(body).getAsJsonObject()));
+      case "GetItem" -> reply(exchange, 200, holder("Item", "plan", Json.write(plan)));
+      default -> reply(exchange, 200, batch(JsonParser.parseString(body).getAsJsonObject()));
     }
   }
 
@@ -222,42 +224,29 @@ final class Stores {
     return "{\"Responses\":{\"nodes\":%s},\"UnprocessedKeys\":{}}".formatted(items);
   }
 
-  private void answerAsStreaming(HttpExchange exchange) throws IOException {
-    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    JsonArray messages = JsonParser.parseString(body).getAsJsonObject().getAsJsonArray("messages");
-    String value = messages.get(0).getAsJsonObject().get("value").getAsString();
-    peer.onBeat(new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
-    beats.incrementAndGet();
-    reply(
-        exchange,
-        "{\"failures\": 0, \"entries\": [{\"partition\": \"0\", \"offset\": %d}]}"
-            .formatted(beats.get()));
-  }
-
-  private void answerAsObjectStorage(HttpExchange exchange) throws IOException {
-    boolean isPlan = exchange.getRequestURI().getPath().endsWith("/plan");
-    String tag = "peers-" + peer.forOrders().size();
-    if (tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))) {
-      reply(exchange, 304, "", Map.of("ETag", tag));
-    } else {
-      reply(exchange, 200, isPlan ? Json.write(plan) : orders(), Map.of("ETag", tag));
+  /** Plays the controller when a beat arrives, and leaves the answer to the emulator. */
+  private Optional<OciReply> noteBeat(OciRequest request) {
+    if (request.has("POST", "/messages")) {
+      JsonObject message = request.json().getAsJsonArray("messages").get(0).getAsJsonObject();
+      byte[] beat = Base64.getDecoder().decode(message.get("value").getAsString());
+      try {
+        peer.onBeat(new String(beat, StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      storeOrders();
+      beats.incrementAndGet();
     }
+    return Optional.empty();
   }
 
-  private void answerAsIdentityService(HttpExchange exchange) throws IOException {
-    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-    JsonObject request = JsonParser.parseString(body).getAsJsonObject();
-    String token = SecurityTokens.issue(request, Instant.now().plus(tokenLifetime));
-    reply(
-        exchange,
-        200,
-        "{\"token\": \"%s\"}".formatted(token),
-        Map.of("Content-Type", "application/json"));
-  }
-
-  private static String pem(String label, byte[] der) {
-    return "-----BEGIN %1$s-----%n%2$s%n-----END %1$s-----%n"
-        .formatted(label, Base64.getMimeEncoder().encodeToString(der));
+  /** Writes only changed orders, because the beacon downloads them after each write. */
+  private void storeOrders() {
+    String name = "nodes/web/a/orders";
+    String orders = orders();
+    if (!storage.text(BUCKET, name).equals(Optional.of(orders))) {
+      storage.put(BUCKET, name, orders);
+    }
   }
 
   private static String holder(String name, String attribute, String text) {
@@ -274,24 +263,5 @@ final class Stores {
     List<Order> active =
         plan.groups().stream().map(g -> new Order(g.name(), 1, Role.ACTIVE, Map.of())).toList();
     return Json.write(new Orders(BOOT, 1, plan.version(), active, peer.forOrders()));
-  }
-
-  private static InetSocketAddress loopback() {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-  }
-
-  private static void reply(HttpExchange exchange, String body) throws IOException {
-    reply(exchange, 200, body, Map.of());
-  }
-
-  private static void reply(
-      HttpExchange exchange, int status, String body, Map<String, String> headers)
-      throws IOException {
-    try (exchange) {
-      byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      headers.forEach(exchange.getResponseHeaders()::set);
-      exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
-      exchange.getResponseBody().write(bytes);
-    }
   }
 }

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.installation.EmulatedInstance;
 import dev.handoff.installation.Policies;
 import dev.handoff.installation.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.Ec2Metadata;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,7 +77,7 @@ final class FetchPackageTest {
     bucket.start();
     Path script =
         Policies.root().resolve("infra/terraform/aws-node/fetch-package.sh").toAbsolutePath();
-    try (EmulatedInstance instance = new EmulatedInstance("1", "i-1", accessKey)) {
+    try (Ec2Metadata instance = new Ec2Metadata("1", "i-1", accessKey)) {
       return Program.shell(
               "set -eu; sleep() { :; }; . '%s'; fetch_package '%s' %s package %s eu-central-1"
                   .formatted(script, PACKAGE, digest, endpoint))

@@ -11,8 +11,10 @@ import dev.handoff.installation.Policies;
 import dev.handoff.installation.oci.TenancyIam;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.oci.InstanceKeys;
 import dev.handoff.testing.oci.LocalImage;
 import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciMetadata;
 import dev.handoff.testing.oci.OciRequest;
 import dev.handoff.testing.oci.Records;
 import dev.handoff.testing.oci.Tenancy;
@@ -101,7 +103,8 @@ class FirstUseOnOracleIT {
       vnics.put(node, vcn.vnic(subnet, Machines.address(node)));
       String instance = tenancy.instances.named(node, vnic(node));
       vnicsByInstance.put(instance, vnic(node));
-      OracleMetadata metadata = new OracleMetadata(instance, folder.resolve(node));
+      OciMetadata metadata =
+          new OciMetadata(InstanceKeys.generate(folder.resolve(node + ".p12"), instance));
       parts.add(metadata);
       machines.launch(node, metadata.endpoint(), cloud);
     }

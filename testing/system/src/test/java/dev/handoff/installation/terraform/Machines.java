@@ -1,9 +1,9 @@
 package dev.handoff.installation.terraform;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.installation.EmulatedInstance;
 import dev.handoff.installation.Program;
 import dev.handoff.packages.CloudMachine;
+import dev.handoff.testing.aws.Ec2Metadata;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class Machines {
   private final Path folder;
   private final URI moto;
   private final Map<String, CloudMachine> machines = new HashMap<>();
-  private final List<EmulatedInstance> metadata = new ArrayList<>();
+  private final List<Ec2Metadata> metadata = new ArrayList<>();
 
   Machines(Path folder, URI moto) throws IOException {
     this.folder = folder;
@@ -93,7 +93,7 @@ final class Machines {
   /** Boots an instance of moto. */
   void launch(String name, String instance) throws IOException, InterruptedException {
     CloudMachine machine = connect(name);
-    metadata.add(new EmulatedInstance(DynamoDbLocalServer.ACCOUNT, instance, "test"));
+    metadata.add(new Ec2Metadata(DynamoDbLocalServer.ACCOUNT, instance, "test"));
     machine.forward("169.254.169.254:80", metadata.getLast().endpoint());
     machine.forward("127.0.0.1:8079", DynamoDbLocalServer.shared().endpoint());
     machine.forward("127.0.0.1:" + moto.getPort(), moto);
@@ -103,13 +103,13 @@ final class Machines {
   }
 
   /** Begins to boot an instance of moto that runs user data. Returns its metadata service. */
-  EmulatedInstance launch(String name, String instance, byte[] userData)
+  Ec2Metadata launch(String name, String instance, byte[] userData)
       throws IOException, InterruptedException {
     String key = Files.readString(folder.resolve("key.pub"));
     CloudMachine machine = CloudMachine.withCloudInit(name, hub + name, key, instance, userData);
     machines.put(name, machine);
     sh(CONNECT, name);
-    metadata.add(new EmulatedInstance(DynamoDbLocalServer.ACCOUNT, instance, "test"));
+    metadata.add(new Ec2Metadata(DynamoDbLocalServer.ACCOUNT, instance, "test"));
     machine.forward("169.254.169.254:80", metadata.getLast().endpoint());
     machine.forward("127.0.0.1:8079", DynamoDbLocalServer.shared().endpoint());
     machine.forward("127.0.0.1:8078", moto);
@@ -182,7 +182,7 @@ final class Machines {
       machine.getValue().close();
       sh("ip netns del $NS", machine.getKey());
     }
-    metadata.forEach(EmulatedInstance::close);
+    metadata.forEach(Ec2Metadata::close);
     sh("ip netns del $HUB", "lb0");
   }
 }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.installation.EmulatedInstance;
+import dev.handoff.testing.aws.Ec2Metadata;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,7 +60,7 @@ final class WaitingGroup implements AutoCloseable {
   private final Set<String> aboutToWait = ConcurrentHashMap.newKeySet();
   private volatile boolean refreshing;
 
-  private record Member(Instance instance, EmulatedInstance metadata) {}
+  private record Member(Instance instance, Ec2Metadata metadata) {}
 
   WaitingGroup(URI moto, Ec2Client ec2, AutoScalingClient scaling, Machines machines)
       throws IOException {

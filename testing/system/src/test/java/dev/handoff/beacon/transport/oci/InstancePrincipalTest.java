@@ -12,13 +12,20 @@ import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.transport.RenewedCredentials;
 import dev.handoff.testing.Slow;
+import dev.handoff.testing.oci.InstanceIdentity;
+import dev.handoff.testing.oci.InstanceKeys;
+import dev.handoff.testing.oci.LocalOci;
+import dev.handoff.testing.oci.OciMetadata;
+import dev.handoff.testing.oci.Principal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyFactory;
 import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -28,13 +35,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Oracle's SDK against a small fake of the metadata service and of the identity service. */
+/** Oracle's SDK against the fake metadata service and the emulator's identity service. */
 @Slow
 class InstancePrincipalTest {
 
@@ -45,23 +51,20 @@ class InstancePrincipalTest {
 
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final AtomicLong nanos = new AtomicLong();
-  private volatile Duration lifetime = Duration.ofMinutes(20);
   @TempDir Path state;
-  private FakeIdentity identity;
+  private final LocalOci oci = LocalOci.start();
+  private final InstanceIdentity identity = oci.identity();
+  private final OciMetadata metadata = new OciMetadata(keys);
 
   @BeforeAll
   static void makesACertificate() throws Exception {
-    keys = InstanceKeys.generate(folder.resolve("instance.p12"));
-  }
-
-  @BeforeEach
-  void opensTheServices() throws IOException {
-    identity = new FakeIdentity(keys, () -> Instant.now().plus(lifetime));
+    keys = InstanceKeys.generate(folder.resolve("instance.p12"), "ocid1.instance.oc1.i");
   }
 
   @AfterEach
   void closesTheServices() {
-    identity.close();
+    metadata.close();
+    oci.close();
   }
 
   @Test
@@ -74,13 +77,18 @@ class InstancePrincipalTest {
     String authorization = requireNonNull(headers.get("authorization")).getFirst();
     assertTrue(authorization.contains("keyId=\"ST$" + identity.tokens().getLast() + "\""));
     Signature check = Signature.getInstance("SHA256withRSA");
-    check.initVerify(SecurityTokens.sessionKey(identity.request()));
+    var asked = oci.faults().calls(InstanceIdentity::asksForToken).getLast();
+    byte[] sessionKey = Base64.getDecoder().decode(asked.json().get("publicKey").getAsString());
+    check.initVerify(
+        KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(sessionKey)));
     check.update(
         "date: Thu, 01 Jan 1970 00:00:00 GMT\n(request-target): get /n?a=b\nhost: store.example"
             .getBytes(StandardCharsets.UTF_8));
     String signature = authorization.replaceAll(".*signature=\"([^\"]+)\".*", "$1");
     assertTrue(check.verify(Base64.getDecoder().decode(signature)));
-    assertEquals(InstanceKeys.TENANCY + "/fed-x509-sha256/" + keys.fingerprint(), identity.keyId());
+    assertEquals(
+        Principal.TENANCY + "/fed-x509-sha256/" + keys.fingerprint(),
+        asked.header("authorization").orElseThrow().replaceAll(".*keyId=\"([^\"]+)\".*", "$1"));
   }
 
   @Test
@@ -89,7 +97,7 @@ class InstancePrincipalTest {
     SigningKey first = first(principal);
 
     nanos.addAndGet(RenewedCredentials.CHECK_INTERVAL.toNanos());
-    boolean _ = principal.refused(FakeOci.KEY); // Waits for the check.
+    boolean _ = principal.refused(NodeOnOci.KEY); // Waits for the check.
 
     assertEquals(first, principal.get());
     assertEquals(1, identity.tokens().size());
@@ -97,7 +105,7 @@ class InstancePrincipalTest {
 
   @Test
   void renewsATokenBeforeItEnds() throws Exception {
-    lifetime = InstancePrincipal.RENEWAL_MARGIN.minusSeconds(1);
+    identity.issueTokensFor(InstancePrincipal.RENEWAL_MARGIN.minusSeconds(1));
     InstancePrincipal principal = principal("boot-1");
 
     awaitAnotherKey(principal, first(principal));
@@ -115,10 +123,10 @@ class InstancePrincipalTest {
 
   @Test
   void givesUpARenewalThatHangsAndTriesAgain() throws Exception {
-    lifetime = InstancePrincipal.RENEWAL_MARGIN.minusSeconds(1);
+    identity.issueTokensFor(InstancePrincipal.RENEWAL_MARGIN.minusSeconds(1));
     InstancePrincipal principal = principal("boot-1", Duration.ofSeconds(10));
     SigningKey first = first(principal);
-    identity.ignoreNextRequest();
+    metadata.ignoreNextRequest();
 
     awaitAnotherKey(principal, first);
 
@@ -128,27 +136,27 @@ class InstancePrincipalTest {
 
   @Test
   void saysWhyTheIdentityServiceGaveNoToken() {
-    identity.refuse(true);
+    oci.faults().always(InstanceIdentity::asksForToken, NodeOnOci.error(401, "NotAuthenticated"));
     InstancePrincipal principal = principal("boot-1");
 
     await()
         .atMost(PATIENCE)
         .untilAsserted(() ->
             assertEquals(
-                "the instance has no credentials yet: %s gave no token: 401 NotAuthenticated: who are you"
-                    .formatted(identity.url()),
+                "the instance has no credentials yet: %s gave no token: 401 NotAuthenticated: played"
+                    .formatted(oci.endpoint()),
                 assertThrows(IOException.class, principal::get).getMessage()));
   }
 
   @Test
   void toStringHidesToken() {
-    assertEquals("SigningKey[ST$…]", FakeOci.key("ST$secret").toString());
+    assertEquals("SigningKey[ST$…]", NodeOnOci.key("ST$secret").toString());
   }
 
   @Test
   void aRestartedBeaconSignsAtOnceWithTheSavedToken() throws Exception {
     SigningKey left = first(principal("boot-1"));
-    identity.breakDown(true);
+    metadata.breakDown();
 
     assertEquals(left, principal("boot-1").get());
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
@@ -156,8 +164,8 @@ class InstancePrincipalTest {
 
   @Test
   void aTokenOfAnotherBootIsNotUsed() throws Exception {
-    new SessionTokenCache(file(), "boot-1").write(FakeOci.KEY);
-    identity.breakDown(true);
+    new SessionTokenCache(file(), "boot-1").write(NodeOnOci.KEY);
+    metadata.breakDown();
 
     assertThrows(IOException.class, principal("boot-2")::get);
   }
@@ -195,7 +203,7 @@ class InstancePrincipalTest {
 
   private InstancePrincipal principal(String boot, Duration fetchTimeout) {
     return new InstancePrincipal(
-        new OciConfig.Identity.Instance(identity.url(), identity.url()),
+        new OciConfig.Identity.Instance(metadata.endpoint(), oci.endpoint()),
         new SessionTokenCache(file(), boot),
         fetchTimeout,
         new HostEnvironment(nanos::get, Runnable::run, RecordedLog.into(log)));
