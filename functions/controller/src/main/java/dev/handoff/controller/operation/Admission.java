@@ -92,6 +92,6 @@ public final class Admission {
   }
 
   private static Beat beat(ClusterSpec spec, NodeSpec node, Instant now) {
-    return Beat.builder(spec.cluster(), node.name(), "rehearsal").sequence(1).sent(now).build();
+    return Beat.builder(spec.cluster(), node.name(), "dry-run").sequence(1).sent(now).build();
   }
 }
