@@ -3,8 +3,6 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.events.Beat;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.BeaconReport;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
