@@ -1,7 +1,6 @@
 package dev.handoff.beacon;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Order;
@@ -10,15 +9,13 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -31,7 +28,7 @@ public final class FakeCloud implements AutoCloseable {
 
   private static final long TIMEOUT_SECONDS = 30;
 
-  private final HttpServer server;
+  private final LoopbackServer server;
   private final List<Beat> beats = new ArrayList<>();
   private @Nullable Plan plan;
   private String planJson = "";
@@ -43,14 +40,11 @@ public final class FakeCloud implements AutoCloseable {
   private final AtomicInteger ignored = new AtomicInteger();
 
   public FakeCloud() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.createContext("/", this::handle);
-    server.start();
+    server = LoopbackServer.start(this::handle);
   }
 
   public String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort();
+    return "http://127.0.0.1:" + server.port();
   }
 
   public synchronized void plan(Plan newer) {
@@ -116,7 +110,7 @@ public final class FakeCloud implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -2,7 +2,8 @@ package dev.handoff.packages;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +88,7 @@ final class BootedDebian implements Machine {
   private boolean isUp() throws IOException, InterruptedException {
     return outside.children().findAny().isPresent()
         && List.of("running", "degraded")
-            .contains(run("systemctl", "is-system-running").said().strip());
+            .contains(run("systemctl", "is-system-running").output().strip());
   }
 
   @Override
@@ -98,7 +99,7 @@ final class BootedDebian implements Machine {
         List.of("--mount", "--pid", "--ipc", "--uts", "--cgroup", "--net", "--root", "--wd"));
     all.addAll(List.of("/usr/bin/env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"));
     all.addAll(List.of(command));
-    return Programs.run(all);
+    return Program.of(all).run();
   }
 
   @Override

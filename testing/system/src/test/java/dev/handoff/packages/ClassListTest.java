@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.BeaconMain;
 import dev.handoff.beacon.footprint.Footprint;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -79,7 +80,7 @@ class ClassListTest {
     command.addAll(List.of(Footprint.class.getName(), store, "0", home + "/runtime/bin/java"));
     command.addAll(List.of("@" + home + "/jvm.options", "-XX:DumpLoadedClassList=" + list));
     command.addAll(List.of("-cp", home + "/lib/*", BeaconMain.class.getName()));
-    Programs.run(command).orFail();
+    Program.of(command).run().orFail();
     return names(Files.readAllLines(list));
   }
 

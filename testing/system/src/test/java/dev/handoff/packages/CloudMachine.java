@@ -1,5 +1,6 @@
 package dev.handoff.packages;
 
+import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -113,13 +114,13 @@ public final class CloudMachine {
   }
 
   /** Runs a script as root. */
-  public Programs.Result run(String script) throws IOException, InterruptedException {
+  public Program.Result run(String script) throws IOException, InterruptedException {
     return boots.getLast().run("sh", "-c", script);
   }
 
   /** Runs a script that must succeed, and returns its output. */
   public String sh(String script) throws IOException, InterruptedException {
-    return run("set -e; " + script).orFail().said().strip();
+    return run("set -e; " + script).orFail().output().strip();
   }
 
   public void cutPower() throws InterruptedException {

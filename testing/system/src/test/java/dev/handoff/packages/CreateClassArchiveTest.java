@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.Programs.Result;
 import dev.handoff.packages.format.BuildSteps;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class CreateClassArchiveTest {
 
   private void assertUsesListOf(String cloud) throws Exception {
     Files.writeString(home.resolve("classes-" + cloud + ".lst"), cloud);
-    assertEquals("", run().orFail().said());
+    assertEquals("", run().orFail().output());
     assertEquals(cloud, Files.readString(home.resolve("classes.jsa")));
   }
 
@@ -74,6 +75,6 @@ class CreateClassArchiveTest {
         Files.readString(
                 Path.of("../../infra/release/src/main/beacon/package/create-class-archive"))
             .replace("/sys/class/dmi/id/chassis_asset_tag", home + "/tag");
-    return Programs.run("sh", Files.writeString(home.resolve("script"), script).toString());
+    return Program.of("sh", Files.writeString(home.resolve("script"), script).toString()).run();
   }
 }

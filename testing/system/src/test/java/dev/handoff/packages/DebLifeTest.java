@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -55,8 +56,8 @@ class DebLifeTest {
   void installsWithoutSystemdAndPrintsNextSteps() throws Exception {
     Result installed = tree.run("dpkg", "-i", tree.copyPackage(Built.only("deb"))).orFail();
 
-    assertTrue(installed.said().contains("write " + CONFIG), installed.said());
-    assertEquals("", tree.run("dpkg", "--verify", "handoff-beacon").orFail().said());
+    assertTrue(installed.output().contains("write " + CONFIG), installed.output());
+    assertEquals("", tree.run("dpkg", "--verify", "handoff-beacon").orFail().output());
     assertEquals("drwx------", mode(STATE));
     assertFalse(Files.exists(tree.file(CONFIG)));
     assertEquals("-rwxr-xr-x", mode("/usr/bin/handoff-beacon"));
@@ -67,14 +68,14 @@ class DebLifeTest {
   void doesNotStartWithoutAConfiguration() throws Exception {
     Result refused = tree.run("handoff-beacon", "run");
 
-    assertEquals(2, refused.code(), refused.said());
-    assertTrue(refused.said().contains(UNCONFIGURED), refused.said());
+    assertEquals(2, refused.code(), refused.output());
+    assertTrue(refused.output().contains(UNCONFIGURED), refused.output());
   }
 
   @Test
   @Order(2)
   void printsItsVersionWithoutAConfiguration() throws Exception {
-    String printed = tree.run("handoff-beacon", "--version").orFail().said();
+    String printed = tree.run("handoff-beacon", "--version").orFail().output();
 
     assertTrue(printed.matches("handoff-beacon \\d+\\.\\d+\\.\\d+\\S*\n"), printed);
   }
@@ -83,17 +84,17 @@ class DebLifeTest {
   @Order(3)
   void usesClassArchiveOnlyWithMatchingJars() throws Exception {
     Result mapped = runRequiringArchive();
-    assertEquals(2, mapped.code(), mapped.said());
-    assertTrue(mapped.said().contains(UNCONFIGURED), mapped.said());
+    assertEquals(2, mapped.code(), mapped.output());
+    assertTrue(mapped.output().contains(UNCONFIGURED), mapped.output());
 
     String jar =
-        tree.run("sh", "-c", "ls /usr/lib/handoff-beacon/lib/node-beacon-*.jar").said().strip();
+        tree.run("sh", "-c", "ls /usr/lib/handoff-beacon/lib/node-beacon-*.jar").output().strip();
     tree.run("touch", "--date=2001-01-01", jar).orFail();
     Result changed = runRequiringArchive();
     tree.run("touch", "--reference=/usr/bin/handoff-beacon", jar).orFail();
 
-    assertFalse(changed.said().contains(UNCONFIGURED), changed.said());
-    assertEquals(1, changed.code(), changed.said());
+    assertFalse(changed.output().contains(UNCONFIGURED), changed.output());
+    assertEquals(1, changed.code(), changed.output());
   }
 
   @Test
@@ -103,8 +104,8 @@ class DebLifeTest {
 
     Result mapped = runRequiringArchive();
 
-    assertEquals(2, mapped.code(), mapped.said());
-    assertTrue(mapped.said().contains(UNCONFIGURED), mapped.said());
+    assertEquals(2, mapped.code(), mapped.output());
+    assertTrue(mapped.output().contains(UNCONFIGURED), mapped.output());
   }
 
   @Test
@@ -128,7 +129,7 @@ class DebLifeTest {
         front  httpd  supervised         ok
         front  ever   command /bin/true  ok
         """,
-        checked.said());
+        checked.output());
     assertEquals(0, checked.code());
   }
 
@@ -140,7 +141,8 @@ class DebLifeTest {
     Result upgraded = tree.run("dpkg", "-i", tree.copyPackage(newer())).orFail();
 
     beacon.assertReplacedWithSameService(before, upgraded);
-    assertEquals(NEWER, tree.run("dpkg-query", "-f", "${Version}", "-W", "handoff-beacon").said());
+    assertEquals(
+        NEWER, tree.run("dpkg-query", "-f", "${Version}", "-W", "handoff-beacon").output());
   }
 
   @Test
@@ -174,7 +176,7 @@ class DebLifeTest {
                 "-not",
                 "-name",
                 "handoff-beacon.log")
-            .said();
+            .output();
     assertEquals("", left);
   }
 
@@ -187,16 +189,16 @@ class DebLifeTest {
   private Path newer() throws IOException, InterruptedException {
     Path folder = Built.folder().resolve("newer");
     Path deb = Built.folder().resolve("newer.package");
-    Programs.run("rm", "-rf", folder.toString()).orFail();
-    Programs.run("dpkg-deb", "-R", Built.only("deb").toString(), folder.toString()).orFail();
+    Program.of("rm", "-rf", folder.toString()).run().orFail();
+    Program.of("dpkg-deb", "-R", Built.only("deb").toString(), folder.toString()).run().orFail();
     Path control = folder.resolve("DEBIAN/control");
     Files.writeString(
         control, Files.readString(control).replaceAll("(?m)^Version: .*", "Version: " + NEWER));
-    Programs.run("dpkg-deb", "-Zgzip", "-z1", "-b", folder.toString(), deb.toString()).orFail();
+    Program.of("dpkg-deb", "-Zgzip", "-z1", "-b", folder.toString(), deb.toString()).run().orFail();
     return deb;
   }
 
   private String mode(String file) throws IOException, InterruptedException {
-    return tree.run("stat", "--format=%A", file).orFail().said().strip();
+    return tree.run("stat", "--format=%A", file).orFail().output().strip();
   }
 }

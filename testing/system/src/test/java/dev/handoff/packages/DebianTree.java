@@ -4,7 +4,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -69,24 +70,25 @@ public final class DebianTree implements Machine {
         base,
         () -> {
           Result installed = copy(parent, base).run("sh", "-ec", INSTALL, packages);
-          assertTrue(installed.code() == 0, () -> "apt failed: " + end(installed.said()));
+          assertTrue(installed.code() == 0, () -> "apt failed: " + end(installed.output()));
         });
     return Built.folder().resolve(base);
   }
 
   private static Path pristine() throws IOException, InterruptedException {
     assertTrue(
-        Programs.run("unshare", "--mount", "true").code() == 0, "this root may not mount anything");
+        Program.of("unshare", "--mount", "true").run().code() == 0,
+        "this root may not mount anything");
     String name = "debian-" + suite();
     Path pristine = Built.folder().resolve(name);
     once(
         name,
         () -> {
-          Programs.run("rm", "-rf", pristine.toString()).orFail();
+          Program.of("rm", "-rf", pristine.toString()).run().orFail();
           Result made =
-              Programs.run(
-                  "debootstrap", "--variant=minbase", suite(), pristine.toString(), mirror());
-          assertTrue(made.code() == 0, () -> "debootstrap failed: " + end(made.said()));
+              Program.of("debootstrap", "--variant=minbase", suite(), pristine.toString(), mirror())
+                  .run();
+          assertTrue(made.code() == 0, () -> "debootstrap failed: " + end(made.output()));
         });
     return pristine;
   }
@@ -94,8 +96,8 @@ public final class DebianTree implements Machine {
   private static DebianTree copy(Path pristine, String name)
       throws IOException, InterruptedException {
     Path root = Built.folder().resolve(name);
-    Programs.run("rm", "-rf", root.toString()).orFail();
-    Programs.run("cp", "-a", pristine.toString(), root.toString()).orFail();
+    Program.of("rm", "-rf", root.toString()).run().orFail();
+    Program.of("cp", "-a", pristine.toString(), root.toString()).run().orFail();
     return new DebianTree(root);
   }
 
@@ -132,7 +134,7 @@ public final class DebianTree implements Machine {
     all.add(root.toString());
     all.addAll(List.of("/usr/bin/env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"));
     all.addAll(List.of(command));
-    return Programs.run(all);
+    return Program.of(all).run();
   }
 
   /** Copies a package file into the tree. */

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -82,7 +82,7 @@ class EnrollScriptTest {
   @Test
   @Order(1)
   void rebuildOfTheInstalledVersionArrives() throws Exception {
-    assertEquals("first beat stored\n", enroll(configuration, "newer.deb").orFail().said());
+    assertEquals("first beat stored\n", enroll(configuration, "newer.deb").orFail().output());
 
     assertTrue(hasNewerJava());
     assertTrue(inspect().contains("package=" + digest("newer.deb") + "\ngroups=1\n"));
@@ -106,8 +106,8 @@ class EnrollScriptTest {
 
     Result refused = enroll(configuration.replace("commands", "command"), "newer.deb");
 
-    assertEquals(1, refused.code(), refused.said());
-    assertTrue(refused.said().contains("beacon.yaml.new:5:9: "), refused.said());
+    assertEquals(1, refused.code(), refused.output());
+    assertTrue(refused.output().contains("beacon.yaml.new:5:9: "), refused.output());
     assertEquals(before, beacon.pid());
     assertStillServes();
   }
@@ -117,9 +117,10 @@ class EnrollScriptTest {
   void configurationThatStoresNoBeatIsUndone() throws Exception {
     Result undone = enroll(configuration.replaceFirst("token: .*}", "token: wrong}"), "newer.deb");
 
-    assertEquals(1, undone.code(), undone.said());
-    assertTrue(undone.said().contains("no beat was stored"), undone.said());
-    assertTrue(undone.said().endsWith("runs with the previous configuration.\n"), undone.said());
+    assertEquals(1, undone.code(), undone.output());
+    assertTrue(undone.output().contains("no beat was stored"), undone.output());
+    assertTrue(
+        undone.output().endsWith("runs with the previous configuration.\n"), undone.output());
     assertStillServes();
   }
 
@@ -128,8 +129,8 @@ class EnrollScriptTest {
   void packageThatCannotStartIsUndone() throws Exception {
     Result undone = enroll(configuration, "broken.deb");
 
-    assertEquals(1, undone.code(), undone.said());
-    assertTrue(undone.said().contains("runs with the previous package"), undone.said());
+    assertEquals(1, undone.code(), undone.output());
+    assertTrue(undone.output().contains("runs with the previous package"), undone.output());
     assertTrue(inspect().contains("package=" + digest("newer.deb") + "\n"));
     assertStillServes();
   }
@@ -186,6 +187,6 @@ class EnrollScriptTest {
   }
 
   private String sh(String script) throws IOException, InterruptedException {
-    return machine.run("sh", "-ec", script).orFail().said();
+    return machine.run("sh", "-ec", script).orFail().output();
   }
 }

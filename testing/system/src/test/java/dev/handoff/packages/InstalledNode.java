@@ -85,7 +85,7 @@ public final class InstalledNode {
 
   /** Runs a script that must succeed, and returns its output. */
   public String sh(String script) throws IOException, InterruptedException {
-    return machine.run("sh", "-ec", script).orFail().said().strip();
+    return machine.run("sh", "-ec", script).orFail().output().strip();
   }
 
   /** A property of a unit. */
@@ -114,7 +114,7 @@ public final class InstalledNode {
       Awaitility.await(what).atMost(TIMEOUT).pollInterval(Duration.ofMillis(100)).until(condition);
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(
-          e.getMessage() + "\n" + machine.run("journalctl", "-n", "40").said(), e);
+          e.getMessage() + "\n" + machine.run("journalctl", "-n", "40").output(), e);
     }
   }
 

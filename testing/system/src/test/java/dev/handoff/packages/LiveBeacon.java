@@ -9,7 +9,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class LiveBeacon {
   void assertReplacedWithSameService(Before before, Result upgrade)
       throws IOException, InterruptedException {
     cloud.await("active again", beat -> isActive(beat) && isOfAnother(beat, before.sequence));
-    check(pid() != before.beacon, "the same beacon runs on: " + upgrade.said());
+    check(pid() != before.beacon, "the same beacon runs on: " + upgrade.output());
     check(service() == before.service, "another service runs");
     check(isAlive(before.service), "the service is dead");
     check(cloud.beats().stream().noneMatch(Beat::leaving), "a farewell was said");
@@ -113,7 +113,7 @@ final class LiveBeacon {
   /** Returns the beacon's pid on that machine; zero if none runs. */
   long pid() throws IOException, InterruptedException {
     Result shown = machine.run("systemctl", "show", "--property=MainPID", "--value", UNIT);
-    return shown.code() == 0 ? number(shown.said()) : 0;
+    return shown.code() == 0 ? number(shown.output()) : 0;
   }
 
   /** The process id of its service. */

@@ -1,6 +1,6 @@
 package dev.handoff.packages;
 
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -3,8 +3,8 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.Programs.Result;
 import dev.handoff.testing.OnDemand;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class PortableOnArmTest {
     // Without a Java the installation also skips the class archive, which takes QEMU a minute.
     tree.run("dpkg", "--install", "--force-depends", deb).orFail();
     Result withoutJava = tree.run("handoff-beacon", "--version");
-    assertTrue(withoutJava.said().contains("there is no Java 25"), withoutJava.said());
+    assertTrue(withoutJava.output().contains("there is no Java 25"), withoutJava.output());
     Files.copy(Tool.QEMU_ARM64.path().toRealPath(), tree.file("/qemu"));
     tree.run("sh", "-ec", INSTALL_ARM_JAVA, DebianTree.mirror(), deb).orFail();
     tree.installFakeSystemctl();

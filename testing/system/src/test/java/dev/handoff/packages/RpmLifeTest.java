@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -52,9 +53,9 @@ class RpmLifeTest {
   void installsAndPrintsNextSteps() throws Exception {
     Result installed = rpm("-i", "--nodeps", "--ignoresize", Built.only("rpm").toString());
 
-    assertTrue(installed.said().contains("write " + LiveBeacon.CONFIG), installed.said());
+    assertTrue(installed.output().contains("write " + LiveBeacon.CONFIG), installed.output());
     Result run = tree.run("env", "JDK_JAVA_OPTIONS=-Xshare:on", "handoff-beacon", "run");
-    assertTrue(run.said().contains(LiveBeacon.CONFIG + ":1:1: "), run.said());
+    assertTrue(run.output().contains(LiveBeacon.CONFIG + ":1:1: "), run.output());
     assertEquals(2, run.code());
   }
 
@@ -100,6 +101,6 @@ class RpmLifeTest {
     all.add("mount -t proc proc \"$0/proc\" && exec rpm --root \"$0\" \"$@\"");
     all.add(tree.root().toString());
     all.addAll(List.of(args));
-    return Programs.run(all).orFail();
+    return Program.of(all).run().orFail();
   }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -146,6 +146,6 @@ class SystemdTest {
     String[] command = new String[args.length + 1];
     command[0] = "systemctl";
     System.arraycopy(args, 0, command, 1, args.length);
-    return machine.run(command).said().strip();
+    return machine.run(command).output().strip();
   }
 }

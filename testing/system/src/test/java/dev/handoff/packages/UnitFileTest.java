@@ -3,7 +3,8 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.nio.file.Files;
@@ -46,11 +47,12 @@ class UnitFileTest {
     Files.writeString(unit, text.replace("/usr/bin/handoff-beacon", "/bin/true"));
 
     Result result =
-        Programs.run(
-            "systemd-analyze", "verify", "--man=no", "--recursive-errors=no", unit.toString());
+        Program.of(
+                "systemd-analyze", "verify", "--man=no", "--recursive-errors=no", unit.toString())
+            .run();
 
-    assertEquals(0, result.code(), result.said());
-    assertTrue(!result.said().contains("handoff-beacon"), result.said());
+    assertEquals(0, result.code(), result.output());
+    assertTrue(!result.output().contains("handoff-beacon"), result.output());
   }
 
   @Test

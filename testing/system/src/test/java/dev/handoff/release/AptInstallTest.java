@@ -14,7 +14,7 @@ class AptInstallTest extends InstalledCommandCase {
 
   @Override
   String verify() throws Exception {
-    return tree.run("dpkg", "--verify", "handoff").orFail().said();
+    return tree.run("dpkg", "--verify", "handoff").orFail().output();
   }
 
   @Override

@@ -2,8 +2,8 @@ package dev.handoff.release;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.Programs;
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.nio.file.Path;
@@ -34,9 +34,10 @@ class DnfInstallTest extends InstalledCommandCase {
 
   @Override
   String verify() throws Exception {
-    return Programs.run("rpm", "--root", tree.root().toString(), "--verify", "handoff")
+    return Program.of("rpm", "--root", tree.root().toString(), "--verify", "handoff")
+        .run()
         .orFail()
-        .said();
+        .output();
   }
 
   @Override
@@ -46,7 +47,7 @@ class DnfInstallTest extends InstalledCommandCase {
 
   @Test
   void theBeaconNamesItsDependencies() throws Exception {
-    String output = dnf("install", released("handoff-beacon-*.x86_64.rpm").toString()).said();
+    String output = dnf("install", released("handoff-beacon-*.x86_64.rpm").toString()).output();
 
     assertTrue(output.contains("nothing provides systemd needed by handoff-beacon"), output);
   }
@@ -60,6 +61,6 @@ class DnfInstallTest extends InstalledCommandCase {
     command.addAll(List.of("--disablerepo=*", "--releasever=1", "--nogpgcheck", "--assumeyes"));
     command.add("--setopt=diskspacecheck=false");
     command.addAll(List.of(arguments));
-    return Programs.run(command);
+    return Program.of(command).run();
   }
 }

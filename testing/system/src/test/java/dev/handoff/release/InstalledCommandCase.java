@@ -120,7 +120,7 @@ abstract class InstalledCommandCase {
   void removalLeavesNothing() throws Exception {
     remove();
 
-    assertEquals("", tree.run("find", "/usr", "-name", "*handoff*").orFail().said());
+    assertEquals("", tree.run("find", "/usr", "-name", "*handoff*").orFail().output());
   }
 
   private String asUser(String script) throws Exception {
@@ -136,6 +136,6 @@ abstract class InstalledCommandCase {
             "-c",
             script)
         .orFail()
-        .said();
+        .output();
   }
 }

@@ -3,9 +3,9 @@ package dev.handoff.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.packages.Built;
-import dev.handoff.packages.Programs;
 import dev.handoff.packages.format.BuildSteps;
 import dev.handoff.testing.OnDemand;
+import dev.handoff.testing.Program;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +41,8 @@ class ReproducibleBuildTest {
             .start();
 
     assertEquals(0, build.waitFor(), "the second build failed; see " + log);
-    Programs.run("diff", "-rq", Built.folder() + "/release", copy + "/infra/release/target/release")
+    Program.of("diff", "-rq", Built.folder() + "/release", copy + "/infra/release/target/release")
+        .run()
         .orFail();
   }
 }

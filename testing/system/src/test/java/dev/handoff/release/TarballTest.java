@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.packages.Built;
-import dev.handoff.packages.Programs;
-import dev.handoff.packages.Programs.Result;
 import dev.handoff.packages.format.BuildSteps;
 import dev.handoff.packages.format.Checksums;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class TarballTest {
         ./link validate 'my tools/infra/examples/quickstart/cluster.yaml'
         """)
             .orFail()
-            .said();
+            .output();
 
     assertTrue(log.contains("dev.handoff.commands.Handoff source: shared objects file"), log);
   }
@@ -56,8 +56,8 @@ class TarballTest {
                 .formatted(System.getProperty("java.home")));
 
     assertEquals(2, without.code());
-    assertTrue(without.said().contains("Install Java 25"), without.said());
-    assertTrue(with.orFail().said().matches("(?s).*handoff \\d.*"), with.said());
+    assertTrue(without.output().contains("Install Java 25"), without.output());
+    assertTrue(with.orFail().output().matches("(?s).*handoff \\d.*"), with.output());
   }
 
   @Test
@@ -92,6 +92,6 @@ class TarballTest {
   }
 
   private Result sh(String script) throws Exception {
-    return Programs.run("env", "--chdir=" + folder, "RELEASE=" + RELEASE, "sh", "-ec", script);
+    return Program.of("env", "--chdir=" + folder, "RELEASE=" + RELEASE, "sh", "-ec", script).run();
   }
 }

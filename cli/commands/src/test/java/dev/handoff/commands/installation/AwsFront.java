@@ -1,19 +1,15 @@
 package dev.handoff.commands.installation;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.testing.requests.AwsRequestRecorder;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +25,7 @@ public final class AwsFront implements AutoCloseable {
   private static final String LAMBDA = "/2015-03-31/";
   private static final String INVOKE = LAMBDA + "functions/";
 
-  private final HttpServer server;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final LoopbackServer server;
   private final Map<String, String> described = new ConcurrentHashMap<>();
   private final List<Invoked> invoked = new CopyOnWriteArrayList<>();
   private volatile UnaryOperator<Lambda> function =
@@ -65,18 +60,11 @@ public final class AwsFront implements AutoCloseable {
   }
 
   public AwsFront() {
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    } catch (IOException e) {
-      throw new IllegalStateException("no free port on loopback", e);
-    }
-    server.setExecutor(threads);
-    server.createContext("/", this::handle);
-    server.start();
+    server = LoopbackServer.start(this::handle);
   }
 
   public URI endpoint() {
-    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    return server.endpoint();
   }
 
   /** Sets the Invoke handler. */
@@ -179,7 +167,6 @@ public final class AwsFront implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
-    threads.close();
+    server.close();
   }
 }

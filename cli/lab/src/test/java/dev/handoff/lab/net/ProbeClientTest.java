@@ -3,10 +3,8 @@ package dev.handoff.lab.net;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,28 +18,25 @@ class ProbeClientTest {
   private static final Duration LONG = Duration.ofMillis(300);
 
   private final AtomicInteger status = new AtomicInteger(200);
-  private HttpServer server;
+  private LoopbackServer server;
   private ProbeClient client;
 
   @BeforeEach
   void start() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
-        exchange -> {
+    server =
+        LoopbackServer.start(exchange -> {
           try (exchange) {
             exchange.sendResponseHeaders(status.get(), -1);
           }
         });
-    server.start();
-    URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    URI url = server.endpoint();
     client = ProbeClient.start(new UrlProbe(url));
   }
 
   @AfterEach
   void stop() {
     client.close();
-    server.stop(0);
+    server.close();
   }
 
   @Test
@@ -49,7 +44,7 @@ class ProbeClientTest {
     await().until(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
     client.gaps().mark(System.nanoTime());
 
-    server.stop(0);
+    server.close();
 
     await().until(() -> client.gaps().largest(System.nanoTime()).compareTo(LONG) > 0);
     assertTrue(client.gaps().steadyFor(System.nanoTime()).isZero());

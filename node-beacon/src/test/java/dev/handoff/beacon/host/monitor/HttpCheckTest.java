@@ -5,22 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.StatusRange;
 import dev.handoff.testing.Slow;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,24 +31,14 @@ class HttpCheckTest {
   /** The OCF agent's pattern for the end of Apache's status page. */
   private static final String STATUS_PAGE = "(?i)</ *html *>";
 
-  private final HttpServer server;
+  private final LoopbackServer server = LoopbackServer.start(this::answer);
   private volatile int status = 200;
   private volatile String body = "";
   private volatile @Nullable String askedFor;
 
-  HttpCheckTest() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-  }
-
-  @BeforeEach
-  void start() {
-    server.createContext("/", this::answer);
-    server.start();
-  }
-
   @AfterEach
   void stop() {
-    server.stop(0);
+    server.close();
   }
 
   private void answer(HttpExchange exchange) throws IOException {
@@ -208,7 +196,7 @@ class HttpCheckTest {
   }
 
   private String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
+    return "http://127.0.0.1:" + server.port() + "/";
   }
 
   @Test
@@ -221,6 +209,6 @@ class HttpCheckTest {
     assertEquals(
         TaskResult.OK,
         new HttpCheck(check, TIMEOUT, new Task(1)).run(names, NamedTls::defaultTrust));
-    assertEquals("shop.test:" + server.getAddress().getPort(), askedFor);
+    assertEquals("shop.test:" + server.port(), askedFor);
   }
 }

@@ -6,15 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,18 +162,15 @@ class MonitorRunTest {
   }
 
   private static TaskResult answering(int status) throws Exception {
-    HttpServer server = HttpServer.create(loopback(), 0);
-    server.createContext(
-        "/",
-        exchange -> {
+    LoopbackServer server =
+        LoopbackServer.start(exchange -> {
           exchange.sendResponseHeaders(status, -1);
           exchange.close();
         });
-    server.start();
     try {
-      return run(new Check.Http(local(server.getAddress().getPort())), TIMEOUT);
+      return run(new Check.Http(local(server.port())), TIMEOUT);
     } finally {
-      server.stop(0);
+      server.close();
     }
   }
 
@@ -207,10 +203,6 @@ class MonitorRunTest {
     } catch (IOException e) {
       // The test has closed the server.
     }
-  }
-
-  private static InetSocketAddress loopback() {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
   }
 
   private static ServerSocket listen() throws IOException {

@@ -4,16 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.events.Plan;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -34,7 +32,7 @@ class BeaconSdkTest {
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private volatile Function<String, Answer> answers = _ -> new Answer(200, "{}");
-  private HttpServer fake;
+  private LoopbackServer fake;
   private DynamoDbTransport transport;
 
   /** A status of zero closes the connection without an answer. */
@@ -42,10 +40,8 @@ class BeaconSdkTest {
 
   @BeforeEach
   void opensTheFake() throws IOException {
-    fake = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    fake.createContext("/", this::answer);
-    fake.start();
-    URI endpoint = URI.create("http://127.0.0.1:" + fake.getAddress().getPort());
+    fake = LoopbackServer.start(this::answer);
+    URI endpoint = fake.endpoint();
     Credentials keys = new Credentials.Static("lab", "secret", null);
     var config = new TransportConfig.DynamoDb("nodes", "eu-central-1", endpoint, keys, List.of());
     transport =
@@ -54,7 +50,7 @@ class BeaconSdkTest {
 
   @AfterEach
   void closesTheFake() {
-    fake.stop(0);
+    fake.close();
   }
 
   @ParameterizedTest

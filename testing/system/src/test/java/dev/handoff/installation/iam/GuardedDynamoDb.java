@@ -3,10 +3,8 @@ package dev.handoff.installation.iam;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,8 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,9 +29,8 @@ public final class GuardedDynamoDb implements AutoCloseable {
   private final URI behind;
   private final DynamoDbRequests requests;
   private final Map<String, Caller> callers;
-  private final HttpServer server;
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-  private final HttpClient client = HttpClient.newBuilder().executor(threads).build();
+  private final LoopbackServer server;
+  private final HttpClient client = HttpClient.newHttpClient();
   private final List<String> allowed = new CopyOnWriteArrayList<>();
 
   /**
@@ -67,14 +62,11 @@ public final class GuardedDynamoDb implements AutoCloseable {
     this.behind = behind;
     this.requests = new DynamoDbRequests(tables, partitionKey);
     this.callers = Map.copyOf(callers);
-    this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setExecutor(threads);
-    server.createContext("/", this::handle);
-    server.start();
+    this.server = LoopbackServer.start(this::handle);
   }
 
   public URI endpoint() {
-    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    return server.endpoint();
   }
 
   /** The operations that were passed on, oldest first. */
@@ -135,8 +127,7 @@ public final class GuardedDynamoDb implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
     client.close();
-    threads.close();
   }
 }

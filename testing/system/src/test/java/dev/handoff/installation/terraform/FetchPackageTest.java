@@ -5,15 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.installation.Policies;
-import dev.handoff.installation.Program;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import dev.handoff.testing.aws.Ec2Metadata;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,11 +68,10 @@ final class FetchPackageTest {
   }
 
   private Program.Result fetch(String accessKey, String digest) throws IOException {
-    HttpServer bucket =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    String endpoint = "http://127.0.0.1:" + bucket.getAddress().getPort();
-    bucket.createContext("/", exchange -> answer(exchange, endpoint));
-    bucket.start();
+    LoopbackServer bucket =
+        LoopbackServer.start(exchange ->
+            answer(exchange, "http://127.0.0.1:" + exchange.getLocalAddress().getPort()));
+    String endpoint = bucket.endpoint().toString();
     Path script =
         Policies.root().resolve("infra/terraform/aws-node/fetch-package.sh").toAbsolutePath();
     try (Ec2Metadata instance = new Ec2Metadata("1", "i-1", accessKey)) {
@@ -89,7 +86,7 @@ final class FetchPackageTest {
                   "*"))
           .run(folder);
     } finally {
-      bucket.stop(0);
+      bucket.close();
     }
   }
 

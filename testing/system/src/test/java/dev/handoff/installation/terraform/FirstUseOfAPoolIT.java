@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.installation.Program;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import dev.handoff.testing.aws.MotoServer;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.installation.Policies;
 import dev.handoff.installation.oci.TenancyIam;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.testing.oci.InstanceKeys;
 import dev.handoff.testing.oci.LocalImage;
 import dev.handoff.testing.oci.LocalOci;
@@ -20,8 +20,6 @@ import dev.handoff.testing.oci.Records;
 import dev.handoff.testing.oci.Tenancy;
 import dev.handoff.testing.oci.Vcn;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,18 +222,14 @@ class FirstUseOnOracleIT {
    */
   private void checkAndDrill() throws IOException {
     AtomicBoolean served = new AtomicBoolean(true);
-    HttpServer internet =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    internet.createContext(
-        "/",
-        exchange -> {
+    LoopbackServer internet =
+        LoopbackServer.start(exchange -> {
           try (exchange) {
             exchange.sendResponseHeaders(served.get() ? 200 : 503, -1);
           }
         });
-    internet.start();
-    parts.add(() -> internet.stop(0));
-    String played = "127.0.0.1:" + internet.getAddress().getPort();
+    parts.add(internet);
+    String played = "127.0.0.1:" + internet.port();
     try (ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor()) {
       Future<?> asking =
           client.scheduleWithFixedDelay(() -> served.set(!ask().isEmpty()), 0, 1, TimeUnit.SECONDS);

@@ -11,7 +11,7 @@ import dev.handoff.aws.local.LocalFunction;
 import dev.handoff.commands.account.Ec2Inventory;
 import dev.handoff.commands.init.InitCommand;
 import dev.handoff.installation.Infra;
-import dev.handoff.installation.Program;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;

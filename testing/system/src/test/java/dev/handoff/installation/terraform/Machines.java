@@ -1,8 +1,8 @@
 package dev.handoff.installation.terraform;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.installation.Program;
 import dev.handoff.packages.CloudMachine;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.aws.Ec2Metadata;
 import java.io.IOException;
 import java.net.URI;

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.handoff.aws.local.LocalFunction;
 import dev.handoff.packages.CloudMachine;
-import dev.handoff.packages.Programs;
+import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ final class MissingServices implements AutoCloseable {
   private final LocalFunction function;
   private final Function<String, CloudMachine> machineOfInstance;
   private final ScheduledFuture<?> trigger;
-  private volatile Programs.@Nullable Result lastCommand;
+  private volatile Program.@Nullable Result lastCommand;
 
   MissingServices(URI moto, String installation, Function<String, CloudMachine> machineOfInstance)
       throws IOException {
@@ -89,14 +89,14 @@ final class MissingServices implements AutoCloseable {
   }
 
   private String invocation() {
-    Programs.Result result = lastCommand;
+    Program.Result result = lastCommand;
     if (result == null) {
       return "{}";
     }
     return JSON.toJson(
         result.code() == 0
-            ? Map.of("Status", "Success", "StandardOutputContent", result.said())
-            : Map.of("Status", "Failed", "StandardErrorContent", result.said()));
+            ? Map.of("Status", "Success", "StandardOutputContent", result.output())
+            : Map.of("Status", "Failed", "StandardErrorContent", result.output()));
   }
 
   @Override

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.installation.Program;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.TerraformMirror;
 import dev.handoff.testing.Tool;
 import dev.handoff.testing.oci.Tenancy;

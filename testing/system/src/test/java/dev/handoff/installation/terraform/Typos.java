@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.sns.SubscribedQueue;
-import dev.handoff.installation.Program;
 import dev.handoff.packages.Built;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.testing.aws.Ec2Metadata;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
@@ -44,8 +41,7 @@ final class WaitingGroup implements AutoCloseable {
   private static final Pattern COMPLETION =
       Pattern.compile("(?=.*LifecycleHookName=([^&]+))(?=.*InstanceId=([^&]+)).*Result=CONTINUE");
 
-  private final HttpServer server =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final LoopbackServer server;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI moto;
@@ -68,13 +64,11 @@ final class WaitingGroup implements AutoCloseable {
     this.ec2 = ec2;
     this.scaling = scaling;
     this.machines = machines;
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.createContext("/", this::answer);
-    server.start();
+    server = LoopbackServer.start(this::answer);
   }
 
   URI endpoint() {
-    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    return server.endpoint();
   }
 
   Instance instance(String machine) {
@@ -248,7 +242,7 @@ final class WaitingGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    server.close();
     http.shutdownNow();
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.installation.Policies;
-import dev.handoff.installation.Program;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.TerraformMirror;
 import dev.handoff.testing.Tool;
 import dev.handoff.testing.oci.Tenancy;

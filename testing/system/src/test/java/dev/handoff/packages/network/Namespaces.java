@@ -5,7 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.packages.Built;
-import dev.handoff.packages.Programs;
+import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.FileChannel;
@@ -57,10 +57,15 @@ final class Namespaces {
     try {
       sweep();
       assertTrue(
-          Programs.run("ip", "addr").orFail().said().lines().noneMatch(l -> l.contains(" 10.77.")),
+          Program.of("ip", "addr")
+              .run()
+              .orFail()
+              .output()
+              .lines()
+              .noneMatch(l -> l.contains(" 10.77.")),
           "this machine has an address in 10.77.0.0/16 already");
-      Programs.Result made = Programs.run("ip", "netns", "add", wires.middle);
-      assertTrue(made.code() == 0, () -> "this root may not make namespaces: " + made.said());
+      Program.Result made = Program.of("ip", "netns", "add", wires.middle).run();
+      assertTrue(made.code() == 0, () -> "this root may not make namespaces: " + made.output());
       wires.namespaces.add(wires.middle);
       wires.bridge("data");
       wires.bridge("mgmt");
@@ -77,23 +82,26 @@ final class Namespaces {
 
   /** Removes leftovers of killed runs, identified by the pid in their names. */
   static void sweep() throws IOException, InterruptedException {
-    for (String namespace : abandoned(Programs.run("ip", "netns", "list").orFail().said(), "-")) {
+    for (String namespace :
+        abandoned(Program.of("ip", "netns", "list").run().orFail().output(), "-")) {
       remove(namespace);
     }
-    for (String link : abandoned(Programs.run("ip", "-brief", "link").orFail().said(), "[dm]@")) {
-      Programs.run("ip", "link", "del", link.substring(0, link.indexOf('@')));
+    for (String link :
+        abandoned(Program.of("ip", "-brief", "link").run().orFail().output(), "[dm]@")) {
+      Program.of("ip", "link", "del", link.substring(0, link.indexOf('@'))).run();
     }
   }
 
   /** Removes a namespace and its processes. */
   static void remove(String namespace) throws IOException, InterruptedException {
-    Programs.run("ip", "netns", "pids", namespace)
-        .said()
+    Program.of("ip", "netns", "pids", namespace)
+        .run()
+        .output()
         .lines()
         .filter(pid -> pid.matches("[0-9]+"))
         .forEach(
             pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly));
-    Programs.run("ip", "netns", "del", namespace);
+    Program.of("ip", "netns", "del", namespace).run();
   }
 
   private static List<String> abandoned(String list, String rest) {
@@ -176,13 +184,13 @@ final class Namespaces {
   static void ip(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("ip"));
     command.addAll(Arrays.asList(arguments));
-    Programs.run(command).orFail();
+    Program.of(command).run().orFail();
   }
 
   /** Removes everything. Deleting one end of a veth pair deletes both. */
   void close() throws IOException, InterruptedException {
     for (String bridge : List.of("d", "m")) {
-      Programs.run("ip", "link", "del", id + bridge);
+      Program.of("ip", "link", "del", id + bridge).run();
     }
     for (String namespace : namespaces.reversed()) {
       remove(namespace);

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.packages.Built;
-import dev.handoff.packages.Programs;
-import dev.handoff.packages.Programs.Result;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Program.Result;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -180,7 +180,7 @@ final class Node implements EmbeddedFence.Machine {
 
   /** The main process of the unit. */
   String unit() throws IOException, InterruptedException {
-    return run("systemctl", "show", "admin").said();
+    return run("systemctl", "show", "admin").output();
   }
 
   /** As a restart of systemd-networkd does. */
@@ -269,7 +269,7 @@ final class Node implements EmbeddedFence.Machine {
     configure("admin", 8081);
     connectStore(true);
     Namespaces.ip("-n", namespace, "link", "set", "data", "up");
-    Programs.run("ip", "-n", namespace, "neigh", "del", Namespaces.GATEWAY, "dev", "data");
+    Program.of("ip", "-n", namespace, "neigh", "del", Namespaces.GATEWAY, "dev", "data").run();
   }
 
   private void configure(String server, int port) throws IOException {
@@ -289,7 +289,7 @@ final class Node implements EmbeddedFence.Machine {
       killAll();
       Namespaces.ip("-n", namespace, "link", "set", "data", "down");
       Namespaces.ip("-n", namespace, "link", "set", "mgmt", "down");
-      Programs.run("ip", "-n", namespace, "addr", "del", Namespaces.VIP + "/24", "dev", "data");
+      Program.of("ip", "-n", namespace, "addr", "del", Namespaces.VIP + "/24", "dev", "data").run();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -298,7 +298,7 @@ final class Node implements EmbeddedFence.Machine {
   }
 
   private void killAll() throws IOException, InterruptedException {
-    String all = Programs.run("ip", "netns", "pids", namespace).orFail().said();
+    String all = Program.of("ip", "netns", "pids", namespace).run().orFail().output();
     for (String pid : all.lines().filter(line -> !line.isBlank()).toList()) {
       if (Long.parseLong(pid) != holder.pid()) {
         ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly);
@@ -311,7 +311,7 @@ final class Node implements EmbeddedFence.Machine {
   }
 
   private Result run(String... command) throws IOException, InterruptedException {
-    return Programs.run(beside(command));
+    return Program.of(beside(command)).run();
   }
 
   private List<String> beside(String... command) {
@@ -326,7 +326,7 @@ final class Node implements EmbeddedFence.Machine {
   }
 
   private static void signal(String signal, String pid) throws IOException, InterruptedException {
-    Programs.run("sh", "-c", "kill -s \"$0\" -- \"$1\"", signal, pid).orFail();
+    Program.of("sh", "-c", "kill -s \"$0\" -- \"$1\"", signal, pid).run().orFail();
   }
 
   private static String read(Path file) {

@@ -3,7 +3,7 @@ package dev.handoff.packages.network;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.packages.Built;
-import dev.handoff.packages.Programs;
+import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class Stage {
   /** Builds all of it, and waits until the group serves. */
   static Stage open() throws IOException, InterruptedException {
     Path folder = Built.folder().resolve("network");
-    Programs.run("rm", "-rf", folder.toString()).orFail();
+    Program.of("rm", "-rf", folder.toString()).run().orFail();
     Namespaces wires = Namespaces.create();
     Stage stage = null;
     try {

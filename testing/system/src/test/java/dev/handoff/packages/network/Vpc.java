@@ -4,7 +4,7 @@ import dev.handoff.controller.memory.MemoryAddresses;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.packages.Programs;
+import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -109,7 +109,7 @@ final class Vpc extends MemoryAddresses {
     List<String> command = new ArrayList<>(enter(host));
     command.addAll(List.of("sh", "-ec", script));
     command.addAll(List.of(arguments));
-    return Programs.run(command).orFail().said().strip();
+    return Program.of(command).run().orFail().output().strip();
   }
 
   @Override

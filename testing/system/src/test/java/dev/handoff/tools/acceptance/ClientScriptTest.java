@@ -3,14 +3,12 @@ package dev.handoff.tools.acceptance;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.ui.client.ClusterClientException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,23 +34,21 @@ final class ClientScriptTest {
     }
   }
 
-  private static HttpServer server(int port) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-    server.createContext(
-        "/",
-        exchange -> {
-          exchange.sendResponseHeaders(200, -1);
-          exchange.close();
-        });
-    server.start();
+  private static LoopbackServer server(int port) throws IOException {
+    LoopbackServer server =
+        LoopbackServer.start(
+            port,
+            exchange -> {
+              exchange.sendResponseHeaders(200, -1);
+              exchange.close();
+            });
     return server;
   }
 
   @Test
   void anInterruptionIsMeasured() throws Exception {
-    HttpServer first = server(0);
-    int port = first.getAddress().getPort();
+    LoopbackServer first = server(0);
+    int port = first.port();
     String url = "http://127.0.0.1:" + port + "/";
     Path file = folder.resolve("seen.json");
     Path python =
@@ -68,15 +64,15 @@ final class ClientScriptTest {
     waiting.until("the client is served", TIMEOUT, () -> served(client));
     client.mark();
 
-    first.stop(0);
+    first.close();
     waiting.until(
         "the client is no longer served",
         TIMEOUT,
         () ->
             client.isServed() ? Poller.PollResult.missing("it is") : Poller.PollResult.found(true));
-    HttpServer second = server(port);
+    LoopbackServer second = server(port);
     waiting.until("the client is served again", TIMEOUT, () -> served(client));
-    second.stop(0);
+    second.close();
 
     assertTrue(client.waited().compareTo(Duration.ofMillis(500)) > 0, client.waited()::toString);
     client.mark();

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,16 +30,14 @@ final class OrdersScriptTest {
 
   @TempDir private Path folder = Path.of("");
   private final AtomicReference<String> object = new AtomicReference<>("nothing yet");
-  private HttpServer storage;
+  private LoopbackServer storage;
   private Process script;
   private Messages messages;
 
   @BeforeEach
   void start() throws IOException {
-    storage = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    storage.createContext("/", this::handle);
-    storage.start();
-    URI url = URI.create("http://127.0.0.1:" + storage.getAddress().getPort() + "/node-a");
+    storage = LoopbackServer.start(this::handle);
+    URI url = URI.create("http://127.0.0.1:" + storage.port() + "/node-a");
     Path systemctl =
         Files.writeString(
             folder.resolve("systemctl"),
@@ -75,7 +71,7 @@ final class OrdersScriptTest {
   void stop() {
     messages.close();
     script.destroyForcibly();
-    storage.stop(0);
+    storage.close();
   }
 
   @Test
