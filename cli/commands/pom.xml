@@ -244,20 +244,9 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>import</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.networknt</groupId>
-          <artifactId>json-schema-validator</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

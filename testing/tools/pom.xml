@@ -118,18 +118,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>commands</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>import</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <!-- Parses the documentation, for the tests of its links and examples. -->
           <groupId>org.commonmark</groupId>
           <artifactId>commonmark</artifactId>
