@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
-/** Times {@code handoff status} with 200 clusters. Run it with {@code -Dtest=StatusBenchmark}. */
+/**
+ * Times {@code handoff status} with 200 clusters. The command is in {@code
+ * docs/engineering/benchmarks.md}.
+ */
 final class StatusBenchmark {
 
   private static final int CLUSTERS = 200;

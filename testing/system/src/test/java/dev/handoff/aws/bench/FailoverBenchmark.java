@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * {@code -Dhandoff.other-artifact=ZIP}, another build takes turns with this one.
  *
  * <pre>
- * ./mvnw -q -pl functions/aws -am verify -Plambda-benchmark -Dtest=FailoverBenchmark \
+ * ./mvnw -q -pl testing/system -am package -Dtest=FailoverBenchmark \
  *     -Dsurefire.failIfNoSpecifiedTests=false
  * </pre>
  */

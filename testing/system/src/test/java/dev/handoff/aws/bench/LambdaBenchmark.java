@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * takes. Prints figures and judges nothing: they depend on the machine.
  *
  * <pre>
- * ./mvnw -q -pl functions/aws -am verify -Plambda-benchmark -Dtest=LambdaBenchmark \
+ * ./mvnw -q -pl testing/system -am package -Dtest=LambdaBenchmark \
  *     -Dsurefire.failIfNoSpecifiedTests=false
  * </pre>
  */
