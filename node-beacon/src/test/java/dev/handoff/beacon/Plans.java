@@ -1,5 +1,7 @@
 package dev.handoff.beacon;
 
+import dev.handoff.beacon.config.Allowed;
+import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -23,6 +25,11 @@ public final class Plans {
 
   public static final BeatSpec BEAT = new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(4));
 
+  /** The settings of a machine that runs whatever a plan names. */
+  public static final Allowed ALLOW_ALL =
+      new Allowed(
+          Names.ANY, Names.ANY, Names.ANY, Names.ANY, Names.ANY, Allowed.NOTHING.agentRoot());
+
   private Plans() {}
 
   public static Plan of(String version, Resource... resources) {
@@ -35,16 +42,17 @@ public final class Plans {
 
   public static Plan of(
       String version, BeatSpec beat, Isolation isolation, List<GroupSpec> groups) {
-    return new Plan(version, "web", "a", beat, isolation, groups, List.of(), List.of());
+    return new Plan(version, "web", "a", beat, isolation, groups, List.of(), List.of(), List.of());
   }
 
   /** Pings, and runs nothing. */
   public static Plan probing(Probe.Timing timing, String... names) {
     List<Probe> probes =
         Arrays.stream(names)
-            .<Probe>map(name -> new Probe.Ping(name, List.of("gateway"), 1000, timing))
+            .<Probe>map(name -> new Probe.Ping(name, List.of("gateway"), 1000, timing, null))
             .toList();
-    return new Plan("1", "web", "a", BEAT, Isolation.IGNORE, List.of(), probes, List.of());
+    return new Plan(
+        "1", "web", "a", BEAT, Isolation.IGNORE, List.of(), probes, List.of(), List.of());
   }
 
   public static GroupSpec group(String name, int threshold, Resource... resources) {
@@ -117,7 +125,12 @@ public final class Plans {
 
   /** A migration-threshold of a resource's own. */
   public static UnaryOperator<ResourceOptions> threshold(int threshold) {
-    return o -> o.with(new Meta(0, Score.ZERO, Score.of(threshold), o.meta().failureTimeout()));
+    return o ->
+        new ResourceOptions(
+            new Meta(0, Score.ZERO, Score.of(threshold), o.meta().failureTimeout()),
+            o.targetRole(),
+            o.managed(),
+            o.critical());
   }
 
   /** The resource is only watched. */

@@ -83,11 +83,6 @@ public final class Handoff implements CommandIndex {
             .toList());
   }
 
-  /** Builds the command tree with this process's environment. */
-  static CommandLine commandLine() {
-    return commandLine(System.getenv());
-  }
-
   /** Builds the command tree with the given environment variables. */
   static CommandLine commandLine(Map<String, String> environment) {
     return commandLine(new Subcommands(environment));

@@ -178,7 +178,7 @@ final class HandoffTest {
   }
 
   private int run(String... args) {
-    CommandLine line = Handoff.commandLine();
+    CommandLine line = Handoff.commandLine(System.getenv());
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
     return line.execute(args);

@@ -31,7 +31,7 @@ final class ImportCommandTest {
   }
 
   private int run(Object... words) {
-    CommandLine line = Handoff.commandLine();
+    CommandLine line = Handoff.commandLine(System.getenv());
     line.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
     String[] arguments = new String[words.length + 1];
     arguments[0] = "import";

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.connection.UserAccounts;
 import dev.handoff.commands.installation.OciAccess;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.oci.Instances;
@@ -224,7 +225,7 @@ final class InitOnOciTest {
 
     InitRun run = init("--address route --ip 0.0.0.0/0 --route-table " + table);
 
-    assertEquals(new Address.Route("address", "0.0.0.0/0", List.of(table)), run.address());
+    assertEquals(Samples.route("address", "0.0.0.0/0", List.of(table)), run.address());
     run.assertPrints("--vnic-id " + vnic);
     assertFalse(run.output().contains("check of node b"), run::output);
   }

@@ -85,15 +85,6 @@ public final class Importer {
     }
   }
 
-  /** Imports a configuration. */
-  public ImportResult read(byte[] bytes) {
-    try {
-      return converted(List.of(decoded(file, bytes, false)), (_, _) -> List.of());
-    } catch (MalformedConfigurationException e) {
-      return new ImportResult.Refused(e.describe(file));
-    }
-  }
-
   private static Source load(String name, Path path, boolean keepalived)
       throws MalformedConfigurationException {
     try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {

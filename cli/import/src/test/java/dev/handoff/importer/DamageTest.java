@@ -106,7 +106,7 @@ final class DamageTest {
 
   private static void check(String what, byte[] bytes) {
     try {
-      switch (new Importer("in", "spec", null).read(bytes)) {
+      switch (Samples.read(bytes, null)) {
         case Imported imported -> {
           boolean known =
               imported.problems().stream()

@@ -137,8 +137,7 @@ final class ImporterTest {
 
   @Test
   void writesOciPlaceholdersOnRequest() {
-    ImportResult result =
-        new Importer("in", "spec", TargetCloud.OCI).read(WEB.getBytes(StandardCharsets.UTF_8));
+    ImportResult result = Samples.read(WEB.getBytes(StandardCharsets.UTF_8), TargetCloud.OCI);
 
     assertTrue(((Imported) result).spec().contains("interface: ocid1.vnic.FILL-IN-n1 "));
   }

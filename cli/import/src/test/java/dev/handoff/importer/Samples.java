@@ -10,14 +10,18 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.importer.draft.ImportResult.Refused;
+import dev.handoff.importer.draft.TargetCloud;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Configurations of the same clusters, as each of Pacemaker's tools shows them. */
 public final class Samples {
@@ -63,7 +67,24 @@ public final class Samples {
   }
 
   static ImportResult read(String text) {
-    return new Importer("in", "spec", null).read(text.getBytes(StandardCharsets.UTF_8));
+    return read(text.getBytes(StandardCharsets.UTF_8), null);
+  }
+
+  /** Imports the bytes from a temporary file, which messages call {@code in}. */
+  static ImportResult read(byte[] bytes, @Nullable TargetCloud cloud) {
+    try {
+      // The folder is empty otherwise, so that the import finds no scripts beside the file.
+      Path folder = Files.createTempDirectory("import");
+      Path file = Files.write(folder.resolve("in"), bytes);
+      try {
+        return new Importer("in", "spec", cloud).read(file);
+      } finally {
+        Files.delete(file);
+        Files.delete(folder);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   public static Imported imported(String text) {

@@ -80,11 +80,6 @@ final class LabNetwork implements Addresses, AutoCloseable {
     }
   }
 
-  /** Returns the forwarder's target, if any. */
-  Optional<InetSocketAddress> target(String address) {
-    return line(address).map(line -> line.forwarder.target());
-  }
-
   /** Returns the address's local port. */
   Optional<Integer> port(String address) {
     return line(address).map(line -> line.forwarder.port());

@@ -1,6 +1,6 @@
 package dev.handoff.lab;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -11,10 +11,10 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.node.NodePorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
@@ -109,10 +109,12 @@ final class LabNetworkTest {
       looking.join();
       moving.join();
 
-      assertEquals(
-          Optional.of(
-              new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.of("b", "httpd"))),
-          network.target("eip"));
+      InetAddress loopback = InetAddress.getLoopbackAddress();
+      try (ServerSocket onB = new ServerSocket(ports.of("b", "httpd"), 50, loopback);
+          Socket _ = new Socket(loopback, network.port("eip").orElseThrow())) {
+        onB.setSoTimeout(20_000);
+        assertDoesNotThrow(() -> onB.accept().close(), "the address leads to node b");
+      }
     }
   }
 }

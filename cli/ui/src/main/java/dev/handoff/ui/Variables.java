@@ -13,9 +13,6 @@ import java.util.regex.Pattern;
  */
 public record Variables(Map<String, String> values) {
 
-  /** No variables. */
-  public static final Variables NONE = new Variables(Map.of());
-
   private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final Pattern REFERENCE = Pattern.compile("\\{\\{\\s*([A-Za-z0-9_.-]+)\\s*}}");
 

@@ -48,10 +48,6 @@ public enum Formats {
     return pattern.matcher(text).matches();
   }
 
-  String regex() {
-    return pattern.pattern();
-  }
-
   /** Describes the allowed values, for error messages. */
   public String allowed() {
     return allowed;

@@ -82,7 +82,8 @@ class SpecReaderTest {
             List.of(),
             List.of(),
             List.of(ClusterOption.KEEP_TRYING),
-            null),
+            null,
+            List.of()),
         MINIMAL);
   }
 
@@ -185,17 +186,18 @@ class SpecReaderTest {
         List.of(
             new Address.ElasticIp("eip", "eipalloc-1", "10.0.0.7"),
             new Address.ElasticIp("eip2", "eipalloc-2", null),
-            new Address.Route("default4", "0.0.0.0/0", List.of("rtb-1", "rtb-2")),
-            new Address.Route("net6", "2001:db8::/32", List.of("rtb-1")),
-            new Address.Route("partners", "pl-0123", List.of("rtb-1")),
+            new Address.Route("default4", "0.0.0.0/0", List.of("rtb-1", "rtb-2"), false, null),
+            new Address.Route("net6", "2001:db8::/32", List.of("rtb-1"), false, null),
+            new Address.Route("partners", "pl-0123", List.of("rtb-1"), false, null),
             new Address.PrivateIp("floating", "10.0.0.7", 24)),
         FULL.addresses().toList());
     assertEquals(
         List.of(
             new Address.PrivateIp("inner", "10.0.0.9", null),
             new Address.PublicIp("outer", "ocid1.publicip.oc1.x.p", "10.0.0.10", 24),
-            new Address.PublicIp("bare", "ocid1.publicip.oc1.x.b"),
-            new Address.Route("way", "10.9.0.0/16", List.of("ocid1.routetable.oc1.x.t"))),
+            new Address.PublicIp("bare", "ocid1.publicip.oc1.x.b", null, null),
+            new Address.Route(
+                "way", "10.9.0.0/16", List.of("ocid1.routetable.oc1.x.t"), false, null)),
         oracle.addresses().toList());
   }
 

@@ -16,6 +16,7 @@ import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.Kebab;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +57,10 @@ class SpecSchemaTest {
       value = Formats.class,
       mode = EnumSource.Mode.EXCLUDE,
       names = {"ANY", "NIC", "PROGRAM"}) // The latter are of beacon.yaml.
-  void hasThePatternsOfTheReader(Formats form) {
-    String pattern = "^(?:" + form.regex() + ")$";
+  void hasThePatternsOfTheReader(Formats form) throws ReflectiveOperationException {
+    Field regex = Formats.class.getDeclaredField("pattern");
+    regex.setAccessible(true);
+    String pattern = "^(?:" + regex.get(form) + ")$";
     assertTrue(strings(SCHEMA).contains(pattern), () -> form + " is not in the schema: " + pattern);
   }
 

@@ -24,10 +24,6 @@ public sealed interface ClusterEvent {
       changes = List.copyOf(changes);
     }
 
-    public SpecApplied(List<String> changes) {
-      this(changes, null, null);
-    }
-
     public static SpecApplied creation(@Nullable String by) {
       return new SpecApplied(List.of("cluster created"), by, true);
     }
@@ -38,11 +34,7 @@ public sealed interface ClusterEvent {
    *
    * @param by the caller, if known
    */
-  record OperatorActed(OperatorCommand command, @Nullable String by) implements ClusterEvent {
-    public OperatorActed(OperatorCommand command) {
-      this(command, null);
-    }
-  }
+  record OperatorActed(OperatorCommand command, @Nullable String by) implements ClusterEvent {}
 
   /**
    * The cluster was deleted. This is its last journal entry, unless it is created again.
@@ -125,14 +117,7 @@ public sealed interface ClusterEvent {
       int threshold,
       @Nullable String detail,
       Monitor.@Nullable OnFail onFail)
-      implements ClusterEvent {
-
-    /** Creates a failure whose on-fail action is a restart. */
-    public ResourceFailed(
-        String resource, String node, int failCount, int threshold, @Nullable String detail) {
-      this(resource, node, failCount, threshold, detail, null);
-    }
-  }
+      implements ClusterEvent {}
 
   /**
    * A failed service runs again on the same node, and no manual action is needed.

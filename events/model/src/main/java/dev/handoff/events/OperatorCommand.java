@@ -83,11 +83,7 @@ public sealed interface OperatorCommand {
    *
    * @param addresses the deletion policy; null: addresses and services stay unchanged
    */
-  record Destroy(@Nullable DeletionPolicy addresses) implements OperatorCommand {
-    public Destroy() {
-      this(null);
-    }
-  }
+  record Destroy(@Nullable DeletionPolicy addresses) implements OperatorCommand {}
 
   /** Returns the command line, without the program's name. */
   default String describe() {

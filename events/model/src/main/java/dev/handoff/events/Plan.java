@@ -36,19 +36,6 @@ public record Plan(
     watch = List.copyOf(watch);
   }
 
-  /** Creates a plan without cluster options. */
-  public Plan(
-      String version,
-      String cluster,
-      String node,
-      BeatSpec beat,
-      Isolation isolation,
-      List<GroupSpec> groups,
-      List<Probe> probes,
-      List<Peer> watch) {
-    this(version, cluster, node, beat, isolation, groups, probes, List.of(), watch);
-  }
-
   /** Returns a copy with this version. */
   public Plan versioned(String other) {
     return new Plan(other, cluster, node, beat, isolation, groups, probes, options, watch);

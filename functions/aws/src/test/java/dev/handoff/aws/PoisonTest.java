@@ -155,7 +155,7 @@ class PoisonTest {
         operation(new OperatorCommand.Move("front", "n2", FIVE_MINUTES)),
         operation(new OperatorCommand.Ban("front", "n1", FIVE_MINUTES)),
         operation(new OperatorCommand.Cleanup("front", null)),
-        operation(new OperatorCommand.Destroy()));
+        operation(new OperatorCommand.Destroy(null)));
   }
 
   @Test

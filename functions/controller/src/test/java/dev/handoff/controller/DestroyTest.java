@@ -217,7 +217,7 @@ class DestroyTest {
     assertEquals(1, cluster.events(ClusterEvent.ClusterDestroyed.class).size());
     assertInstanceOf(
         Reply.Refused.class,
-        new Operator(cluster.ports).run("typo", new OperatorCommand.Destroy()));
+        new Operator(cluster.ports).run("typo", new OperatorCommand.Destroy(null)));
   }
 
   @Test

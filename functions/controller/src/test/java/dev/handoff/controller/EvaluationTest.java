@@ -355,7 +355,7 @@ class EvaluationTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     long last = cluster.journal.newest(cluster.spec.cluster(), 1).getLast().number();
 
-    cluster.operate(new OperatorCommand.Destroy());
+    cluster.operate(new OperatorCommand.Destroy(null));
     cluster.apply(cluster.spec);
 
     assertEquals(last + 1, cluster.journal.all(cluster.spec.cluster()).get((int) last).number());

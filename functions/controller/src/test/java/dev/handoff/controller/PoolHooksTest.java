@@ -175,7 +175,7 @@ class PoolHooksTest {
   void destroyLetsAWaitingInstanceGoOnAndRemovesTheHooks() {
     join(httpd(State.STARTING, 0));
 
-    cluster.operate(new OperatorCommand.Destroy());
+    cluster.operate(new OperatorCommand.Destroy(null));
 
     assertTrue(isLaunched("i-3"));
     assertTrue(cluster.pools.hasLostItsHooks(Specs.POOL));
@@ -193,7 +193,8 @@ class PoolHooksTest {
     cluster.pools.hooksAnswer(new Result.Failed("not authorized"));
 
     var reply =
-        assertInstanceOf(Operator.Reply.Done.class, cluster.operate(new OperatorCommand.Destroy()));
+        assertInstanceOf(
+            Operator.Reply.Done.class, cluster.operate(new OperatorCommand.Destroy(null)));
 
     assertTrue(reply.message().contains("aws autoscaling delete-lifecycle-hook"), reply::message);
   }

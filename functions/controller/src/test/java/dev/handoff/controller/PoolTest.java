@@ -10,6 +10,7 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Pools;
 import dev.handoff.controller.port.Pools.Hook;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -246,7 +247,7 @@ class PoolTest {
   void aMemberIsPreparedForRoutedTraffic() {
     TestCluster cluster =
         TestCluster.serving(
-            WEB.resources(new Address.Route("vip", "10.9.0.1/32", List.of("rtb-1"))).spec());
+            WEB.resources(Samples.route("vip", "10.9.0.1/32", List.of("rtb-1"))).spec());
 
     var listed = assertInstanceOf(Pools.Listed.Running.class, cluster.pools.list(Specs.POOL));
 

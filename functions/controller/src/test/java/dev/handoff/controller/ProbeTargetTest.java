@@ -23,7 +23,8 @@ class ProbeTargetTest {
     ClusterSpec s = Specs.twoNodes().ruled(rule, Score.MINUS_INFINITY).spec();
     Duration second = Duration.ofSeconds(1);
     Probe probe =
-        new Probe.Ping("uplink", List.of("10.0.0.1"), 1, new Probe.Timing(second, second, second));
+        new Probe.Ping(
+            "uplink", List.of("10.0.0.1"), 1, new Probe.Timing(second, second, second), null);
     return TestCluster.serving(
         new ClusterSpec(
             s.cluster(),

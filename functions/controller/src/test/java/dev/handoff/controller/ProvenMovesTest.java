@@ -300,7 +300,9 @@ class ProvenMovesTest {
   void aRebalanceRecommendationDoesNotSwapTwoGroupsThatKeepApart() {
     Specs members = Specs.twoMembers();
     ClusterSpec one =
-        members.constrained(new Constraint.Colocation("db", "web", Score.MINUS_INFINITY)).spec();
+        members
+            .constrained(new Constraint.Colocation("db", "web", Score.MINUS_INFINITY, null))
+            .spec();
     TestCluster cluster =
         TestCluster.serving(
             one.with(one.nodes(), List.of(one.groups().getFirst(), members.group("db", "sql"))));
@@ -313,7 +315,7 @@ class ProvenMovesTest {
 
   @Test
   void aDrainWaitsForASuccessorRatherThanDisplaceAnotherGroup() {
-    var apart = new Constraint.Colocation("db", "web", Score.MINUS_INFINITY);
+    var apart = new Constraint.Colocation("db", "web", Score.MINUS_INFINITY, null);
     Specs members = Specs.twoMembers();
     ClusterSpec one = members.constrained(apart).spec();
     TestCluster cluster =

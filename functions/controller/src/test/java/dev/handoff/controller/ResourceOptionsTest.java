@@ -17,7 +17,15 @@ class ResourceOptionsTest {
   void aServiceLeavesAtItsOwnThreshold() {
     TestCluster cluster =
         TestCluster.serving(
-            Specs.twoNodes().with("httpd", o -> o.with(Specs.failing(3, Duration.ZERO))));
+            Specs.twoNodes()
+                .with(
+                    "httpd",
+                    o ->
+                        new ResourceOptions(
+                            Specs.failing(3, Duration.ZERO),
+                            o.targetRole(),
+                            o.managed(),
+                            o.critical())));
 
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.node("node-a").fail("web", "httpd", false);
@@ -37,7 +45,15 @@ class ResourceOptionsTest {
   void aServicesFailuresAreForgivenAfterItsOwnTimeout() {
     TestCluster cluster =
         TestCluster.serving(
-            Specs.twoNodes().with("httpd", o -> o.with(Specs.failing(2, Duration.ofSeconds(30)))));
+            Specs.twoNodes()
+                .with(
+                    "httpd",
+                    o ->
+                        new ResourceOptions(
+                            Specs.failing(2, Duration.ofSeconds(30)),
+                            o.targetRole(),
+                            o.managed(),
+                            o.critical())));
 
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.advance(2);

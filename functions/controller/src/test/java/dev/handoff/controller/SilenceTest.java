@@ -82,7 +82,9 @@ class SilenceTest {
         spec.groups(),
         spec.constraints(),
         spec.probes(),
-        spec.topic());
+        List.of(),
+        spec.topic(),
+        List.of());
   }
 
   @Test

@@ -159,7 +159,7 @@ class SpecTextTest {
 
   @Test
   void destroyRemovesTheText() {
-    cluster.operate(new OperatorCommand.Destroy());
+    cluster.operate(new OperatorCommand.Destroy(null));
 
     assertEquals(Optional.empty(), cluster.store.readSpecText(TWO.cluster()));
   }
@@ -167,7 +167,7 @@ class SpecTextTest {
   @Test
   void aLaterEvaluationRemovesATextThatDestroyCouldNot() {
     cluster.store.specTextOutage("throttled");
-    cluster.operate(new OperatorCommand.Destroy());
+    cluster.operate(new OperatorCommand.Destroy(null));
     cluster.store.heal();
 
     cluster.schedule();
@@ -179,7 +179,7 @@ class SpecTextTest {
   @Test
   void aRecreatedClusterDoesNotGetATextOfTheFormerOne() {
     Killing slow = killedAtTheWrite(Killing.Moment.LATE, "# former");
-    cluster.operate(new OperatorCommand.Destroy());
+    cluster.operate(new OperatorCommand.Destroy(null));
     slow.land();
 
     cluster.apply(THREE);

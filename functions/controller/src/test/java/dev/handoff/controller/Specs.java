@@ -273,8 +273,8 @@ record Specs(
     List<Constraint> pulls = new ArrayList<>();
     for (int group = 2; group < 2 * layers; group++) {
       int layer = group / 2 - 1;
-      pulls.add(new Constraint.Colocation("g" + group, "g" + 2 * layer, new Score(10)));
-      pulls.add(new Constraint.Colocation("g" + group, "g" + (2 * layer + 1), new Score(10)));
+      pulls.add(new Constraint.Colocation("g" + group, "g" + 2 * layer, new Score(10), null));
+      pulls.add(new Constraint.Colocation("g" + group, "g" + (2 * layer + 1), new Score(10), null));
     }
     Specs pulled =
         new Specs(

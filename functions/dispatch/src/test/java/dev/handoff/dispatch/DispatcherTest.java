@@ -167,7 +167,7 @@ class DispatcherTest {
     assertEquals("done", type(operate("web", new OperatorCommand.Apply(Samples.spec("web", 2)))));
     assertEquals("done", type(operate("web", new OperatorCommand.Standby("n1"))));
     assertEquals("refused", type(operate("web", new OperatorCommand.Standby("n9"))));
-    assertEquals("refused", type(operate("nowhere", new OperatorCommand.Destroy())));
+    assertEquals("refused", type(operate("nowhere", new OperatorCommand.Destroy(null))));
     store.outage("scripted");
     assertEquals("unavailable", type(operate("web", new OperatorCommand.Online("n1"))));
   }
@@ -243,7 +243,7 @@ class DispatcherTest {
   @Test
   void aDestroyedClusterIsNoTrouble() {
     apply("one");
-    operate("one", new OperatorCommand.Destroy());
+    operate("one", new OperatorCommand.Destroy(null));
 
     assertInstanceOf(Outcome.NoCluster.class, outcome("one", Trigger.BEAT));
   }

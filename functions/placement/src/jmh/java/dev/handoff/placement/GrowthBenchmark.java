@@ -52,7 +52,12 @@ public class GrowthBenchmark {
   public String constraints = "order-chain";
 
   private PlacementProblem problem =
-      new PlacementProblem(Instant.EPOCH, Policy.NORMAL, List.of(), List.of(), List.of());
+      new PlacementProblem(
+          Instant.EPOCH,
+          new Policy(true, false, false, Policy.Quorum.HELD),
+          List.of(),
+          List.of(),
+          List.of());
 
   /** Builds the cluster. */
   @Setup
@@ -71,7 +76,11 @@ public class GrowthBenchmark {
     }
     problem =
         new PlacementProblem(
-            Instant.EPOCH, Policy.NORMAL, candidates(nodes), units(nodes, groups), wishes);
+            Instant.EPOCH,
+            new Policy(true, false, false, Policy.Quorum.HELD),
+            candidates(nodes),
+            units(nodes, groups),
+            wishes);
   }
 
   /** Places it. */
@@ -84,11 +93,11 @@ public class GrowthBenchmark {
     String later = "group" + i;
     String earlier = "group" + (i - 1);
     return switch (constraints) {
-      case "order-chain" -> new PlacementConstraint.Order("order" + i, earlier, later);
+      case "order-chain" -> new PlacementConstraint.Order("order" + i, earlier, later, true, true);
       case "colocation-chain" ->
-          new PlacementConstraint.Colocation("with" + i, later, earlier, Score.of(10));
+          new PlacementConstraint.Colocation("with" + i, later, earlier, Score.of(10), true);
       case "colocation-star" ->
-          new PlacementConstraint.Colocation("with" + i, later, "group0", Score.of(10));
+          new PlacementConstraint.Colocation("with" + i, later, "group0", Score.of(10), true);
       default -> throw new IllegalArgumentException(constraints);
     };
   }
@@ -105,14 +114,15 @@ public class GrowthBenchmark {
     List<Unit> units = new ArrayList<>();
     Settings settings = Settings.DEFAULT.with(META);
     for (int i = 0; i < groups; i++) {
-      Observed observed = Observed.activeOn("node" + i % nodes);
+      Observed observed = new Observed(List.of("node" + i % nodes), List.of(), List.of());
       units.add(
-          Unit.group(
+          new Unit(
               "group" + i,
               0,
               List.of(
                   new Member("address" + i, settings, observed),
-                  new Member("service" + i, settings, observed))));
+                  new Member("service" + i, settings, observed)),
+              true));
     }
     return units;
   }

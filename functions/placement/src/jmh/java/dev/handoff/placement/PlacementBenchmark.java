@@ -75,12 +75,13 @@ public class PlacementBenchmark {
       Observed observed = new Observed(List.of(node), failures, List.of());
       Settings settings = Settings.DEFAULT.with(META);
       units.add(
-          Unit.group(
+          new Unit(
               group,
               0,
               List.of(
                   new Member("address" + i, settings, observed),
-                  new Member("service" + i, settings, observed))));
+                  new Member("service" + i, settings, observed)),
+              true));
       wishes.add(new PlacementConstraint.OnNode("location" + i, group, node, Score.of(50)));
       if (groups > 1) {
         Rule unreachable =
@@ -92,6 +93,7 @@ public class PlacementBenchmark {
             new PlacementConstraint.ByRule("ping" + i, group, unreachable, Score.MINUS_INFINITY));
       }
     }
-    return new PlacementProblem(NOW, Policy.NORMAL, candidates, units, wishes);
+    return new PlacementProblem(
+        NOW, new Policy(true, false, false, Policy.Quorum.HELD), candidates, units, wishes);
   }
 }

@@ -14,14 +14,6 @@ public record Candidate(String name, Availability availability, Map<String, Stri
     attributes = SortedCopy.of(attributes);
   }
 
-  public static Candidate online(String name) {
-    return new Candidate(name, Availability.ONLINE, Map.of());
-  }
-
-  public Candidate in(Availability other) {
-    return new Candidate(name, other, attributes);
-  }
-
   /** Whether a node can take resources, and what happens to those that it runs. */
   public enum Availability {
     ONLINE,

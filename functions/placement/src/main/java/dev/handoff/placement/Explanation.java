@@ -43,13 +43,5 @@ public record Explanation(String unit, MemberExplanation whole, List<MemberExpla
     public NodeScore {
       terms = List.copyOf(terms);
     }
-
-    /** Describes the sum, as in {@code 450 = location srv-lb01 +50, stickiness 2 × 200}. */
-    public String describe() {
-      if (terms.isEmpty()) {
-        return total.toString();
-      }
-      return total + " = " + String.join(", ", terms.stream().map(Term::describe).toList());
-    }
   }
 }

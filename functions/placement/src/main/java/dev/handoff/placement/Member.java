@@ -65,10 +65,6 @@ public record Member(String name, Settings settings, Observed observed) {
       failCounts = List.copyOf(failCounts);
       failures = List.copyOf(failures);
     }
-
-    public static Observed activeOn(String node) {
-      return new Observed(List.of(node), List.of(), List.of());
-    }
   }
 
   /**

@@ -43,12 +43,7 @@ public sealed interface PlacementConstraint {
    * @param influence whether the dependent's own scores may move the primary
    */
   record Colocation(String id, String dependent, String primary, Score score, boolean influence)
-      implements PlacementConstraint {
-
-    public Colocation(String id, String dependent, String primary, Score score) {
-      this(id, dependent, primary, score, true);
-    }
-  }
+      implements PlacementConstraint {}
 
   /**
    * {@code then} starts after {@code first}.
@@ -57,12 +52,7 @@ public sealed interface PlacementConstraint {
    * @param symmetrical it also stops before {@code first} stops
    */
   record Order(String id, String first, String then, boolean mandatory, boolean symmetrical)
-      implements PlacementConstraint {
-
-    public Order(String id, String first, String then) {
-      this(id, first, then, true, true);
-    }
-  }
+      implements PlacementConstraint {}
 
   /**
    * Makes units the instances of a plain Pacemaker clone. Only a CIB has clones; a spec has

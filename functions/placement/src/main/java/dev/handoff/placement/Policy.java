@@ -10,9 +10,6 @@ package dev.handoff.placement;
  */
 public record Policy(boolean symmetric, boolean maintenance, boolean stopAll, Quorum quorum) {
 
-  /** A symmetric cluster in normal operation. */
-  public static final Policy NORMAL = new Policy(true, false, false, Quorum.HELD);
-
   /** Whether decisions may be carried out, and what happens otherwise. */
   public enum Quorum {
     /** The cluster has quorum, or its policy is to ignore the loss. */

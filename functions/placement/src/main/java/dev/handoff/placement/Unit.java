@@ -23,10 +23,6 @@ public record Unit(String name, int priority, List<Member> members, boolean grou
     }
   }
 
-  public static Unit group(String name, int priority, List<Member> members) {
-    return new Unit(name, priority, members, true);
-  }
-
   public static Unit lone(Member member) {
     return new Unit(member.name(), member.settings().meta().priority(), List.of(member), false);
   }

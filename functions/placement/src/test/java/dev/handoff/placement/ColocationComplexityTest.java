@@ -83,7 +83,7 @@ final class ColocationComplexityTest {
   }
 
   private void group(String name) {
-    units.add(Unit.group(name, 0, List.of(member(name + "-1"), member(name + "-2"))));
+    units.add(new Unit(name, 0, List.of(member(name + "-1"), member(name + "-2")), true));
   }
 
   private static Member member(String name) {
@@ -93,7 +93,7 @@ final class ColocationComplexityTest {
   private void together(String dependent, String primary) {
     constraints.add(
         new PlacementConstraint.Colocation(
-            dependent + "-with-" + primary, dependent, primary, Score.of(100)));
+            dependent + "-with-" + primary, dependent, primary, Score.of(100), true));
   }
 
   private String obstacle() {
@@ -105,6 +105,6 @@ final class ColocationComplexityTest {
         List.of(
             new Candidate("node1", Candidate.Availability.ONLINE, Map.of()),
             new Candidate("node2", Candidate.Availability.ONLINE, Map.of()));
-    return new PlacementProblem(Instant.EPOCH, Policy.NORMAL, nodes, units, constraints);
+    return new PlacementProblem(Instant.EPOCH, Scene.NORMAL, nodes, units, constraints);
   }
 }

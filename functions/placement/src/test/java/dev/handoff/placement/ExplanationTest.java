@@ -21,10 +21,15 @@ class ExplanationTest {
         Placement.explain(scenario.problem(), unit).map(Explanation::whole).orElseThrow();
     StringBuilder text = new StringBuilder(whole.outcome().describe());
     for (NodeScore node : whole.nodes()) {
-      text.append(
-          "\n%s: %s: %s".formatted(node.node(), node.describe(), node.verdict().describe()));
+      text.append("\n%s: %s: %s".formatted(node.node(), sum(node), node.verdict().describe()));
     }
     return text.toString();
+  }
+
+  /** Returns a score with its terms, as in {@code 450 = location lb01 +50, stickiness 2 × 200}. */
+  private static String sum(NodeScore node) {
+    List<String> terms = node.terms().stream().map(Term::describe).toList();
+    return node.total() + (terms.isEmpty() ? "" : " = " + String.join(", ", terms));
   }
 
   @Test

@@ -25,10 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** Builds placement problems for tests. Nodes are n1, n2, … unless they are named. */
 final class Scene {
 
+  /** The policy of a symmetric cluster in normal operation. */
+  static final Policy NORMAL = new Policy(true, false, false, Policy.Quorum.HELD);
+
   static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
   private Instant now = NOON;
-  private Policy policy = Policy.NORMAL;
+  private Policy policy = NORMAL;
   private final Map<String, Candidate> nodes = new LinkedHashMap<>();
   private final Map<String, Member> members = new HashMap<>();
   private final List<Shape> units = new ArrayList<>();
@@ -39,7 +42,7 @@ final class Scene {
   static Scene with(String... nodes) {
     Scene scenario = new Scene();
     for (String node : nodes) {
-      scenario.nodes.put(node, Candidate.online(node));
+      scenario.nodes.put(node, new Candidate(node, Availability.ONLINE, Map.of()));
     }
     return scenario;
   }
@@ -161,7 +164,8 @@ final class Scene {
   }
 
   Scene node(String name, Availability availability) {
-    nodes.computeIfPresent(name, (n, candidate) -> candidate.in(availability));
+    nodes.computeIfPresent(
+        name, (n, candidate) -> new Candidate(n, availability, candidate.attributes()));
     return this;
   }
 
@@ -191,11 +195,12 @@ final class Scene {
   Scene colocation(String dependent, String primary, int score) {
     return constraint(
         new PlacementConstraint.Colocation(
-            "colocation-" + constraints.size(), dependent, primary, Score.of(score)));
+            "colocation-" + constraints.size(), dependent, primary, Score.of(score), true));
   }
 
   Scene order(String first, String then) {
-    return constraint(new PlacementConstraint.Order("order-" + constraints.size(), first, then));
+    return constraint(
+        new PlacementConstraint.Order("order-" + constraints.size(), first, then, true, true));
   }
 
   Scene constraint(PlacementConstraint constraint) {

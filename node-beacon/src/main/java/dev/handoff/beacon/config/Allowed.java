@@ -32,10 +32,6 @@ public record Allowed(
   public static final Allowed NOTHING =
       new Allowed(Names.NONE, Names.NONE, Names.NONE, Names.NONE, Names.NONE, AGENT_ROOT);
 
-  /** Allows everything. Meant for machines whose owners also write the spec. */
-  public static final Allowed EVERYTHING =
-      new Allowed(Names.ANY, Names.ANY, Names.ANY, Names.ANY, Names.ANY, AGENT_ROOT);
-
   /**
    * Allowed names.
    *

@@ -62,30 +62,6 @@ public record BeaconConfig(
     };
   }
 
-  /** Creates a configuration with the default addresses for the peer link. */
-  public BeaconConfig(
-      String cluster,
-      String node,
-      @Nullable String key,
-      @Nullable String boot,
-      Path stateDirectory,
-      List<String> reboot,
-      @Nullable String networkInterface,
-      Allowed allowed,
-      TransportConfig transport) {
-    this(
-        cluster,
-        node,
-        key,
-        boot,
-        stateDirectory,
-        reboot,
-        networkInterface,
-        allowed,
-        transport,
-        LinkConfig.DEFAULT);
-  }
-
   /** The store that receives beats. */
   public sealed interface TransportConfig
       permits TransportConfig.Http, TransportConfig.DynamoDb, OciConfig {
@@ -95,11 +71,7 @@ public record BeaconConfig(
      *
      * @param metadata its instance metadata service; null: the node belongs to no pool
      */
-    record Http(URI url, String token, @Nullable URI metadata) implements TransportConfig {
-      public Http(URI url, String token) {
-        this(url, token, null);
-      }
-    }
+    record Http(URI url, String token, @Nullable URI metadata) implements TransportConfig {}
 
     /**
      * A DynamoDB table.

@@ -32,7 +32,6 @@ import dev.handoff.events.Stamp;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -107,15 +106,6 @@ public final class BeaconLoop {
     poller = new OrderPoller(scheduler);
     wakeNanos = nowNanos;
     dueNanos = nowNanos;
-  }
-
-  /**
-   * Handles one event.
-   *
-   * @return the actions to run, in order
-   */
-  public List<Action> handle(Event event, long nowNanos) {
-    return handle(Collections.singletonList(event), nowNanos);
   }
 
   /**

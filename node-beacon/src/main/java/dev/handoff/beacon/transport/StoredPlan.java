@@ -33,11 +33,6 @@ public record StoredPlan(String json) {
     }
   }
 
-  /** Returns the plan as a controller stores it. */
-  public static StoredPlan of(Plan plan) {
-    return new StoredPlan(Json.write(plan));
-  }
-
   /**
    * Parses and checks the plan.
    *

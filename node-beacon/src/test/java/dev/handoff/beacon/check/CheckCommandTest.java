@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
+import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
@@ -80,7 +81,7 @@ class CheckCommandTest {
     Path open = Files.setAttribute(Files.createFile(folder.resolve("open")), "unix:mode", 0777);
     List<String> command = List.of(open.toString());
     keep(Plans.of("1", Plans.process("web", command), service("db", open.toString())));
-    BeaconConfig rebooting = config(folder, Allowed.EVERYTHING, command);
+    BeaconConfig rebooting = config(folder, Plans.ALLOW_ALL, command);
 
     assertEquals(1, CheckCommand.run(rebooting, new PrintStream(out), new PrintStream(err)));
     assertEquals(
@@ -141,7 +142,15 @@ class CheckCommandTest {
 
   private static Plan plan(List<Probe> probes) {
     return new Plan(
-        "1", "web", "a", BeatSpec.DEFAULT, Isolation.IGNORE, List.of(), probes, List.of());
+        "1",
+        "web",
+        "a",
+        BeatSpec.DEFAULT,
+        Isolation.IGNORE,
+        List.of(),
+        probes,
+        List.of(),
+        List.of());
   }
 
   private static Monitor own() {
@@ -183,7 +192,7 @@ class CheckCommandTest {
   }
 
   private static BeaconConfig config(Path stateDirectory) {
-    return config(stateDirectory, Allowed.EVERYTHING);
+    return config(stateDirectory, Plans.ALLOW_ALL);
   }
 
   private static BeaconConfig config(Path stateDirectory, Allowed allowed) {
@@ -200,6 +209,7 @@ class CheckCommandTest {
         reboot,
         null,
         allowed,
-        new BeaconConfig.TransportConfig.Http(URI.create("http://127.0.0.1:1"), "token"));
+        new BeaconConfig.TransportConfig.Http(URI.create("http://127.0.0.1:1"), "token", null),
+        LinkConfig.DEFAULT);
   }
 }

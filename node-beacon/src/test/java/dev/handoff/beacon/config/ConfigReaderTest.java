@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
@@ -78,7 +79,8 @@ class ConfigReaderTest {
                 Names.of("heartbeat:apache", "heartbeat:IPaddr2"),
                 Names.of("statusurl"),
                 Path.of("/opt/ocf")),
-            new TransportConfig.Http(URI.create("http://127.0.0.1:8080"), "t0ken")),
+            new TransportConfig.Http(URI.create("http://127.0.0.1:8080"), "t0ken", null),
+            LinkConfig.DEFAULT),
         config);
   }
 
@@ -205,7 +207,7 @@ class ConfigReaderTest {
                 + "allow: {commands: any, agents: any}\n"
                 + "transport: {type: http, url: 'https://h', token: t}");
 
-    assertEquals(Allowed.EVERYTHING, config.allowed());
+    assertEquals(Plans.ALLOW_ALL, config.allowed());
   }
 
   @Test

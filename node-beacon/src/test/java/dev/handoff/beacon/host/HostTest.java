@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
+import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.Action;
@@ -99,7 +100,7 @@ final class HostTest {
     BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     try (StateDirectory state = StateDirectory.open(folder)) {
       Service service = startedSlowlyByAFormerBeacon(state);
-      Host host = new Host(state, config(Allowed.EVERYTHING), events::add, _ -> {});
+      Host host = new Host(state, config(Plans.ALLOW_ALL), events::add, _ -> {});
 
       host.inspect(new Action.Inspect(1, service, false));
       await().during(Duration.ofMillis(500)).until(events::isEmpty);
@@ -116,7 +117,7 @@ final class HostTest {
     try (StateDirectory state = StateDirectory.open(folder)) {
       Service service = startedSlowlyByAFormerBeacon(state);
       SupervisedPid action = state.starting(service.name()).orElseThrow();
-      Host host = new Host(state, config(Allowed.EVERYTHING), events::add, _ -> {});
+      Host host = new Host(state, config(Plans.ALLOW_ALL), events::add, _ -> {});
 
       host.stop(new Action.Stop(1, service));
 
@@ -137,8 +138,7 @@ final class HostTest {
                 List.of("sh", "-c", start, folder.toString()),
                 List.of("rm", up),
                 List.of("test", "-e", up)));
-    new Host(state, config(Allowed.EVERYTHING), _ -> {}, _ -> {})
-        .start(new Action.Start(1, service));
+    new Host(state, config(Plans.ALLOW_ALL), _ -> {}, _ -> {}).start(new Action.Start(1, service));
     await().until(() -> state.starting("db").isPresent());
     return service;
   }
@@ -157,7 +157,8 @@ final class HostTest {
         List.of(),
         null,
         allowed,
-        new BeaconConfig.TransportConfig.Http(URI.create("http://127.0.0.1:1"), "token"));
+        new BeaconConfig.TransportConfig.Http(URI.create("http://127.0.0.1:1"), "token", null),
+        LinkConfig.DEFAULT);
   }
 
   @ParameterizedTest

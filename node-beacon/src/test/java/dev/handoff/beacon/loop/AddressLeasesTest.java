@@ -135,7 +135,8 @@ class AddressLeasesTest {
   @Test
   void loopbackAddressIsNotLeased() {
     GroupSpec loopback =
-        Plans.group("front", 3, new Address.Route("vip", "10.9.9.9/32", List.of("rtb-1"), true));
+        Plans.group(
+            "front", 3, new Address.Route("vip", "10.9.9.9/32", List.of("rtb-1"), true, null));
 
     LoopHarness world = LoopHarness.active(plan("1", Isolation.Action.STOP, BEAT, loopback));
 

@@ -368,7 +368,16 @@ class GroupTest {
   void ignoresAPlanForAnotherNode() {
     LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     Plan other =
-        new Plan("2", "web", "b", Plans.BEAT, Isolation.IGNORE, List.of(), List.of(), List.of());
+        new Plan(
+            "2",
+            "web",
+            "b",
+            Plans.BEAT,
+            Isolation.IGNORE,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
 
     world.feed(new Event.PlanArrived(other));
     world.run(Duration.ofSeconds(2));

@@ -173,7 +173,15 @@ class MeterTest {
     Plan.Peer peer = new Plan.Peer("b", "web/b");
     Plan watching =
         new Plan(
-            "7", "web", "a", Plans.BEAT, PLAN.isolation(), PLAN.groups(), List.of(), List.of(peer));
+            "7",
+            "web",
+            "a",
+            Plans.BEAT,
+            PLAN.isolation(),
+            PLAN.groups(),
+            List.of(),
+            List.of(),
+            List.of(peer));
     LoopHarness world = LoopHarness.standby(watching);
     assertFalse(world.metrics().samples().contains("handoff_peer_beat_age_seconds{peer=\"b\"}"));
 

@@ -44,6 +44,7 @@ class OutsideChecksTest {
                 Isolation.IGNORE,
                 List.of(group),
                 List.of(),
+                List.of(),
                 List.of(new Plan.Peer("b", "b"))));
     world.service(SERVICE).runs = true;
     world.order(1, Role.STANDBY);

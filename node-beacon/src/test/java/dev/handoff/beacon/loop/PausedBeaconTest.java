@@ -224,6 +224,7 @@ class PausedBeaconTest {
         plan.isolation(),
         plan.groups(),
         plan.probes(),
+        List.of(),
         List.of(new Plan.Peer("b", "key-b")));
   }
 }

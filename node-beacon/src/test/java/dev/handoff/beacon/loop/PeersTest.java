@@ -249,6 +249,7 @@ class PeersTest {
         plan.isolation(),
         plan.groups(),
         plan.probes(),
+        List.of(),
         List.of(peers));
   }
 }

@@ -148,6 +148,7 @@ class ProbesTest {
             PLAN.isolation(),
             PLAN.groups(),
             List.of(check),
+            List.of(),
             PLAN.watch());
 
     world.feed(new Event.PlanArrived(world.plan));
@@ -220,6 +221,7 @@ class ProbesTest {
         plan.isolation(),
         plan.groups(),
         plan.probes(),
+        List.of(),
         plan.watch());
   }
 

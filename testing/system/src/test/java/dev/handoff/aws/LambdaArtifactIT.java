@@ -94,7 +94,9 @@ class LambdaArtifactIT {
         spec.groups(),
         spec.constraints(),
         spec.probes(),
-        topic);
+        List.of(),
+        topic,
+        List.of());
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
+import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.log.RecordedLog;
@@ -113,7 +114,8 @@ class InterfaceAddressTest {
         List.of(),
         null,
         Allowed.NOTHING,
-        new BeaconConfig.TransportConfig.Http(URI.create(cloud.url()), FakeCloud.TOKEN));
+        new BeaconConfig.TransportConfig.Http(URI.create(cloud.url()), FakeCloud.TOKEN, null),
+        LinkConfig.DEFAULT);
   }
 
   private static void run(BeaconProcess beacon) {

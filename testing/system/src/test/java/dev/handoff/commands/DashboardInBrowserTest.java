@@ -46,7 +46,7 @@ final class DashboardInBrowserTest {
   void showsFailoverLiveAndIsAccessible() throws Exception {
     try (Browser browser = new Browser()) {
       try (LabSession session = lab()) {
-        URI page = Objects.requireNonNull(session.page());
+        URI page = LabRun.page(session);
         ScenarioTarget lab = new LabTarget(session.lab());
         browser.open(page, 1280, 1160);
         showsANodeThatWasNeverHeardAndThenIs(browser, lab);

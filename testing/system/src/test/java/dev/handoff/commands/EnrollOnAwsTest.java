@@ -126,7 +126,7 @@ final class EnrollOnAwsTest {
   private int enroll(String option) {
     EnrollCommand command =
         new EnrollCommand(
-            (_, _, _) -> new Ec2Inventory(REGION, account.endpoint, DynamoDbLocalServer.TEST),
+            (_, _, _) -> new Ec2Inventory(REGION, _ -> account.endpoint, DynamoDbLocalServer.TEST),
             environment);
     return new CommandLine(command)
         .setOut(new PrintWriter(output))

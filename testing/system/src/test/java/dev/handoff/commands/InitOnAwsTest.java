@@ -108,7 +108,7 @@ final class InitOnAwsTest {
     InitRun run = init(PAIR + "--address route --ip 192.168.9.9 --route-table private");
 
     assertEquals(
-        new Address.Route("address", "192.168.9.9/32", List.of(table), true), run.address());
+        new Address.Route("address", "192.168.9.9/32", List.of(table), true, null), run.address());
     run.assertPrints(
         "--no-source-dest-check --network-interface-id " + nodes.getFirst().networkInterface());
   }

@@ -3,8 +3,10 @@ package dev.handoff.commands;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.lab.command.LabSession;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
@@ -23,7 +25,7 @@ public final class LabRun {
 
   /** Runs the command to completion. The lab file goes under {@code home}. */
   LabRun(Path home, String... args) {
-    this(Handoff.commandLine(), home, args);
+    this(Handoff.commandLine(System.getenv()), home, args);
   }
 
   /** Runs the command of another command tree. */
@@ -57,5 +59,10 @@ public final class LabRun {
         .flatMap(process -> process.info().commandLine().stream())
         .filter(line -> line.contains("dev.handoff.lab") || line.contains("handoff-guard"))
         .toList();
+  }
+
+  /** Returns the address of the dashboard, from the note that tells the user of it. */
+  static URI page(LabSession session) {
+    return URI.create(session.notes().getLast().replace("The page is ", ""));
   }
 }

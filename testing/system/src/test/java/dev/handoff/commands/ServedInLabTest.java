@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,7 +92,7 @@ final class ServedInLabTest {
             LabSession.start(
                 new OperatorCommand.Apply(spec), settings, new OperateTest.SilentListener())) {
       terminal.await(() -> terminal.isActive("node-a"));
-      browser.open(Objects.requireNonNull(session.page()), 1280, 900);
+      browser.open(LabRun.page(session), 1280, 900);
       browser.await("document.querySelector('#title')?.innerText === 'web is served by node-a.'");
       for (String step : steps.split("; ", -1)) {
         perform(step, session.lab(), browser);

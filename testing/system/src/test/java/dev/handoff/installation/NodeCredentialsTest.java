@@ -133,7 +133,7 @@ class NodeCredentialsTest {
         Optional.of(new Reply.Acknowledged(ORDERS, List.of(new PeerBeat(other, "boot", 1)))),
         beacon.exchange(beat(), peers));
     assertEquals(List.of(new PeerBeat(other, "boot", 1)), beacon.peers(peers));
-    assertEquals(StoredPlan.of(plan), beacon.plan());
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
     var reading = assertInstanceOf(NodeReading.Heard.class, channel.read(spec).get("a"));
     assertEquals(ORDERS, reading.orders());
   }
@@ -175,7 +175,7 @@ class NodeCredentialsTest {
     }
 
     assertEquals(new Reply.Acknowledged(ORDERS), beacon.publish(beat()));
-    assertEquals(StoredPlan.of(plan), beacon.plan());
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
     Orders newer = new Orders("boot", 4, "v1", List.of());
     assertEquals(new NodeChannel.Sent.Done(), channel.send(spec, node, newer, null));
     assertEquals(new Reply.Acknowledged(newer), beacon.publish(beat()));

@@ -55,11 +55,6 @@ public final class Ec2Inventory implements CloudAccount {
 
   private final PoolSetup poolSetup;
 
-  /** Prepares the calls to one server that answers for all services. */
-  public Ec2Inventory(Region region, URI endpoint, AwsCredentialsProvider credentials) {
-    this(region, _ -> endpoint, credentials);
-  }
-
   /**
    * Prepares the calls.
    *

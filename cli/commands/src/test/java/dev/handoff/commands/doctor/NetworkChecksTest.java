@@ -66,7 +66,7 @@ final class NetworkChecksTest {
   }
 
   private static Address route() {
-    return new Address.Route("route", "192.168.1.1/32", List.of("rtb-1"));
+    return Samples.route("route", "192.168.1.1/32", List.of("rtb-1"));
   }
 
   private static Address privateIp() {

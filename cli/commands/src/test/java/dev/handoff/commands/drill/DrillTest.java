@@ -275,8 +275,8 @@ class DrillTest {
           null,
           null,
           List.of(
-              new NodeView("a", NodeState.PRESENT, false, Map.of()),
-              new NodeView("b", second, false, Map.of())),
+              new NodeView("a", NodeState.PRESENT, false, Map.of(), null, null, null, null),
+              new NodeView("b", second, false, Map.of(), null, null, null, null)),
           List.of(group),
           calm.addresses(),
           List.of(),

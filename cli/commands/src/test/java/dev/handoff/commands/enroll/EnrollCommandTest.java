@@ -144,7 +144,8 @@ final class EnrollCommandTest {
     EnrollCommand command =
         new EnrollCommand(
             (_, _, _) ->
-                new Ec2Inventory(Region.EU_WEST_1, nowhere, AnonymousCredentialsProvider.create()),
+                new Ec2Inventory(
+                    Region.EU_WEST_1, _ -> nowhere, AnonymousCredentialsProvider.create()),
             Map.of());
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.addAll(List.of("--directory=" + folder, "--packages=" + folder, "--ssh=sh " + ssh));

@@ -50,10 +50,6 @@ public final class Element {
     return attributes.getOrDefault(attribute, otherwise);
   }
 
-  public Map<String, String> attributes() {
-    return attributes;
-  }
-
   /** Returns the attributes with their line. */
   public Settings settings() {
     return Settings.of(attributes, line);

@@ -11,7 +11,6 @@ import dev.handoff.lab.cloud.EmbeddedCloud;
 import dev.handoff.ui.dashboard.DashboardServer;
 import dev.handoff.ui.http.LocalHttpServer;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,17 +85,12 @@ public final class LabSession implements AutoCloseable {
   }
 
   /** Returns notes for the user. */
-  List<String> notes() {
+  public List<String> notes() {
     List<String> notes = new ArrayList<>(lab.notes());
     if (page != null) {
       notes.add("The page is " + page.address());
     }
     return notes;
-  }
-
-  /** Returns the dashboard URL, or null. */
-  public @Nullable URI page() {
-    return page == null ? null : page.address();
   }
 
   public Lab lab() {

@@ -60,11 +60,6 @@ public final class Forwarder implements AutoCloseable {
     return listener.getLocalPort();
   }
 
-  /** Returns the target, or null. */
-  public @Nullable InetSocketAddress target() {
-    return target;
-  }
-
   /** Changes the target and resets connections to the old one. */
   public void pointTo(@Nullable InetSocketAddress next) {
     synchronized (change) {

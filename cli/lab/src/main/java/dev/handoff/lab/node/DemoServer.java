@@ -45,12 +45,10 @@ public final class DemoServer {
 
   private final String node;
   private final @Nullable Path fault;
-  private final HttpServer server;
 
-  private DemoServer(String node, @Nullable Path fault, HttpServer server) {
+  private DemoServer(String node, @Nullable Path fault) {
     this.node = node;
     this.fault = fault;
-    this.server = server;
   }
 
   /**
@@ -74,27 +72,19 @@ public final class DemoServer {
   }
 
   /** Starts to serve on loopback. */
-  static DemoServer start(int port, String node, @Nullable Path fault) throws IOException {
+  static HttpServer start(int port, String node, @Nullable Path fault) throws IOException {
     System.setProperty("sun.net.httpserver.nodelay", "true");
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     HttpServer server = HttpServer.create(address, 0);
-    DemoServer demo = new DemoServer(node, fault, server);
+    DemoServer demo = new DemoServer(node, fault);
     server.createContext("/", demo::answer);
     server.setExecutor(Executors.newFixedThreadPool(THREADS, DemoServer::thread));
     server.start();
-    return demo;
+    return server;
   }
 
   private static Thread thread(Runnable work) {
     return Thread.ofPlatform().daemon().name("answer").unstarted(work);
-  }
-
-  int port() {
-    return server.getAddress().getPort();
-  }
-
-  void stop() {
-    server.stop(0);
   }
 
   private static Optional<Integer> port(String[] args, @Nullable String inherited) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -25,7 +26,7 @@ final class DemoServerTest {
 
   @TempDir private Path directory = Path.of("");
   private Path fault = Path.of("");
-  private DemoServer server;
+  private HttpServer server;
 
   DemoServerTest() throws IOException {
     server = DemoServer.start(0, "nobody", null);
@@ -33,14 +34,14 @@ final class DemoServerTest {
 
   @BeforeEach
   void start() throws IOException {
-    server.stop();
+    server.stop(0);
     fault = directory.resolve("fault");
     server = DemoServer.start(0, "node-a", fault);
   }
 
   @AfterEach
   void stop() {
-    server.stop();
+    server.stop(0);
   }
 
   @Test
@@ -65,7 +66,7 @@ final class DemoServerTest {
     List<Socket> clients = new ArrayList<>();
     try {
       for (int i = 0; i < 40; i++) {
-        Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port());
+        Socket client = new Socket(InetAddress.getLoopbackAddress(), server.getAddress().getPort());
         clients.add(client);
         client
             .getOutputStream()
@@ -86,7 +87,7 @@ final class DemoServerTest {
   }
 
   private HttpResponse<String> ask() throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + server.port() + "/server-status");
+    URI uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/server-status");
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
     }

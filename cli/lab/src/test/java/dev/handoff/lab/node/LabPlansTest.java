@@ -201,6 +201,7 @@ final class LabPlansTest {
             sample.isolation(),
             spec.groups(),
             List.of(),
+            List.of(),
             List.of());
     return serviceOf(plans.adapt(plan).groups());
   }

@@ -46,7 +46,7 @@ final class JsonReporterTest {
             "cause":"httpd failed 2 of 2","detect-ms":12,"move-ms":34,"serve-ms":56\
             """),
         Arguments.of(
-            new ClusterEvent.ResourceFailed("httpd", "a", 1, 2, "killed"),
+            new ClusterEvent.ResourceFailed("httpd", "a", 1, 2, "killed", null),
             """
             "event":"resource-failed","resource":"httpd","node":"a","fail-count":1,\
             "threshold":2,"detail":"killed\"\
@@ -75,7 +75,8 @@ final class JsonReporterTest {
   @Test
   void writesOnlyDocumentedEvents() {
     lines.onEvent(
-        new JournalEntry("web", 7, Samples.NOON, new ClusterEvent.SpecApplied(List.of("created"))));
+        new JournalEntry(
+            "web", 7, Samples.NOON, new ClusterEvent.SpecApplied(List.of("created"), null, null)));
 
     assertEquals("", written());
   }

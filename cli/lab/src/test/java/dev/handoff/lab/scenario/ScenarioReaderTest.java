@@ -118,7 +118,8 @@ final class ScenarioReaderTest {
   @ParameterizedTest
   @MethodSource("steps")
   void readsEveryStep(String step, ScenarioStep expected) throws IOException {
-    Scenario scenario = valid("spec: cluster.yaml\nsteps:\n  - " + step + "\n", Variables.NONE);
+    Scenario scenario =
+        valid("spec: cluster.yaml\nsteps:\n  - " + step + "\n", new Variables(Map.of()));
 
     assertEquals(List.of(expected), scenario.steps().stream().map(Scenario.Placed::step).toList());
   }
@@ -126,7 +127,7 @@ final class ScenarioReaderTest {
   @Test
   void readsASpecThatIsPartOfTheScenario() throws IOException {
     Scenario scenario =
-        valid("spec:\n" + SPEC.indent(2) + "steps:\n  - wait: 1s\n", Variables.NONE);
+        valid("spec:\n" + SPEC.indent(2) + "steps:\n  - wait: 1s\n", new Variables(Map.of()));
 
     assertEquals("web", scenario.spec().cluster());
   }
@@ -216,7 +217,8 @@ final class ScenarioReaderTest {
 
   private void assertProblem(String message, String text) throws IOException {
     String problems =
-        assertInstanceOf(ScenarioResult.Invalid.class, read(text, Variables.NONE)).toString();
+        assertInstanceOf(ScenarioResult.Invalid.class, read(text, new Variables(Map.of())))
+            .toString();
     assertTrue(problems.contains(message), problems);
   }
 

@@ -10,7 +10,6 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.link.LinkReport;
-import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Instant;
@@ -74,11 +73,6 @@ public record ClusterView(
       @Nullable Map<String, LinkReport.State> link,
       @Nullable String member,
       @Nullable String oldBeacon) {
-    public NodeView(
-        String name, NodeState presence, boolean standby, Map<String, String> attributes) {
-      this(name, presence, standby, attributes, null, null, null, null);
-    }
-
     public NodeView {
       attributes = SortedCopy.of(attributes);
       link = link == null ? null : SortedCopy.of(link);
@@ -245,14 +239,6 @@ public record ClusterView(
   /** Returns whether each group is served, by name. */
   public Map<String, ServiceStatus> service() {
     return groups.stream().collect(Collectors.toMap(GroupView::name, GroupView::service));
-  }
-
-  /** Returns the nodes that can take over a group. */
-  public List<String> candidates(GroupSpec group) {
-    return groups.stream()
-        .filter(each -> each.name().equals(group.name()))
-        .flatMap(each -> each.standbyCandidates().stream())
-        .toList();
   }
 
   /** Describes an address location. */

@@ -166,7 +166,7 @@ final class DashboardTimelineTest {
             case 6 -> new ClusterEvent.HoldEnded(random.nextBoolean() ? "web" : null, hold);
             case 7 ->
                 new ClusterEvent.OperatorActed(
-                    new OperatorCommand.Maintenance(random.nextBoolean()));
+                    new OperatorCommand.Maintenance(random.nextBoolean()), null);
             case 8 -> new ClusterEvent.GroupStopped("web", number, new Cause.StopAll(), List.of());
             default -> failed(node);
           };

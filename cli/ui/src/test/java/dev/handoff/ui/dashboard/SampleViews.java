@@ -77,7 +77,7 @@ public final class SampleViews {
   }
 
   static NodeView node(String name, NodeState presence) {
-    return new NodeView(name, presence, false, Map.of());
+    return new NodeView(name, presence, false, Map.of(), null, null, null, null);
   }
 
   /** Returns the group, running on its owner, with the given fail-count on node a. */
@@ -122,7 +122,7 @@ public final class SampleViews {
 
   /** The service failed for the second time. */
   public static ClusterEvent failed(String node) {
-    return new ClusterEvent.ResourceFailed("httpd", node, 2, 2, "exit code 1");
+    return new ClusterEvent.ResourceFailed("httpd", node, 2, 2, "exit code 1", null);
   }
 
   public static ClusterEvent begun(@Nullable String from, String to, long epoch) {

@@ -101,7 +101,8 @@ final class ReportPageTest {
   @Test
   void escapesTextFromNodes() throws Exception {
     ClusterEvent hostile =
-        new ClusterEvent.ResourceFailed("httpd", "a", 2, 2, "</pre><img src=x onerror='a()'>&\"");
+        new ClusterEvent.ResourceFailed(
+            "httpd", "a", 2, 2, "</pre><img src=x onerror='a()'>&\"", null);
 
     String html =
         ReportPage.html(

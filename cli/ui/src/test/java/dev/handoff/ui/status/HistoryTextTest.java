@@ -26,7 +26,7 @@ final class HistoryTextTest {
   private static final JournalEntry APPLIED =
       entry(1, 90_000, ClusterEvent.SpecApplied.creation(null));
   private static final JournalEntry FAILED =
-      entry(2, 300, new ClusterEvent.ResourceFailed("httpd", "srv-lb01", 2, 2, "killed"));
+      entry(2, 300, new ClusterEvent.ResourceFailed("httpd", "srv-lb01", 2, 2, "killed", null));
   private static final JournalEntry BEGUN =
       entry(
           3,

@@ -194,7 +194,8 @@ public enum Views {
   }
 
   private static NodeView node(String name, NodeState presence, boolean standby) {
-    return new NodeView(name, presence, standby, Map.of("default_ping_set", "1000"));
+    return new NodeView(
+        name, presence, standby, Map.of("default_ping_set", "1000"), null, null, null, null);
   }
 
   private static GroupView front(

@@ -91,16 +91,6 @@ public sealed interface Address extends Resource {
       tables = List.copyOf(tables);
     }
 
-    /** Creates a route to a destination that the nodes configure themselves, or only forward to. */
-    public Route(String name, String destination, List<String> tables) {
-      this(name, destination, tables, false);
-    }
-
-    /** Creates a route without a fallback. */
-    public Route(String name, String destination, List<String> tables, boolean loopback) {
-      this(name, destination, tables, loopback, null);
-    }
-
     @Override
     public Optional<Service> onMachine() {
       if (!loopback) {
@@ -156,11 +146,6 @@ public sealed interface Address extends Resource {
    */
   record PublicIp(String name, String id, @Nullable String privateIp, @Nullable Integer prefix)
       implements Address {
-
-    /** Creates one that is assigned to the primary private IP of the owner's interface. */
-    public PublicIp(String name, String id) {
-      this(name, id, null, null);
-    }
 
     /** Returns the secondary private IP that gets the traffic of this address, if there is one. */
     public Optional<PrivateIp> carrier() {

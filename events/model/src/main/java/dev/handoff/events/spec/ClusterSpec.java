@@ -42,64 +42,6 @@ public record ClusterSpec(
     probes = List.copyOf(probes);
   }
 
-  /** Creates a cluster without pools. */
-  public ClusterSpec(
-      String cluster,
-      BeatSpec beat,
-      Isolation isolation,
-      Fencing fence,
-      Limits limits,
-      boolean symmetric,
-      List<NodeSpec> nodes,
-      List<GroupSpec> groups,
-      List<Constraint> constraints,
-      List<Probe> probes,
-      List<ClusterOption> options,
-      @Nullable String topic) {
-    this(
-        cluster,
-        beat,
-        isolation,
-        fence,
-        limits,
-        symmetric,
-        nodes,
-        groups,
-        constraints,
-        probes,
-        options,
-        topic,
-        List.of());
-  }
-
-  /** Creates a cluster without options. */
-  public ClusterSpec(
-      String cluster,
-      BeatSpec beat,
-      Isolation isolation,
-      Fencing fence,
-      Limits limits,
-      boolean symmetric,
-      List<NodeSpec> nodes,
-      List<GroupSpec> groups,
-      List<Constraint> constraints,
-      List<Probe> probes,
-      @Nullable String topic) {
-    this(
-        cluster,
-        beat,
-        isolation,
-        fence,
-        limits,
-        symmetric,
-        nodes,
-        groups,
-        constraints,
-        probes,
-        List.of(),
-        topic);
-  }
-
   /** Returns a copy with other nodes and groups of the same names. */
   public ClusterSpec with(List<NodeSpec> otherNodes, List<GroupSpec> otherGroups) {
     return new ClusterSpec(

@@ -18,12 +18,7 @@ public sealed interface Constraint {
    *     resources' {@code critical} decides
    */
   record Colocation(String group, String with, Score score, @Nullable Boolean influence)
-      implements Constraint {
-
-    public Colocation(String group, String with, Score score) {
-      this(group, with, score, null);
-    }
-  }
+      implements Constraint {}
 
   /**
    * {@code then} runs only when {@code first} runs.
@@ -33,10 +28,6 @@ public sealed interface Constraint {
    */
   record Order(String first, String then, boolean mandatory, @Nullable Boolean symmetrical)
       implements Constraint {
-
-    public Order(String first, String then, boolean mandatory) {
-      this(first, then, mandatory, null);
-    }
 
     /** Whether stops happen in reverse order. */
     public boolean bothWays() {

@@ -39,11 +39,6 @@ public sealed interface Probe {
       hosts = List.copyOf(hosts);
     }
 
-    /** Creates a probe with the default number of attempts. */
-    public Ping(String name, List<String> hosts, int multiplier, Timing timing) {
-      this(name, hosts, multiplier, timing, null);
-    }
-
     /** Returns how often a host is pinged before it counts as unreachable. */
     public int tries() {
       return attempts == null ? ATTEMPTS : attempts;

@@ -10,10 +10,5 @@ import dev.handoff.events.spec.GroupSpec.TargetRole;
  * @param critical whether it may pull along what it depends on; false: it stops rather than move
  *     the resources before it
  */
-public record ResourceOptions(Meta meta, TargetRole targetRole, boolean managed, boolean critical) {
-
-  /** Returns a copy with other placement values. */
-  public ResourceOptions with(Meta other) {
-    return new ResourceOptions(other, targetRole, managed, critical);
-  }
-}
+public record ResourceOptions(
+    Meta meta, TargetRole targetRole, boolean managed, boolean critical) {}

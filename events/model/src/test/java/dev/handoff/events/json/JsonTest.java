@@ -63,7 +63,8 @@ class JsonTest {
   @Test
   void readsADestroyWithoutAPolicy() throws MalformedMessageException {
     assertEquals(
-        new OperatorCommand.Destroy(), Json.read("{\"type\":\"destroy\"}", OperatorCommand.class));
+        new OperatorCommand.Destroy(null),
+        Json.read("{\"type\":\"destroy\"}", OperatorCommand.class));
   }
 
   @Test

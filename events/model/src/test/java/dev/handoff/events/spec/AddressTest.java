@@ -37,8 +37,8 @@ class AddressTest {
 
   @Test
   void theTargetOfARouteIsOnTheLoopbackOfEveryNodeWhereTheSpecSaysSo() {
-    Address four = new Address.Route("four", "10.9.0.1/32", List.of("rtb-1"), true);
-    Address six = new Address.Route("six", "2001:db8::1/128", List.of("rtb-1"), true);
+    Address four = new Address.Route("four", "10.9.0.1/32", List.of("rtb-1"), true, null);
+    Address six = new Address.Route("six", "2001:db8::1/128", List.of("rtb-1"), true, null);
 
     assertEquals(Service.Runs.EVERYWHERE, four.onMachine().orElseThrow().runs());
     assertEquals(

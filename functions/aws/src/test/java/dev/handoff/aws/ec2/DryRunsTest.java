@@ -87,14 +87,16 @@ class DryRunsTest {
         plain.groups(),
         plain.constraints(),
         plain.probes(),
-        plain.topic());
+        List.of(),
+        plain.topic(),
+        List.of());
   }
 
   private static ClusterSpec everything() {
     return spec(
         Fencing.STOP,
         new Address.ElasticIp("eip", "eipalloc-1", null),
-        new Address.Route("route", "192.168.1.1/32", List.of("rtb-1", "rtb-2")),
+        Samples.route("route", "192.168.1.1/32", List.of("rtb-1", "rtb-2")),
         new Address.PrivateIp("ip", "10.0.0.9", null),
         new Address.PrivateIp("ip6", "fd00::9", null));
   }
@@ -140,7 +142,7 @@ class DryRunsTest {
 
   @Test
   void triesOnlyCallsThatSpecNeeds() {
-    dryRuns.of(spec(Fencing.NONE, new Address.Route("route", "10.9.0.0/16", List.of("rtb-1"))));
+    dryRuns.of(spec(Fencing.NONE, Samples.route("route", "10.9.0.0/16", List.of("rtb-1"))));
 
     assertTrue(front.calls("StopInstances").isEmpty());
     assertTrue(front.calls("AssociateAddress").isEmpty());

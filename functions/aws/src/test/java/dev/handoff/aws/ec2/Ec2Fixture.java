@@ -79,7 +79,7 @@ public final class Ec2Fixture implements AutoCloseable {
   }
 
   public Address.Route route() {
-    return new Address.Route("route", "192.168.1.1/32", tables);
+    return Samples.route("route", "192.168.1.1/32", tables);
   }
 
   public Address.PrivateIp privateIp() {

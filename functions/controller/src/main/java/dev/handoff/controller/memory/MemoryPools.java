@@ -18,7 +18,6 @@ public class MemoryPools implements Pools {
   private final Map<String, Entry> running = new LinkedHashMap<>();
   private final Map<String, State> ended = new HashMap<>();
   private final Set<Completed> completed = new HashSet<>();
-  private final Set<PoolSpec> withoutHooks = new HashSet<>();
 
   /** Adds a running instance, whose interface drops routed traffic. */
   public synchronized void launch(PoolSpec pool, String id, String zone) {
@@ -74,12 +73,6 @@ public class MemoryPools implements Pools {
 
   @Override
   public synchronized Result removeHooks(PoolSpec pool) {
-    withoutHooks.add(pool);
     return new Result.Done();
-  }
-
-  /** Whether the controller has removed the hooks of this pool. */
-  public synchronized boolean hasLostItsHooks(PoolSpec pool) {
-    return withoutHooks.contains(pool);
   }
 }

@@ -160,11 +160,6 @@ public record NodeRecord(
     return isolated != null && isolated.lasts();
   }
 
-  /** Whether the node has yet to confirm that a service which the spec has dropped is stopped. */
-  public boolean mayRunDropped() {
-    return formerPlans != null && formerPlans.mayRunDropped();
-  }
-
   public Standing standing(String group) {
     return standings.getOrDefault(group, Standing.NONE);
   }
@@ -264,11 +259,6 @@ public record NodeRecord(
     /** Returns the fail-count that users see, from 0 to 1,000,000 (INFINITY). */
     public int count() {
       return Math.clamp(reported - forgiven, 0, (int) ResourceReport.FATAL);
-    }
-
-    /** Applies the counter of a beat. A smaller counter means that the node has rebooted. */
-    public Failures reporting(long counter, Instant now) {
-      return reporting(counter, null, now);
     }
 
     /** Applies the counter of a beat, with the node's description of the failure. */

@@ -225,7 +225,8 @@ final class Scene {
             List.of(),
             List.of(),
             options,
-            null);
+            null,
+            List.of());
     Map<String, NodeRecord> nodes = new TreeMap<>();
     verdicts
         .keySet()

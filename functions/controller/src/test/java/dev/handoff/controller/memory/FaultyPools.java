@@ -2,10 +2,13 @@ package dev.handoff.controller.memory;
 
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The in-memory pools, with a listing and hooks that can fail. */
 public final class FaultyPools extends MemoryPools {
+  private final Set<PoolSpec> withoutHooks = new HashSet<>();
   private boolean listingFails;
   private int listings;
   private @Nullable Result hookAnswer;
@@ -34,7 +37,16 @@ public final class FaultyPools extends MemoryPools {
 
   @Override
   public synchronized Result removeHooks(PoolSpec pool) {
-    return hookAnswer == null ? super.removeHooks(pool) : hookAnswer;
+    if (hookAnswer != null) {
+      return hookAnswer;
+    }
+    withoutHooks.add(pool);
+    return super.removeHooks(pool);
+  }
+
+  /** Returns whether the controller has removed the hooks of this pool. */
+  public synchronized boolean hasLostItsHooks(PoolSpec pool) {
+    return withoutHooks.contains(pool);
   }
 
   /** Lets calls about hooks have this answer and no effect; null: they work. */

@@ -19,12 +19,12 @@ class MemoryAddressesTest extends AddressesContract {
 
   private static final Address EIP = new Address.ElasticIp("eip", "eipalloc-1", null);
   private static final Address ROUTE =
-      new Address.Route("route", "192.168.1.1/32", List.of("rtb-1", "rtb-2"));
+      Samples.route("route", "192.168.1.1/32", List.of("rtb-1", "rtb-2"));
   private static final Address IP = new Address.PrivateIp("ip", "10.0.0.200", 24);
   private static final List<Address> MISSING =
       List.of(
           new Address.ElasticIp("no-eip", "eipalloc-0", null),
-          new Address.Route("no-route", "10.9.9.9/32", List.of("rtb-0")));
+          Samples.route("no-route", "10.9.9.9/32", List.of("rtb-0")));
 
   private final FaultyAddresses cloud = new FaultyAddresses();
   private final ClusterSpec spec =

@@ -92,7 +92,14 @@ public final class Samples {
                 false)),
         List.of(),
         List.of(),
-        "arn:aws:sns:eu-central-1:123456789012:alerts");
+        List.of(),
+        "arn:aws:sns:eu-central-1:123456789012:alerts",
+        List.of());
+  }
+
+  /** A route without a fallback, to a destination that no node has on {@code lo}. */
+  public static Address.Route route(String name, String destination, List<String> tables) {
+    return new Address.Route(name, destination, tables, false, null);
   }
 
   /** A record during a handover. The next entry's number distinguishes it from others. */
@@ -185,6 +192,7 @@ public final class Samples {
         spec.isolation(),
         spec.groups(),
         spec.probes(),
+        List.of(),
         List.of(new Plan.Peer("n2", "key-of-n2")));
   }
 

@@ -13,30 +13,30 @@ class FailuresTest {
 
   @Test
   void aRepeatedBeatCountsOnce() {
-    Failures once = Failures.NONE.reporting(1, NOON);
+    Failures once = Failures.NONE.reporting(1, null, NOON);
 
-    assertEquals(once, once.reporting(1, NOON.plusSeconds(60)));
+    assertEquals(once, once.reporting(1, null, NOON.plusSeconds(60)));
     assertEquals(1, once.count());
   }
 
   @Test
   void forgivenFailuresDoNotCountAgain() {
-    Failures cleaned = Failures.NONE.reporting(3, NOON).forgive();
+    Failures cleaned = Failures.NONE.reporting(3, null, NOON).forgive();
 
     assertEquals(0, cleaned.count());
-    assertEquals(1, cleaned.reporting(4, NOON).count());
+    assertEquals(1, cleaned.reporting(4, null, NOON).count());
   }
 
   @Test
   void aRebootedNodeStartsFromZero() {
-    Failures afterBoot = Failures.NONE.reporting(3, NOON).forgive().reporting(1, NOON);
+    Failures afterBoot = Failures.NONE.reporting(3, null, NOON).forgive().reporting(1, null, NOON);
 
     assertEquals(1, afterBoot.count());
   }
 
   @Test
   void aFailedStartCountsAsInfinity() {
-    Failures failed = Failures.NONE.reporting(ResourceReport.FATAL + 2, NOON);
+    Failures failed = Failures.NONE.reporting(ResourceReport.FATAL + 2, null, NOON);
 
     assertEquals(1_000_000, failed.count());
   }

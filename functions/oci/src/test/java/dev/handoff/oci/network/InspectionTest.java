@@ -100,7 +100,8 @@ class InspectionTest extends OciFaults {
     String ephemeral =
         fixture.vcn.ephemeralPublicIp("198.51.100.9", fixture.vcn.primaryIp(fixture.foreign));
 
-    NetworkFinding finding = only(Severity.FAIL, of(new Address.PublicIp("pub", ephemeral)));
+    NetworkFinding finding =
+        only(Severity.FAIL, of(new Address.PublicIp("pub", ephemeral, null, null)));
 
     assertTrue(finding.what().contains("ephemeral"), finding.what());
   }

@@ -65,7 +65,7 @@ class MovesOfEachKindTest {
             .toArray(String[]::new);
     String table = world.vcn.routeTable(others);
 
-    moves("route", new Address.Route("route", "192.168.1.1/32", List.of(table)));
+    moves("route", Samples.route("route", "192.168.1.1/32", List.of(table)));
   }
 
   /** As {@code handoff status} and {@code handoff doctor} do, with a person's rights. */

@@ -2,6 +2,7 @@ package dev.handoff.oci.network;
 
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.AddressesContract;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
@@ -42,8 +43,8 @@ class OciAddressesTest extends AddressesContract {
   @Override
   protected List<Address> missing() {
     return List.of(
-        new Address.PublicIp("no-ip", "ocid1.publicip.oc1.local.none"),
-        new Address.Route(
+        new Address.PublicIp("no-ip", "ocid1.publicip.oc1.local.none", null, null),
+        Samples.route(
             "half-a-route",
             "10.99.0.0/16",
             List.of(world.tables.getFirst(), "ocid1.routetable.oc1.local.none")));

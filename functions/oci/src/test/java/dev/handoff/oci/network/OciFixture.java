@@ -112,11 +112,11 @@ final class OciFixture {
 
   /** A public IP that goes to the owner's primary private IP. */
   Address.PublicIp bareIp() {
-    return new Address.PublicIp("bare", bare);
+    return new Address.PublicIp("bare", bare, null, null);
   }
 
   Address.Route route() {
-    return new Address.Route("route", "192.168.1.1/32", tables);
+    return Samples.route("route", "192.168.1.1/32", tables);
   }
 
   NodeSpec node(String name) {

@@ -80,7 +80,10 @@ class PublicIpFaultsTest extends OciFaults {
   void ephemeralPublicIpIsRefusedWithReason() {
     Address.PublicIp ephemeral =
         new Address.PublicIp(
-            "e", fixture.vcn.ephemeralPublicIp("198.51.100.8", fixture.vcn.primaryIp(fixture.n2)));
+            "e",
+            fixture.vcn.ephemeralPublicIp("198.51.100.8", fixture.vcn.primaryIp(fixture.n2)),
+            null,
+            null);
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(ephemeral, "n1"));
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.testing.oci.Fault;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ class RouteFaultsTest extends OciFaults {
   }
 
   private Address.Route route(String destination, String... tables) {
-    return new Address.Route("r", destination, List.of(tables));
+    return Samples.route("r", destination, List.of(tables));
   }
 
   private String assign(String vnic) {
@@ -183,7 +184,7 @@ class RouteFaultsTest extends OciFaults {
   void routesInOneTableDoNotConflict() {
     List<Address> many = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
-      many.add(new Address.Route("r" + i, "10." + i + ".0.0/16", List.of(first())));
+      many.add(Samples.route("r" + i, "10." + i + ".0.0/16", List.of(first())));
     }
 
     List<Moved> moved = addresses.move(fixture.spec, many, fixture.node("n1"), () -> true);

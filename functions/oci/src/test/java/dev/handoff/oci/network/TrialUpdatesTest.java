@@ -65,7 +65,7 @@ class TrialUpdatesTest {
                 new Address.PrivateIp("ip", "10.0.0.200", null),
                 new Address.PrivateIp("ip6", "2001:db8::200", null),
                 new Address.PublicIp("pub", publicIp, "10.0.0.201", 24),
-                new Address.Route("route", "10.9.0.0/16", List.of(table))));
+                Samples.route("route", "10.9.0.0/16", List.of(table))));
     return new ClusterSpec(
         plain.cluster(),
         plain.beat(),
@@ -77,7 +77,9 @@ class TrialUpdatesTest {
         plain.groups(),
         plain.constraints(),
         plain.probes(),
-        plain.topic());
+        List.of(),
+        plain.topic(),
+        List.of());
   }
 
   private List<Permission> trials() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.events.spec.Kind;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A standby check that tests for a configuration file. */
 class StandbyChecksTest {
 
-  private final StandbyChecks checks = new StandbyChecks(new AllowedCommands(Allowed.EVERYTHING));
+  private final StandbyChecks checks = new StandbyChecks(new AllowedCommands(Plans.ALLOW_ALL));
 
   @Test
   void failureIsReportedUntilItIsFixed(@TempDir Path folder) throws Exception {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
-import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.ProcessTree;
 import dev.handoff.beacon.host.exec.ServiceLog;
@@ -46,7 +45,7 @@ class SupervisedDriverTest {
   @BeforeEach
   void opensTheStateDirectory() throws IOException {
     state = StateDirectory.open(folder.resolve("state"));
-    driver = new SupervisedDriver(state, new AllowedCommands(Allowed.EVERYTHING), exits);
+    driver = new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
   }
 
   @AfterEach
@@ -205,7 +204,7 @@ class SupervisedDriverTest {
   void findsAProcessOfAnEarlierBeacon() throws Exception {
     start(sh("exec sleep 1000"));
     SupervisedDriver next =
-        new SupervisedDriver(state, new AllowedCommands(Allowed.EVERYTHING), exits);
+        new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
 
     assertEquals(new InspectionResult.Runs(), next.inspect(sh(""), new Task(7)));
 

@@ -164,7 +164,7 @@ class ProbeRunTest {
   }
 
   private static Probe ping(String... hosts) {
-    return new Probe.Ping("ping", List.of(hosts), 1000, TIMING);
+    return new Probe.Ping("ping", List.of(hosts), 1000, TIMING, null);
   }
 
   private static Probe command(String... args) {

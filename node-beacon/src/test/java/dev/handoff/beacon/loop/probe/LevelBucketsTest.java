@@ -126,7 +126,15 @@ class LevelBucketsTest {
   private static LoopHarness world(Probe probe, double percent) {
     Plan plan =
         new Plan(
-            "1", "web", "a", Plans.BEAT, Isolation.IGNORE, List.of(), List.of(probe), List.of());
+            "1",
+            "web",
+            "a",
+            Plans.BEAT,
+            Isolation.IGNORE,
+            List.of(),
+            List.of(probe),
+            List.of(),
+            List.of());
     LoopHarness world = new LoopHarness();
     world.plan = plan;
     world.measurements.put(probe.name(), new Measurement.Level(percent));

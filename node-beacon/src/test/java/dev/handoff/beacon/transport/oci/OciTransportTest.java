@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
+import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.loop.message.PeerBeat;
@@ -252,7 +253,17 @@ class OciTransportTest extends TransportContract {
 
   private OciTransport open(OciConfig config) {
     BeaconConfig beacon =
-        new BeaconConfig("web", "a", null, null, folder, List.of(), null, Allowed.NOTHING, config);
+        new BeaconConfig(
+            "web",
+            "a",
+            null,
+            null,
+            folder,
+            List.of(),
+            null,
+            Allowed.NOTHING,
+            config,
+            LinkConfig.DEFAULT);
     return OciTransport.open(beacon, config, RecordedLog.into(log));
   }
 

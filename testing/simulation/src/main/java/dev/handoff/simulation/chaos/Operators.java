@@ -139,7 +139,7 @@ final class Operators {
           new Address.ElasticIp(
               eip.name(), eip.allocation() + "-gone", eip.privateIp(), eip.privateIps());
       case Address.Route route ->
-          new Address.Route(route.name(), route.destination(), List.of("rtb-gone"));
+          new Address.Route(route.name(), route.destination(), List.of("rtb-gone"), false, null);
       default -> resource;
     };
   }

@@ -207,7 +207,8 @@ final class Specs {
         constraints(nodes, groups),
         probing ? List.of(probe(Duration.ofMillis(intervalMillis))) : List.of(),
         random.fork("last node").chance(0.6) ? List.of(ClusterOption.KEEP_TRYING) : List.of(),
-        topic());
+        topic(),
+        List.of());
   }
 
   /** Returns the wanted beat timeout, or a longer one if isolation needs that. */
@@ -348,7 +349,11 @@ final class Specs {
   static Probe probe(Duration interval) {
     Duration every = Duration.ofMillis(Math.max(interval.toMillis(), 1_000));
     return new Probe.Ping(
-        PING, List.of("192.168.0.1"), 1000, new Probe.Timing(every.multipliedBy(2), every, every));
+        PING,
+        List.of("192.168.0.1"),
+        1000,
+        new Probe.Timing(every.multipliedBy(2), every, every),
+        null);
   }
 
   private List<Constraint> constraints(List<NodeSpec> nodes, List<GroupSpec> groups) {
@@ -369,7 +374,8 @@ final class Specs {
     }
     if (groups.size() > 1 && random.chance(0.3)) {
       Score score = random.pick(List.of(new Score(300), new Score(50)));
-      constraints.add(new Constraint.Colocation(groups.get(1).name(), groups.get(0).name(), score));
+      constraints.add(
+          new Constraint.Colocation(groups.get(1).name(), groups.get(0).name(), score, null));
     }
     constraints.addAll(orders(groups, random.fork("order")));
     return constraints;

@@ -7,6 +7,7 @@ import dev.handoff.beacon.transport.Transport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.json.Json;
 import dev.handoff.simulation.port.Mailbox;
 import dev.handoff.simulation.world.SeededRandom;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class SimulatedTransport implements Transport {
     if (plan == null) {
       throw new StoreUnavailableException("simulated: no plan");
     }
-    StoredPlan stored = StoredPlan.of(plan);
+    StoredPlan stored = new StoredPlan(Json.write(plan));
     // Every plan names an action for isolation, also one without services and checks.
     return newerPlans == 0
         ? stored

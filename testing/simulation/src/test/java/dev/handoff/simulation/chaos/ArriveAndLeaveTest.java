@@ -212,7 +212,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     Objects.requireNonNull(machines.get("b"))
         .runsAlready(record().spec().groups().getFirst().services().getFirst());
     pass(Duration.ofMinutes(1));
-    operate(new OperatorCommand.Destroy());
+    operate(new OperatorCommand.Destroy(null));
     begin("a", FaultKind.PARTITION);
 
     apply(spec);

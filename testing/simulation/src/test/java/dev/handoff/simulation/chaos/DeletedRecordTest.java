@@ -62,7 +62,7 @@ class DeletedRecordTest extends ScriptedCluster {
   @Test
   void aClusterThatWasDestroyedRaisesNone() {
     start(SPEC);
-    operate(new OperatorCommand.Destroy());
+    operate(new OperatorCommand.Destroy(null));
 
     fault("a", FaultKind.NODE_CRASH).run();
     pass(Duration.ofMinutes(2));

@@ -215,7 +215,7 @@ class SpecChangeTest extends ScriptedCluster {
   @Test
   void ownerThatRefusesThePlanOfANewRecordIsAdoptedAndServesOn() {
     start(FAST);
-    operate(new OperatorCommand.Destroy());
+    operate(new OperatorCommand.Destroy(null));
     begin("a", FaultKind.PLAN_REFUSED);
 
     apply(FAST);

@@ -135,8 +135,8 @@ final class CheckedCluster {
     commits(
         given(command),
         command instanceof OperatorCommand.Apply
-            ? new ClusterEvent.SpecApplied(List.of())
-            : new ClusterEvent.OperatorActed(command));
+            ? new ClusterEvent.SpecApplied(List.of(), null, null)
+            : new ClusterEvent.OperatorActed(command, null));
   }
 
   /** Returns what a function knows that began now, and has read all there is. */

@@ -55,7 +55,7 @@ class ClaimedCauseTest {
   @Test
   void aFailureTimeoutExcusesAMoveOnlyWhenAFailureHasJustExpired() {
     cluster = new CheckedCluster(new NoMoveWithoutReason(), "defaults: {failure-timeout: 10m}");
-    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null));
+    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null, null));
     cluster.nowNanos = Duration.ofMinutes(12).toNanos();
     assertEquals(List.of(), begins(new Cause.BetterNode("node-b")));
 

@@ -107,7 +107,7 @@ class EligibleTargetOnlyTest {
   @Test
   void aNodeOnWhichAServiceReachedItsThresholdIsReported() {
     cluster.fails("node-b", 2, null);
-    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null));
+    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null, null));
     cluster.pass(Duration.ofMinutes(5));
 
     cluster.asksFor("node-b");

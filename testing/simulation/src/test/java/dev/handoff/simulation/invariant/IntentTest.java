@@ -26,7 +26,7 @@ class IntentTest {
 
   @Test
   void anEntryWithoutItsCommandHasNoEffect() {
-    cluster.commits(new ClusterEvent.OperatorActed(BAN));
+    cluster.commits(new ClusterEvent.OperatorActed(BAN, null));
 
     assertFalse(intent().mayBar("web", "node-b"));
   }

@@ -27,7 +27,7 @@ class NoInventedReasonTest {
   void aBanOfAnotherNodeThanTheCommandNamesIsReported() {
     long function = cluster.given(new OperatorCommand.Ban("web", "node-a", null));
 
-    cluster.commits(function, new ClusterEvent.OperatorActed(BAN));
+    cluster.commits(function, new ClusterEvent.OperatorActed(BAN, null));
 
     assertEquals(
         List.of("'ban web node-b' is carried out, which no operator has asked for"),
@@ -50,14 +50,14 @@ class NoInventedReasonTest {
     cluster.grants(new OperatorCommand.Maintenance(true));
     cluster.pass(Duration.ofMinutes(minutes));
 
-    cluster.commits(new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false)));
+    cluster.commits(new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false), null));
 
     assertEquals(violations, cluster.broken().size());
   }
 
   @Test
   void aFailCountNeedsAFailure() {
-    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 1, 2, null));
+    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 1, 2, null, null));
 
     assertEquals(
         List.of("httpd has a fail-count on node-b, but never failed there"), cluster.broken());

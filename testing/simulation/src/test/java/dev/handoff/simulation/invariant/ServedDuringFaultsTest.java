@@ -127,7 +127,7 @@ class ServedDuringFaultsTest {
     cluster = new CheckedCluster(new ServedDuringFaults());
     receive("critical");
     cluster.truth.node("node-b").markFaulted("httpd");
-    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null));
+    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null, null));
     waits(600, "node-b");
     assertEquals(List.of(), cluster.broken());
 

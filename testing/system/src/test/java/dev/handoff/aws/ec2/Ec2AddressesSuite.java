@@ -2,6 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.AddressesContract;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -68,7 +69,7 @@ abstract class Ec2AddressesSuite extends AddressesContract {
   protected List<Address> missing() {
     return List.of(
         new Address.ElasticIp("no-eip", "eipalloc-00000000", null),
-        new Address.Route(
+        Samples.route(
             "half-a-route", "10.99.0.0/16", List.of(world().tables.getFirst(), "rtb-00000000")));
   }
 

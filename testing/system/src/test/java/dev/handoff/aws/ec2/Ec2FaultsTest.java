@@ -283,7 +283,7 @@ class Ec2FaultsTest {
   @Test
   void eachTableIsAttemptedAndNamed() {
     Address.Route half =
-        new Address.Route(
+        Samples.route(
             "half", "192.168.7.1/32", List.of(world.tables.get(0), "rtb-0", world.tables.get(1)));
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(half));
@@ -295,9 +295,8 @@ class Ec2FaultsTest {
 
   @Test
   void splitRouteIsElsewhereAndListsTargets() {
-    Address.Route both = new Address.Route("both", "192.168.8.1/32", world.tables);
-    Address.Route one =
-        new Address.Route("one", "192.168.8.1/32", List.of(world.tables.getFirst()));
+    Address.Route both = Samples.route("both", "192.168.8.1/32", world.tables);
+    Address.Route one = Samples.route("one", "192.168.8.1/32", List.of(world.tables.getFirst()));
     move(one);
 
     Place place = addresses.locate(world.spec, List.of(both)).getFirst().place();
@@ -309,7 +308,7 @@ class Ec2FaultsTest {
   @Test
   void createsMissingRouteEvenIfTableIsUnreadable() {
     front.always("DescribeRouteTables", Fault.FORBID);
-    Address.Route route = new Address.Route("new", "192.168.9.1/32", world.tables);
+    Address.Route route = Samples.route("new", "192.168.9.1/32", world.tables);
 
     assertEquals(new Moved.Accepted(route), move(route));
 
@@ -320,7 +319,7 @@ class Ec2FaultsTest {
 
   @Test
   void aRouteWhoseReplyIsAlwaysLostIsReadBack() {
-    Address.Route route = new Address.Route("lost", "192.168.10.1/32", world.tables);
+    Address.Route route = Samples.route("lost", "192.168.10.1/32", world.tables);
     front.always("CreateRoute", Fault.LOSE_REPLY);
 
     assertEquals(new Moved.Accepted(route), move(route));
@@ -338,7 +337,7 @@ class Ec2FaultsTest {
       front.heal();
       front.always("CreateRoute", Fault.FORBID);
 
-      move(new Address.Route("r", kind.getKey(), List.of(world.tables.getFirst())));
+      move(Samples.route("r", kind.getKey(), List.of(world.tables.getFirst())));
 
       String body = front.calls("CreateRoute").getFirst().body();
       assertTrue(body.contains(kind.getValue()), body);
@@ -382,7 +381,7 @@ class Ec2FaultsTest {
 
   @Test
   void anAddressOfAnotherCloudIsRefusedAndUnreadable() {
-    Address foreign = new Address.PublicIp("pub", "ocid1.publicip");
+    Address foreign = new Address.PublicIp("pub", "ocid1.publicip", null, null);
 
     assertInstanceOf(Moved.Refused.class, move(foreign));
     assertInstanceOf(

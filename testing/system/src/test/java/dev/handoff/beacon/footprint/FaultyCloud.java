@@ -96,6 +96,7 @@ public final class FaultyCloud implements AutoCloseable {
                     new Kind.External(),
                     Plans.monitor(new Monitor.Check.Command(List.of("/bin/true")))))),
         List.of(),
+        List.of(),
         withPeer ? List.of(new Plan.Peer("b", PEER)) : List.of());
   }
 

@@ -81,7 +81,7 @@ class LinkInBeaconTest {
             List.of(),
             null,
             Allowed.NOTHING,
-            new BeaconConfig.TransportConfig.Http(URI.create(cloud.url()), FakeCloud.TOKEN),
+            new BeaconConfig.TransportConfig.Http(URI.create(cloud.url()), FakeCloud.TOKEN, null),
             new LinkConfig(LinkConfig.parse("127.0.0.1"), null));
     state = StateDirectory.open(config.stateDirectory());
     beacon =

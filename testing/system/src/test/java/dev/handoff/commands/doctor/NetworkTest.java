@@ -136,6 +136,8 @@ final class NetworkTest {
         plain.groups(),
         plain.constraints(),
         plain.probes(),
-        plain.topic());
+        List.of(),
+        plain.topic(),
+        List.of());
   }
 }

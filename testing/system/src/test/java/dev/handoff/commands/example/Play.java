@@ -71,7 +71,7 @@ record Play(
   }
 
   private static Scenario read(Path file) {
-    return switch (ScenarioReader.read(file, Variables.NONE)) {
+    return switch (ScenarioReader.read(file, new Variables(Map.of()))) {
       case ScenarioResult.Valid valid -> valid.scenario();
       case ScenarioResult.Invalid invalid -> throw new IllegalArgumentException("" + invalid);
     };

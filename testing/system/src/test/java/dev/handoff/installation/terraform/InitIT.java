@@ -180,7 +180,8 @@ class InitIT {
   private void run(URI server, String... options) {
     InitCommand init =
         new InitCommand(
-            (_, _, _) -> new Ec2Inventory(Region.EU_CENTRAL_1, server, DynamoDbLocalServer.TEST),
+            (_, _, _) ->
+                new Ec2Inventory(Region.EU_CENTRAL_1, _ -> server, DynamoDbLocalServer.TEST),
             folder.resolve("home"),
             Optional::empty);
     String[] all =

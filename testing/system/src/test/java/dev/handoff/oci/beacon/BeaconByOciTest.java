@@ -17,6 +17,7 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.testing.Slow;
@@ -91,8 +92,8 @@ class BeaconByOciTest {
 
     channel.publish(test.spec, test.node("n1"), plan);
 
-    assertEquals(StoredPlan.of(plan), beacon.plan());
-    assertEquals(StoredPlan.of(plan), beacon.plan());
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
+    assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
   }
 
   @Test
@@ -270,6 +271,7 @@ class BeaconByOciTest {
         "n1",
         BeatSpec.DEFAULT,
         Isolation.IGNORE,
+        List.of(),
         List.of(),
         List.of(),
         List.of());

@@ -2,6 +2,7 @@ package dev.handoff.oci.beacon;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
+import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.log.LineLogger;
@@ -134,7 +135,16 @@ final class TestNodes implements AutoCloseable {
             List.of());
     return Transports.open(
         new BeaconConfig(
-            CLUSTER, node, null, null, folder, List.of(), null, Allowed.NOTHING, config),
+            CLUSTER,
+            node,
+            null,
+            null,
+            folder,
+            List.of(),
+            null,
+            Allowed.NOTHING,
+            config,
+            LinkConfig.DEFAULT),
         new LineLogger(node, Level.INFO, (_, message) -> log.add(message)));
   }
 

@@ -118,7 +118,12 @@ record CloneComparison(
                         m.name(), Member.Settings.DEFAULT.with(m.settings().meta()), m.observed())))
             .toList();
     return Placement.place(
-            new PlacementProblem(problem.now(), Policy.NORMAL, List.of(node), services, List.of()))
+            new PlacementProblem(
+                problem.now(),
+                new Policy(true, false, false, Policy.Quorum.HELD),
+                List.of(node),
+                services,
+                List.of()))
         .units()
         .stream()
         .anyMatch(unit -> !unit.complete());

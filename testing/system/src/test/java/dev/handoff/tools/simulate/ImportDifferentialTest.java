@@ -235,7 +235,7 @@ class ImportDifferentialTest {
   }
 
   private static Stream<String> features(Element element) {
-    return element.attributes().entrySet().stream()
+    return element.settings().values().entrySet().stream()
         .map(a ->
             switch (a.getKey()) {
               case "id" ->

@@ -43,7 +43,11 @@ final class SpecPlacement {
     List<Unit> units = configured.units().stream().map(unit -> observed(unit, seen)).toList();
     List<Candidate> nodes =
         IntStream.range(0, cib.nodes().size())
-            .mapToObj(i -> configured.nodes().get(i).in(cib.nodes().get(i).availability()))
+            .mapToObj(i -> {
+              Candidate node = configured.nodes().get(i);
+              return new Candidate(
+                  node.name(), cib.nodes().get(i).availability(), node.attributes());
+            })
             .toList();
     // The beats report no services; those that run everywhere count as healthy.
     List<PlacementConstraint> placementConstraints =

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.ClusterSpec;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,8 @@ final class AwsApiServerTest {
         withTopic.groups(),
         withTopic.constraints(),
         withTopic.probes(),
-        null);
+        List.of(),
+        null,
+        List.of());
   }
 }

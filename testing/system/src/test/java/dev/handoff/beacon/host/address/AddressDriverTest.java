@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class AddressDriverTest {
 
   private static final Service VIP =
-      onMachine(new Address.Route("vip", "127.77.0.2/32", tables(), true));
+      onMachine(new Address.Route("vip", "127.77.0.2/32", tables(), true, null));
 
   private final AddressDriver driver = new AddressDriver(null, null, _ -> {});
 
@@ -91,7 +91,7 @@ class AddressDriverTest {
     BlockingQueue<Long> removed = new LinkedBlockingQueue<>();
     AddressDriver watching = new AddressDriver(null, null, removed::add);
     watching.start(VIP, new Task(7));
-    Service other = onMachine(new Address.Route("other", "127.77.0.4/32", tables(), true));
+    Service other = onMachine(new Address.Route("other", "127.77.0.4/32", tables(), true, null));
     watching.start(other, new Task(8));
 
     watching.stop(VIP, new Task(9));

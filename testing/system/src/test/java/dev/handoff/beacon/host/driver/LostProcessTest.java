@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
-import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
@@ -45,7 +44,7 @@ class LostProcessTest {
   @BeforeEach
   void startsABeacon() throws IOException {
     state = StateDirectory.open(folder);
-    driver = new SupervisedDriver(state, new AllowedCommands(Allowed.EVERYTHING), exits);
+    driver = new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
   }
 
   @AfterEach

@@ -38,7 +38,7 @@ class ProgramsOfRootTest {
 
   private static final int NOBODY = 65534;
 
-  private final AllowedCommands anything = new AllowedCommands(Allowed.EVERYTHING);
+  private final AllowedCommands anything = new AllowedCommands(Plans.ALLOW_ALL);
 
   @TempDir Path folder;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.config.Allowed;
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
@@ -50,7 +50,7 @@ class UpstreamAgentsTest {
   @BeforeEach
   void opensTheStateDirectory() throws IOException {
     state = StateDirectory.open(folder.resolve("state"));
-    driver = new OcfDriver(state, Allowed.EVERYTHING);
+    driver = new OcfDriver(state, Plans.ALLOW_ALL);
   }
 
   @AfterEach
