@@ -3,8 +3,7 @@ package dev.handoff.beacon;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +81,7 @@ class MachineClockTest {
   }
 
   @Test
-  @Requires(Tool.LINUX)
+  @LinuxOnly
   void showsTheTimeSinceTheBoot() throws IOException {
     Path file = Path.of("/proc/uptime");
     double before = Double.parseDouble(Files.readString(file).split(" ", -1)[0]);

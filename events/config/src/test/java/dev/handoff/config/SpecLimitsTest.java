@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +63,7 @@ class SpecLimitsTest {
   }
 
   @Test
-  @Requires(Tool.LINUX)
+  @LinuxOnly
   void aFileWithoutEndIsRefused() {
     Path endless = Path.of("/dev/zero");
     assertTrue(onlyProblem(endless).startsWith("f:1:1: the file is larger than 256 KB"));

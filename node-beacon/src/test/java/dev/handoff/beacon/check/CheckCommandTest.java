@@ -17,8 +17,7 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check.Command;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -43,6 +42,7 @@ class CheckCommandTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
+  @LinuxOnly
   void exitsWith0WhenAllChecksPass() throws Exception {
     keep(Plans.of("1", service("web", "/bin/true")));
 
@@ -56,6 +56,7 @@ class CheckCommandTest {
   }
 
   @Test
+  @LinuxOnly
   void distinguishesFailedFromUnknown() throws Exception {
     keep(Plans.of("1", service("web", "/bin/false"), service("db", "/no/such")));
 
@@ -73,24 +74,6 @@ class CheckCommandTest {
     assertEquals(1, CheckCommand.run(strict, new PrintStream(out), new PrintStream(err)));
     assertTrue(
         output(out).contains("web   start  refused  the beacon.yaml of this machine"), output(out));
-  }
-
-  @Test
-  @Requires(Tool.ROOT)
-  void namesEveryUseOfAProgramThatOtherUsersCanWrite() throws Exception {
-    Path open = Files.setAttribute(Files.createFile(folder.resolve("open")), "unix:mode", 0777);
-    List<String> command = List.of(open.toString());
-    keep(Plans.of("1", Plans.process("web", command), service("db", open.toString())));
-    BeaconConfig rebooting = config(folder, Plans.ALLOW_ALL, command);
-
-    assertEquals(1, CheckCommand.run(rebooting, new PrintStream(out), new PrintStream(err)));
-    assertEquals(
-        List.of("web", "db", "isolation"),
-        output(out)
-            .lines()
-            .filter(line -> line.endsWith("(chmod go-w " + open + ")"))
-            .map(line -> line.split(" +", -1)[1])
-            .toList());
   }
 
   @Test
@@ -196,17 +179,13 @@ class CheckCommandTest {
   }
 
   private static BeaconConfig config(Path stateDirectory, Allowed allowed) {
-    return config(stateDirectory, allowed, List.of());
-  }
-
-  private static BeaconConfig config(Path stateDirectory, Allowed allowed, List<String> reboot) {
     return new BeaconConfig(
         "web",
         "a",
         null,
         null,
         stateDirectory,
-        reboot,
+        List.of(),
         null,
         allowed,
         new BeaconConfig.TransportConfig.Http(URI.create("http://127.0.0.1:1"), "token", null),

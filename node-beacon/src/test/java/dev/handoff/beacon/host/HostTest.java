@@ -19,6 +19,7 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -96,6 +97,7 @@ final class HostTest {
   }
 
   @Test
+  @LinuxOnly
   void newBeaconWaitsForTheStartActionOfTheFormerOne() throws Exception {
     BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     try (StateDirectory state = StateDirectory.open(folder)) {
@@ -112,6 +114,7 @@ final class HostTest {
   }
 
   @Test
+  @LinuxOnly
   void stopKillsTheStartActionOfTheFormerBeacon() throws Exception {
     BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     try (StateDirectory state = StateDirectory.open(folder)) {

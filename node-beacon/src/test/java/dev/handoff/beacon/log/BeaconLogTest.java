@@ -3,8 +3,7 @@ package dev.handoff.beacon.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the standard error of a real process. */
-@Requires(Tool.LINUX)
+@LinuxOnly
 class BeaconLogTest {
 
   @TempDir Path folder;

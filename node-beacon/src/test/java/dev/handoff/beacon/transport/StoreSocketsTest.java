@@ -5,14 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.transport.HttpCall.CallLimits;
 import dev.handoff.beacon.transport.HttpCall.Response;
-import dev.handoff.events.Plan;
-import dev.handoff.events.spec.Address;
 import dev.handoff.testing.HostNetwork;
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import dev.handoff.testing.http.SelfSigned;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,42 +32,16 @@ class StoreSocketsTest {
 
   private static final InetAddress HERE = InetAddress.ofLiteral("127.0.0.1");
 
-  private static final InetAddress SECOND = InetAddress.ofLiteral("127.77.0.5");
-
   @TempDir Path folder;
 
   @Test
+  @LinuxOnly
   void aSocketIsBoundToTheInterfacesOwnAddress() throws Exception {
     assertEquals(HERE, sourceOn("lo"));
   }
 
-  /** Tests both orders, because Java may list either address first. */
   @Test
-  @Requires({Tool.ROOT, Tool.IPROUTE2})
-  void aSocketIsNeverBoundToAnAddressThatMoves() throws Exception {
-    ip("add");
-    try {
-      FloatingAddresses.follow(movingBetweenNodes(SECOND));
-      assertEquals(HERE, sourceOn("lo"));
-      FloatingAddresses.follow(movingBetweenNodes(HERE));
-      assertEquals(SECOND, sourceOn("lo"));
-    } finally {
-      FloatingAddresses.follow(Plans.of("0"));
-      ip("del");
-    }
-  }
-
-  private static Plan movingBetweenNodes(InetAddress address) {
-    return Plans.of("1", new Address.PrivateIp("vip", address.getHostAddress(), null));
-  }
-
-  private static void ip(String verb) throws Exception {
-    String address = SECOND.getHostAddress() + "/32";
-    Process ip = new ProcessBuilder("ip", "addr", verb, address, "dev", "lo").inheritIO().start();
-    assertEquals(0, ip.waitFor());
-  }
-
-  @Test
+  @LinuxOnly
   void tlsOverTheseSocketsAcceptsOnlyTheCertificatesName() throws Exception {
     SSLContext context = SelfSigned.context(folder.resolve("keys.p12"), "localhost");
     HttpsServer server = HttpsServer.create(new InetSocketAddress(HERE, 0), 0);

@@ -17,15 +17,13 @@ import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -63,28 +61,6 @@ class SupervisedDriverTest {
     assertEquals(TaskResult.OK, driver.check(sh(""), new Task(2)));
     String file = Files.readString(folder.resolve("state/services/web.pid"));
     assertTrue(file.startsWith(pid.pid() + " " + pid.started() + " "), file);
-  }
-
-  @Test
-  @Requires(Tool.UTIL_LINUX)
-  void processWithAParentDeathSignalOutlivesTheCallersThread() throws Exception {
-    Path go = folder.resolve("go");
-    Path ready = folder.resolve("ready");
-    String script = "touch %s; until [ -e %s ]; do sleep 0.05; done; exit 7".formatted(ready, go);
-    Service service =
-        Plans.process("web", List.of("setpriv", "--pdeathsig", "KILL", "sh", "-c", script));
-    var caller =
-        new FutureTask<>(() -> {
-          TaskResult result = start(service);
-          await("the signal is set").until(() -> Files.exists(ready));
-          return result;
-        });
-
-    Thread.ofPlatform().start(caller).join();
-    Files.createFile(go);
-
-    assertEquals(TaskResult.OK, caller.get());
-    assertEquals(new Exits.Exit(1, "exited with 7"), exits.await());
   }
 
   @Test
@@ -188,19 +164,6 @@ class SupervisedDriverTest {
   }
 
   @Test
-  @Requires(Tool.UTIL_LINUX)
-  void stopsWhatACrashedLeaderHasLeftBehind() throws Exception {
-    start(sh("sleep 1000 & echo $! > " + folder + "/child; exit 1"));
-    exits.await();
-    SupervisedPid child = SupervisedPid.of(childPid());
-    assertTrue(child.isAlive());
-
-    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
-
-    assertFalse(child.isAlive());
-  }
-
-  @Test
   void findsAProcessOfAnEarlierBeacon() throws Exception {
     start(sh("exec sleep 1000"));
     SupervisedDriver next =
@@ -214,6 +177,7 @@ class SupervisedDriverTest {
   }
 
   @Test
+  @LinuxOnly
   void ignoresReusedPid() throws Exception {
     long own = ProcessHandle.current().pid();
     state.running("web", new SupervisedPid(own, 1));

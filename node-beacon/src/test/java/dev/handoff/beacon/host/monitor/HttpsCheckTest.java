@@ -12,6 +12,7 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.Tls;
+import dev.handoff.testing.LinuxOnly;
 import dev.handoff.testing.http.SelfSigned;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -115,6 +116,7 @@ class HttpsCheckTest {
   }
 
   @Test
+  @LinuxOnly
   void verifiesTheNameOfTheUrlAtWhicheverAddressAnswers() {
     Check.Http named = new Check.Http(check(null, null).url().replace("127.0.0.1", NAME));
     NameLookup names =

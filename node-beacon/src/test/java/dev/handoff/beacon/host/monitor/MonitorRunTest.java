@@ -12,6 +12,7 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.testing.http.LoopbackServer;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -134,6 +135,7 @@ class MonitorRunTest {
   }
 
   @Test
+  @LinuxOnly
   void killsOrphansToo() throws Exception {
     Path child = folder.resolve("child");
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -57,6 +58,7 @@ class NameLookupTest {
   }
 
   @Test
+  @LinuxOnly
   void tcpCheckFailsOnlyIfNoAddressAccepts() throws IOException {
     InetAddress closed = InetAddress.ofLiteral("127.0.0.2");
     InetAddress open = InetAddress.ofLiteral("127.0.0.1");

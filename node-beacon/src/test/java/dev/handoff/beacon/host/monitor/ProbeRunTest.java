@@ -10,8 +10,7 @@ import dev.handoff.beacon.host.Capabilities;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.events.spec.Probe;
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -135,7 +134,7 @@ class ProbeRunTest {
   }
 
   @Test
-  @Requires(Tool.LINUX)
+  @LinuxOnly
   void measuresTheLoadOfTheMachine() throws Exception {
 
     assertInstanceOf(Measurement.Level.class, run(new Probe.Load("load", 15, TIMING)));

@@ -9,8 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.host.exec.ProcessStat;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against real processes. */
-@Requires(Tool.LINUX)
+@LinuxOnly
 class ProcessCheckTest {
 
   @TempDir Path folder;

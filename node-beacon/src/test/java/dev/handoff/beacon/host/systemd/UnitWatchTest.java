@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Uses real processes and a fake systemd. */
-@Requires(Tool.LINUX)
+@LinuxOnly
 class UnitWatchTest {
 
   private final List<Process> started = new ArrayList<>();

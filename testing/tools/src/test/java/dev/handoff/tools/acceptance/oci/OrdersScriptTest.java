@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.testing.http.LoopbackServer;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code systemctl} stub records its calls.
  */
 @SuppressWarnings("NullAway.Init") // set before each test
+@LinuxOnly
 final class OrdersScriptTest {
 
   @TempDir private Path folder = Path.of("");
