@@ -69,7 +69,7 @@ public final class FakeCloud implements AutoCloseable {
     }
     List<Order> all =
         plan.groups().stream().map(g -> new Order(g.name(), epoch, role, Map.of())).toList();
-    orders = new Orders(boot, ++revision, plan.version(), all);
+    orders = Plans.orders(boot, ++revision, plan.version(), all);
   }
 
   public synchronized void order(Orders exact) {

@@ -2,7 +2,10 @@ package dev.handoff.beacon;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.Allowed.Names;
+import dev.handoff.events.Order;
+import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
@@ -19,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Plans for node {@code a} of cluster {@code web}. */
 public final class Plans {
@@ -43,6 +47,21 @@ public final class Plans {
   public static Plan of(
       String version, BeatSpec beat, Isolation isolation, List<GroupSpec> groups) {
     return new Plan(version, "web", "a", beat, isolation, groups, List.of(), List.of(), List.of());
+  }
+
+  /** Orders of cluster {@code web} without the peer link. */
+  public static Orders orders(String boot, long revision, String planVersion, List<Order> orders) {
+    return orders(boot, revision, planVersion, orders, null);
+  }
+
+  /** Orders of cluster {@code web}, whose controller has no unfinished work. */
+  public static Orders orders(
+      String boot,
+      long revision,
+      String planVersion,
+      List<Order> orders,
+      @Nullable List<LinkPeer> peers) {
+    return new Orders("web", "", revision, boot, planVersion, orders, peers, false);
   }
 
   /** Pings, and runs nothing. */

@@ -3,15 +3,14 @@ package dev.handoff.events;
 import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.link.LinkPeer;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All orders for one node. They are replaced as a whole, and outlast their cluster.
  *
- * @param cluster the name of the cluster that has issued them; null: not given
- * @param incarnation see {@link Stamp}; null: not given
+ * @param cluster the name of the cluster that has issued them
+ * @param incarnation see {@link Stamp}
  * @param revision see {@link Stamp}
  * @param boot the boot of the node that these orders are for. A reboot voids their start orders
  * @param planVersion the plan that the node should hold; it fetches a plan when this changes
@@ -19,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param busy whether the controller has unfinished work, so that the node sends {@link Reminders}
  */
 public record Orders(
-    @Nullable String cluster,
-    @Nullable String incarnation,
+    String cluster,
+    String incarnation,
     long revision,
     String boot,
     String planVersion,
@@ -31,21 +30,6 @@ public record Orders(
   public Orders {
     orders = List.copyOf(orders);
     peers = peers == null || peers.isEmpty() ? null : List.copyOf(peers);
-  }
-
-  /** Creates orders without an issuer and without peers. */
-  public Orders(String boot, long revision, String planVersion, List<Order> orders) {
-    this(boot, revision, planVersion, orders, null);
-  }
-
-  /** Creates orders without an issuer that are not busy. */
-  public Orders(
-      String boot,
-      long revision,
-      String planVersion,
-      List<Order> orders,
-      @Nullable List<LinkPeer> peers) {
-    this(null, null, revision, boot, planVersion, orders, peers, false);
   }
 
   /** Returns the last orders of a cluster that is destroyed. They count for every boot. */
@@ -60,17 +44,7 @@ public record Orders(
   }
 
   public Stamp stamp() {
-    return new Stamp(Objects.requireNonNullElse(incarnation, ""), revision);
-  }
-
-  /** Returns a copy with these peers. */
-  public Orders withPeers(List<LinkPeer> others) {
-    return new Orders(cluster, incarnation, revision, boot, planVersion, orders, others, busy);
-  }
-
-  /** Returns a copy that says whether the controller has unfinished work. */
-  public Orders withBusy(boolean unfinished) {
-    return new Orders(cluster, incarnation, revision, boot, planVersion, orders, peers, unfinished);
+    return new Stamp(incarnation, revision);
   }
 
   public Optional<Order> of(String group) {

@@ -3,11 +3,11 @@ package dev.handoff.beacon.loop;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.peer.PeerLink;
 import dev.handoff.beacon.loop.peer.PeerWatch;
-import dev.handoff.events.Orders;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.link.LinkPeer;
@@ -30,7 +30,7 @@ class BeatAnnouncementTest {
     var endpoint = new LinkEndpoint("192.0.2.2:7447", "key");
     var peer = new LinkPeer("b", "boot", endpoint, null);
     link.follow(new BeatSpec(second, second, new LinkSpec(7447, second, second)), out);
-    link.follow(new Orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
+    link.follow(Plans.orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
     link.opened(endpoint);
     link.beatSent(7);
   }

@@ -10,6 +10,7 @@ import dev.handoff.beacon.loop.beat.OrderPoller;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
@@ -46,7 +47,7 @@ class BeatTest {
   void remindsTheControllerWhileItsOrdersAreBusy() {
     LoopHarness world = LoopHarness.active(PLAN);
     world.run(Duration.ofSeconds(20));
-    world.orders = Objects.requireNonNull(world.orders).revised(99).withBusy(true);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(99), true);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
 
@@ -59,7 +60,7 @@ class BeatTest {
   void obeysTheOrdersThatFollowBusyOnesWithoutWaitingForABeat() {
     LoopHarness world = LoopHarness.standby(PLAN);
     world.run(Duration.ofSeconds(20));
-    world.orders = Objects.requireNonNull(world.orders).withBusy(true);
+    world.orders = withBusy(Objects.requireNonNull(world.orders), true);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
     while (world.beats().isEmpty()) {
@@ -76,9 +77,9 @@ class BeatTest {
   @Test
   void pollsNothingOnceTheOrdersAreNoLongerBusy() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = Objects.requireNonNull(world.orders).revised(98).withBusy(true);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(98), true);
     world.run(Duration.ofSeconds(3));
-    world.orders = Objects.requireNonNull(world.orders).revised(99).withBusy(false);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(99), false);
     world.run(Duration.ofSeconds(1));
     world.done.clear();
 
@@ -90,7 +91,7 @@ class BeatTest {
   @Test
   void stopsPollingOrdersThatStayBusy() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = Objects.requireNonNull(world.orders).revised(99).withBusy(true);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(99), true);
     world.run(OrderPoller.BUSY_PERIOD.plusSeconds(2));
     world.done.clear();
 
@@ -349,5 +350,17 @@ class BeatTest {
 
   private static String progress(Beat beat) {
     return beat.groups().getFirst().progress() + " " + beat.groups().getFirst().epoch();
+  }
+
+  private static Orders withBusy(Orders o, boolean busy) {
+    return new Orders(
+        o.cluster(),
+        o.incarnation(),
+        o.revision(),
+        o.boot(),
+        o.planVersion(),
+        o.orders(),
+        o.peers(),
+        busy);
   }
 }

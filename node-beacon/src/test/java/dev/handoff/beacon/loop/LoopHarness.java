@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.BeatDraft;
 import dev.handoff.beacon.loop.message.Event;
@@ -139,7 +140,7 @@ public final class LoopHarness {
         plan.groups().stream()
             .map(g -> new Order(g.name(), epoch, role, forgiven, stopped))
             .toList();
-    orders = new Orders(BOOT, ++revision, plan.version(), all);
+    orders = Plans.orders(BOOT, ++revision, plan.version(), all);
   }
 
   /** Restarts the beacon without touching services. */

@@ -108,7 +108,7 @@ class OrdersTest {
   @Test
   void startsNothingBeforeItHasThePlanThatTheStartOrderNames() {
     LoopHarness world = LoopHarness.standby(PLAN);
-    world.orders = new Orders(LoopHarness.BOOT, 99, "2", List.of(order(5, Role.ACTIVE)));
+    world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of(order(5, Role.ACTIVE)));
 
     world.run(Duration.ofSeconds(5));
     assertFalse(world.service("web").runs);
@@ -122,7 +122,7 @@ class OrdersTest {
   void goesOnWithAGroupThatItRunsWhileItLacksThePlan() {
     standing.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
     standing.accept(
-        new Orders(LoopHarness.BOOT, 2, "2", List.of(order(5, Role.ACTIVE))), "1", 2, out);
+        Plans.orders(LoopHarness.BOOT, 2, "2", List.of(order(5, Role.ACTIVE))), "1", 2, out);
 
     assertEquals(order(5, Role.ACTIVE), standing.of("front"));
   }
@@ -130,7 +130,7 @@ class OrdersTest {
   @Test
   void stopsWithoutThePlan() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = new Orders(LoopHarness.BOOT, 99, "2", List.of(order(5, Role.STANDBY)));
+    world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of(order(5, Role.STANDBY)));
 
     world.run(Duration.ofSeconds(5));
 
@@ -140,7 +140,7 @@ class OrdersTest {
   @Test
   void leavesAGroupAsItIsThatTheOrdersNoLongerName() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = new Orders(LoopHarness.BOOT, 99, "2", List.of());
+    world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of());
 
     world.run(Duration.ofSeconds(5));
 
@@ -160,8 +160,8 @@ class OrdersTest {
     world.storeDelay = Duration.ofMinutes(5); // only the test sends replies
     world.run(Duration.ofSeconds(5));
     assertTrue(sent.size() > 1, sent::toString);
-    Orders newest = new Orders(LoopHarness.BOOT, 99, "1", List.of(order(5, Role.STANDBY)));
-    Orders older = new Orders(LoopHarness.BOOT, 98, "1", List.of(order(6, Role.STANDBY)));
+    Orders newest = Plans.orders(LoopHarness.BOOT, 99, "1", List.of(order(5, Role.STANDBY)));
+    Orders older = Plans.orders(LoopHarness.BOOT, 98, "1", List.of(order(6, Role.STANDBY)));
 
     world.feed(new Event.BeatAcknowledged(sent.get(1), newest));
     world.feed(new Event.BeatAcknowledged(sent.get(0), older));
@@ -212,7 +212,7 @@ class OrdersTest {
         new GroupSpec(
             group.name(), group.resources(), group.meta(), group.targetRole(), false, false);
     world.plan = Plans.of("2", Plans.BEAT, Isolation.IGNORE, List.of(unmanaged));
-    world.orders = new Orders(LoopHarness.BOOT, 99, "2", List.of());
+    world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of());
     world.done.clear();
 
     world.run(Duration.ofSeconds(10));
@@ -252,7 +252,7 @@ class OrdersTest {
   void keepsItsPlanIfTheStoreHasAnotherOneThanTheOrdersName() {
     LoopHarness world = LoopHarness.active(PLAN);
     world.plan = PLAN.versioned("0");
-    world.orders = new Orders(LoopHarness.BOOT, 99, "2", List.of(order(1, Role.ACTIVE)));
+    world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of(order(1, Role.ACTIVE)));
 
     world.run(Duration.ofSeconds(5));
 
@@ -291,7 +291,7 @@ class OrdersTest {
   }
 
   private static Orders orders(String boot, long revision, Order... orders) {
-    return new Orders(boot, revision, "1", List.of(orders));
+    return Plans.orders(boot, revision, "1", List.of(orders));
   }
 
   private static Orders ofNewRecord(long revision, Order order) {

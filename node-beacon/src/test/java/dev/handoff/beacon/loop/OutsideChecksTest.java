@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.Orders;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
@@ -79,10 +80,14 @@ class OutsideChecksTest {
 
     for (String endpoint : List.of("internal.example:7447", "10.0.0.12:7447")) {
       world.order(1, Role.STANDBY);
+      Orders given = Objects.requireNonNull(world.orders);
       world.orders =
-          Objects.requireNonNull(world.orders)
-              .withPeers(
-                  List.of(new LinkPeer("b", "boot", new LinkEndpoint(endpoint, "key"), null)));
+          Plans.orders(
+              given.boot(),
+              given.revision(),
+              given.planVersion(),
+              given.orders(),
+              List.of(new LinkPeer("b", "boot", new LinkEndpoint(endpoint, "key"), null)));
       world.run(Duration.ofSeconds(3));
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.events.GroupReport;
-import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
@@ -99,7 +98,7 @@ class PlanRefusalTest {
   @Test
   void logsUnreachableStoreOnce() {
     LoopHarness fresh = new LoopHarness();
-    fresh.orders = new Orders(LoopHarness.BOOT, 1, "1", List.of());
+    fresh.orders = Plans.orders(LoopHarness.BOOT, 1, "1", List.of());
 
     fresh.run(Duration.ofSeconds(20));
 

@@ -29,7 +29,7 @@ public abstract class TransportContract {
   private static final Plan PLAN = plan("v1", "httpd");
 
   private static final Orders ORDERS =
-      new Orders(
+      Plans.orders(
           "boot",
           3,
           "v1",

@@ -9,7 +9,6 @@ import dev.handoff.beacon.footprint.QuietPeer;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Order;
-import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.BeatSpec;
@@ -90,7 +89,7 @@ class LeaseEndTest {
                   "a link", beat -> beat.link() != null && beat.link().endpoint() != null)));
       until(() -> !peer.forOrders().isEmpty());
       cloud.order(
-          new Orders(
+          Plans.orders(
               "boot-1",
               2,
               "1",
@@ -101,7 +100,7 @@ class LeaseEndTest {
 
       cloud.ignore("/orders"::equals);
       cloud.order(
-          new Orders(
+          Plans.orders(
               "boot-1",
               3,
               "1",

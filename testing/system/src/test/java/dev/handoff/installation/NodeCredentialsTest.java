@@ -72,7 +72,8 @@ class NodeCredentialsTest {
   private static final String TABLE = "handoff-nodes";
   private static final String ARN = "arn:aws:ec2:eu-central-1:" + ACCOUNT + ":instance/";
   private static final AtomicInteger CLUSTERS = new AtomicInteger();
-  private static final Orders ORDERS = new Orders("boot", 3, "v1", List.of());
+  private static final Orders ORDERS =
+      new Orders("web", "", 3, "boot", "v1", List.of(), null, false);
 
   private final ClusterSpec spec = spec(CLUSTERS.incrementAndGet());
   private final NodeSpec node = spec.nodes().getFirst();
@@ -176,7 +177,7 @@ class NodeCredentialsTest {
 
     assertEquals(new Reply.Acknowledged(ORDERS), beacon.publish(beat()));
     assertEquals(new StoredPlan(Json.write(plan)), beacon.plan());
-    Orders newer = new Orders("boot", 4, "v1", List.of());
+    Orders newer = new Orders("web", "", 4, "boot", "v1", List.of(), null, false);
     assertEquals(new NodeChannel.Sent.Done(), channel.send(spec, node, newer, null));
     assertEquals(new Reply.Acknowledged(newer), beacon.publish(beat()));
   }

@@ -26,7 +26,8 @@ final class BeatChecksTest {
 
   private static final ClusterSpec SPEC = Samples.spec("web", 1);
   private static final Instant SENT = Samples.NOON;
-  private static final Orders ORDERS = new Orders("boot", 1, "plan-1", List.of());
+  private static final Orders ORDERS =
+      new Orders("web", "", 1, "boot", "plan-1", List.of(), null, false);
 
   private Instant server = SENT.plusMillis(500);
   private Instant committed = SENT.minusSeconds(30);

@@ -20,7 +20,7 @@ class BeatSizeTest {
 
   private static final int WRITE_UNIT = 1024;
 
-  /** Key, attribute names and the attributes for conditions and filters, beside the two texts. */
+  /** Key, attribute names and the attributes for conditions and filters, beside the text. */
   private static final int REST_OF_THE_ITEM = 160;
 
   private static final String BOOT = "6f1c1d7e-6f0f-4a53-9a44-0c0d3a4b6f5e";
@@ -57,10 +57,13 @@ class BeatSizeTest {
             .resources(List.of(running("httpd"), running("haproxy"), running("exporter")))
             .attributes(Map.of("ping", "1000"))
             .build();
-    Orders reported = new Orders(BOOT, 345, PLAN, orders);
-    int size = bytes(Json.write(beat)) + bytes(Json.write(reported)) + REST_OF_THE_ITEM;
-    assertTrue(
-        size < WRITE_UNIT, () -> size + " bytes: " + Json.write(beat) + Json.write(reported));
+    Orders given =
+        new Orders("production-web", "1y2p0ij32e8e7", 345, BOOT, PLAN, orders, null, false);
+    // The beat and the orders are separate items.
+    for (String text : List.of(Json.write(beat), Json.write(given))) {
+      int size = bytes(text) + REST_OF_THE_ITEM;
+      assertTrue(size < WRITE_UNIT, () -> size + " bytes: " + text);
+    }
   }
 
   private static ResourceReport running(String name) {

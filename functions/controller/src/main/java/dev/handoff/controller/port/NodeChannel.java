@@ -75,10 +75,7 @@ public interface NodeChannel {
         if (!read.cluster().equals(spec.cluster()) || !read.node().equals(node.name())) {
           // A spec names a machine of another cluster by mistake. That cluster keeps its orders.
           Orders stored = orders(orders);
-          boolean theirs =
-              stored != null
-                  && stored.cluster() != null
-                  && !spec.cluster().equals(stored.cluster());
+          boolean theirs = stored != null && !spec.cluster().equals(stored.cluster());
           return new Malformed(
               beat,
               where + ": its beat claims to be from " + read.node() + " of " + read.cluster(),

@@ -79,7 +79,8 @@ class ForgivenTest {
     Map<String, NodeReading> readings =
         Map.of(
             "n1",
-            new NodeReading.Heard(failed, new Orders("boot-1", 1, "", List.of(reported))),
+            new NodeReading.Heard(
+                failed, new Orders("web", "", 1, "boot-1", "", List.of(reported), null, false)),
             "n2",
             new NodeReading.Heard(ready, null));
     Snapshot snapshot =

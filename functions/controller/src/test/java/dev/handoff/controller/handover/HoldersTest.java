@@ -149,7 +149,7 @@ class HoldersTest {
             .withIncarnation("")
             .withNodes(Map.of("node-b", known))
             .withGroups(Map.of("web", scenario.assignment));
-    Orders orders = new Orders(null, issuer, 1, "boot-1", "", List.of(), null, false);
+    Orders orders = new Orders("web", issuer, 1, "boot-1", "", List.of(), null, false);
     return Holders.observed(
         record,
         context.group(),

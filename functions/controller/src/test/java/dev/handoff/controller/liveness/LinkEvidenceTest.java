@@ -176,7 +176,9 @@ class LinkEvidenceTest {
     Map<String, LivenessVerdict> verdicts = new TreeMap<>();
     for (Beat beat : List.of(beat("a", ofA), beat("b", List.of(ofB)), beat("c", List.of(ofC)))) {
       readings.put(
-          beat.node(), new NodeReading.Heard(beat, new Orders("boot", 1, "plan", List.of(order))));
+          beat.node(),
+          new NodeReading.Heard(
+              beat, new Orders("web", "", 1, "boot", "plan", List.of(order), null, false)));
       verdicts.put(
           beat.node(),
           silentInTheStore.contains(beat.node())

@@ -59,7 +59,7 @@ public abstract class NodeChannelContract {
     var peer =
         new LinkPeer(
             "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
-    Orders orders = new Orders("boot", 3, "v1", List.of(), List.of(peer));
+    Orders orders = new Orders("web", "", 3, "boot", "v1", List.of(), List.of(peer), false);
     var link =
         new LinkReport(
             peer.endpoint(), List.of(new LinkReport.Peer("b", LinkReport.State.LOST, peer.lost())));
@@ -139,7 +139,7 @@ public abstract class NodeChannelContract {
   void ordersOfTheSameRevisionAreSuperseded() {
     ClusterSpec spec = freshSpec(1);
     send(spec, "n1", 4);
-    Orders sameRevision = new Orders("other-boot", 4, "plan-2", List.of());
+    Orders sameRevision = new Orders("web", "", 4, "other-boot", "plan-2", List.of(), null, false);
 
     assertEquals(
         new Sent.Superseded(), channel().send(spec, Samples.node(spec, "n1"), sameRevision, null));

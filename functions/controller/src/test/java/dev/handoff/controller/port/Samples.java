@@ -177,10 +177,14 @@ public final class Samples {
 
   public static Orders orders(long revision) {
     return new Orders(
-        "boot-1",
+        "web",
+        "",
         revision,
+        "boot-1",
         "plan-1",
-        List.of(new Order("front", revision, Role.ACTIVE, Map.of("httpd", 2L))));
+        List.of(new Order("front", revision, Role.ACTIVE, Map.of("httpd", 2L))),
+        null,
+        false);
   }
 
   public static Plan plan(String version, ClusterSpec spec, NodeSpec node) {

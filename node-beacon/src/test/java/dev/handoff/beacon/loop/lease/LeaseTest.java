@@ -12,7 +12,6 @@ import dev.handoff.beacon.loop.PauseTest;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.SavedLease;
-import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
@@ -295,7 +294,7 @@ class LeaseTest {
 
   private static void beginMaintenance(LoopHarness node) {
     node.plan = MAINTENANCE;
-    node.orders = new Orders(LoopHarness.BOOT, 99, MAINTENANCE.version(), List.of());
+    node.orders = Plans.orders(LoopHarness.BOOT, 99, MAINTENANCE.version(), List.of());
     node.run(Duration.ofSeconds(3));
   }
 
@@ -319,7 +318,7 @@ class LeaseTest {
     node.run(Duration.ofSeconds(20));
 
     node.refusal = "not allowed";
-    node.orders = new Orders(LoopHarness.BOOT, 99, "2", List.of());
+    node.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of());
     node.storeAway = false;
     node.run(Duration.ofMinutes(1));
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromS;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.loop.message.PeerBeat;
@@ -127,9 +128,9 @@ class DynamoDbTransportTest extends TransportContract {
         "controller/" + node,
         "orders",
         "orders",
-        Json.write(new Orders("boot", 3, "v1", List.of(), List.of())));
+        Json.write(Plans.orders("boot", 3, "v1", List.of(), List.of())));
     transport.orders();
-    Orders changed = new Orders("boot", 3, "v2", List.of(), List.of());
+    Orders changed = Plans.orders("boot", 3, "v2", List.of(), List.of());
 
     put("controller/" + node, "orders", "orders", Json.write(changed));
 
@@ -178,7 +179,7 @@ class DynamoDbTransportTest extends TransportContract {
 
   @Test
   void ignoresOrdersUnderNodesOwnKey() throws Exception {
-    Orders forged = new Orders("boot", 3, "v1", List.of());
+    Orders forged = Plans.orders("boot", 3, "v1", List.of());
     put(node, "beat", "orders", Json.write(forged));
     put(node, "orders", "orders", Json.write(forged));
     put(node, "plan", "plan", "{}");
@@ -189,7 +190,7 @@ class DynamoDbTransportTest extends TransportContract {
 
   @Test
   void readsThePeersInTheSameCallAsTheOrders() throws Exception {
-    Orders orders = new Orders("boot", 3, "v1", List.of());
+    Orders orders = Plans.orders("boot", 3, "v1", List.of());
     put("controller/" + node, "orders", "orders", Json.write(orders));
     put(INSTANCES + "peer", "beat", "beat", Json.write(Beats.beat(7, false)));
 
@@ -203,7 +204,7 @@ class DynamoDbTransportTest extends TransportContract {
   /** A node may write up to 400 KB into its item, which JSON can make six times as long. */
   @Test
   void oversizedPeerItemDoesNotBlockOrders() throws Exception {
-    Orders orders = new Orders("boot", 3, "v1", List.of());
+    Orders orders = Plans.orders("boot", 3, "v1", List.of());
     put("controller/" + node, "orders", "orders", Json.write(orders));
     put(INSTANCES + "flood", "beat", "beat", "\u0001".repeat(390_000));
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.LinkConfig;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the transport as built from a configuration with an API key. */
 class OciTransportTest extends TransportContract {
 
-  private static final Orders ORDERS = new Orders("boot", 3, "v1", List.of());
+  private static final Orders ORDERS = Plans.orders("boot", 3, "v1", List.of());
 
   @TempDir Path folder;
 

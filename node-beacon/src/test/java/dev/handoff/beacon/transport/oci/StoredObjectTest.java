@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.events.Orders;
 import dev.handoff.events.json.Json;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.Test;
 class StoredObjectTest {
 
   private static final String NAME = "nodes/web/a/orders";
-  private static final Orders FIRST = new Orders("boot", 1, "v1", List.of());
-  private static final Orders SECOND = new Orders("boot", 2, "v1", List.of());
+  private static final Orders FIRST = Plans.orders("boot", 1, "v1", List.of());
+  private static final Orders SECOND = Plans.orders("boot", 2, "v1", List.of());
 
   private NodeOnOci oci;
   private StoredObject<Orders> orders;

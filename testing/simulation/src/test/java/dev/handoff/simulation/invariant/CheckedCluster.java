@@ -161,7 +161,12 @@ final class CheckedCluster {
   }
 
   void orders(String node, String boot, long revision, Order order) {
-    see(new Fact.Ordered("shop", node, new Orders(boot, revision, "plan", List.of(order)), view()));
+    see(
+        new Fact.Ordered(
+            "shop",
+            node,
+            new Orders("web", "", revision, boot, "plan", List.of(order), null, false),
+            view()));
   }
 
   /** The service httpd really fails on a node, whose beat then counts so many failures. */

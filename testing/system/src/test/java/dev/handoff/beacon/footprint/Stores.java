@@ -7,8 +7,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
+import dev.handoff.beacon.Plans;
 import dev.handoff.events.Order;
-import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
@@ -262,6 +262,6 @@ final class Stores implements AutoCloseable {
   private String orders() {
     List<Order> active =
         plan.groups().stream().map(g -> new Order(g.name(), 1, Role.ACTIVE, Map.of())).toList();
-    return Json.write(new Orders(BOOT, 1, plan.version(), active, peer.forOrders()));
+    return Json.write(Plans.orders(BOOT, 1, plan.version(), active, peer.forOrders()));
   }
 }

@@ -13,7 +13,6 @@ import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.Identity;
 import dev.handoff.beacon.metrics.MetricsSocket;
 import dev.handoff.events.Beat;
-import dev.handoff.events.Orders;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.link.LinkPeer;
@@ -70,7 +69,7 @@ class LinkInBeaconTest {
     cloud.plan(Plans.of("1", timing, Isolation.IGNORE, List.of()));
     var own = new LinkEndpoint(LinkConfig.format(address), keys.publicKey());
     cloud.order(
-        new Orders("boot", 1, "1", List.of(), List.of(new LinkPeer("b", "boot", own, null))));
+        Plans.orders("boot", 1, "1", List.of(), List.of(new LinkPeer("b", "boot", own, null))));
     var config =
         new BeaconConfig(
             "web",

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.handoff.dispatch.SystemTime;
-import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.testing.LinuxOnly;
+import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
