@@ -47,6 +47,7 @@
     <awaitility.version>4.4.0</awaitility.version>
     <axe-core.version>4.11.0</axe-core.version>
     <aws.version>2.59.7</aws.version>
+    <checkstyle.version>14.4.0</checkstyle.version>
     <dynamodb-local.version>2.6.1</dynamodb-local.version>
     <error-prone.version>2.50.0</error-prone.version>
     <dnsjava.version>3.6.4</dnsjava.version>
@@ -792,6 +793,44 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <!-- In main code, a broken link or malformed Javadoc is an error. -->
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xdoclint:reference,syntax</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Checks @throws in main code. The compiler's doclint would also demand every @param and @return. -->
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>3.6.0</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>${checkstyle.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</configLocation>
+              <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
+              <includeResources>false</includeResources>
+              <includeTestResources>false</includeTestResources>
+            </configuration>
+            <executions>
+              <execution>
+                <id>throws</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
