@@ -25,6 +25,8 @@ final class Exposition {
   private final OpenMetrics out = new OpenMetrics();
 
   /**
+   * Prepares the metrics of one scrape.
+   *
    * @param use null: not known
    */
   Exposition(Meter meter, String version, @Nullable ProcessUse use, long nowNanos) {

@@ -185,13 +185,21 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** Returns whether to leave services running, and clears the flag. */
+  /**
+   * Returns whether to leave services running, and clears the flag.
+   *
+   * @throws IllegalStateException if the directory was opened read-only
+   */
   public boolean takeKeepServices() {
     requireWritable();
     return root.resolve("keep-services").toFile().delete();
   }
 
-  /** Rotates each service log that is above its size limit. Services may keep writing. */
+  /**
+   * Rotates each service log that is above its size limit. Services may keep writing.
+   *
+   * @throws IllegalStateException if the directory was opened read-only
+   */
   public void trimLogs() {
     requireWritable();
     File[] logs = root.resolve("logs").toFile().listFiles((_, name) -> name.endsWith(".log"));
@@ -229,6 +237,11 @@ public final class StateDirectory implements AutoCloseable {
         () -> Optional.ofNullable(readIfPossible(pidFile(service))).flatMap(SupervisedPid::parse));
   }
 
+  /**
+   * Forgets a service's last known process.
+   *
+   * @throws IllegalStateException if the directory was opened read-only
+   */
   public void notRunning(String service) {
     requireWritable();
     pids.put(service, Optional.empty());
