@@ -90,7 +90,7 @@ public record PoolSetup(
    */
   public void join(NodeSpec member, MemberNeeds needs) throws IOException {
     if (needs.securityGroup() != null) {
-      addSecurityGroup(member.networkInterface(), needs.securityGroup());
+      addSecurityGroup(member, needs.securityGroup());
     }
     callAws(() ->
         ec2.createTags(r ->
@@ -105,31 +105,32 @@ public record PoolSetup(
    */
   public void leave(NodeSpec member, MemberNeeds needs) throws IOException {
     if (needs.securityGroup() != null) {
-      removeSecurityGroup(member.networkInterface(), needs.securityGroup());
+      removeSecurityGroup(member, needs.securityGroup());
     }
     callAws(() ->
         ec2.deleteTags(r ->
             r.resources(member.name(), member.networkInterface()).tags(installationTag(needs))));
   }
 
-  private void addSecurityGroup(String eni, String securityGroup) throws IOException {
-    List<String> groups = new ArrayList<>(securityGroupsOf(eni));
+  private void addSecurityGroup(NodeSpec member, String securityGroup) throws IOException {
+    List<String> groups = new ArrayList<>(securityGroupsOf(member));
     if (!groups.contains(securityGroup)) {
       groups.add(securityGroup);
-      setSecurityGroups(eni, groups);
+      setSecurityGroups(member, groups);
     }
   }
 
-  private void removeSecurityGroup(String eni, String securityGroup) throws IOException {
-    List<String> groups = new ArrayList<>(securityGroupsOf(eni));
+  private void removeSecurityGroup(NodeSpec member, String securityGroup) throws IOException {
+    List<String> groups = new ArrayList<>(securityGroupsOf(member));
     if (groups.contains(securityGroup)) {
       groups.remove(securityGroup);
-      setSecurityGroups(eni, groups);
+      setSecurityGroups(member, groups);
     }
   }
 
-  private List<String> securityGroupsOf(String eni) throws IOException {
-    return callAws(() -> ec2.describeNetworkInterfaces(r -> r.networkInterfaceIds(eni)))
+  private List<String> securityGroupsOf(NodeSpec member) throws IOException {
+    return callAws(() ->
+            ec2.describeNetworkInterfaces(r -> r.networkInterfaceIds(member.networkInterface())))
         .networkInterfaces()
         .stream()
         .flatMap(found -> found.groups().stream())
@@ -138,9 +139,10 @@ public record PoolSetup(
   }
 
   /** EC2 has no call that adds or removes one security group; this replaces the whole list. */
-  private void setSecurityGroups(String eni, List<String> groups) throws IOException {
-    callAws(
-        () -> ec2.modifyNetworkInterfaceAttribute(r -> r.networkInterfaceId(eni).groups(groups)));
+  private void setSecurityGroups(NodeSpec member, List<String> groups) throws IOException {
+    callAws(() ->
+        ec2.modifyNetworkInterfaceAttribute(
+            r -> r.networkInterfaceId(member.networkInterface()).groups(groups)));
   }
 
   /**
