@@ -3,8 +3,8 @@
 
 cluster: quickstart
 
-# Each node sends a heartbeat twice a second. After two seconds without one, it counts as lost.
-beat: {interval: 500ms, timeout: 2s}
+# Each node sends a heartbeat twice a second. After four seconds without one, it counts as lost.
+beat: {interval: 500ms, timeout: 4s}
 
 nodes:
   node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
@@ -23,4 +23,4 @@ groups:
         command: [handoff-demo-server]   # the lab puts its own web server here, and its own port
         port: 8080
         stop-timeout: 2s
-        monitor: {http: "http://127.0.0.1:8080/", interval: 500ms, timeout: 5s}
+        monitor: {http: "http://127.0.0.1:8080/", interval: 2s, timeout: 2s}
