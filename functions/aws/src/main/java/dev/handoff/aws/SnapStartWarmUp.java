@@ -50,7 +50,7 @@ final class SnapStartWarmUp implements Resource {
     warmUp(
         "failovers",
         () ->
-            log.info("rehearsed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
+            log.info("primed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
   }
 
   /** Does nothing: open connections have expired by now. */
@@ -67,7 +67,7 @@ final class SnapStartWarmUp implements Resource {
     try {
       call.run();
     } catch (CloudUnavailableException | IllegalStateException e) {
-      log.info("not-rehearsed", Map.of("what", what, "detail", String.valueOf(e.getMessage())));
+      log.info("not-primed", Map.of("what", what, "detail", String.valueOf(e.getMessage())));
     }
   }
 

@@ -143,8 +143,8 @@ class LambdaArtifactIT {
   void aCopyFromASnapshotAnswersToo() throws Exception {
     try (LocalFunction copy = LocalFunction.fromSnapshot(AwsServer.require(), "artifact")) {
       assertEquals(new Answer("{\"evaluated\":1}", false), copy.invoke(SCHEDULE));
-      assertTrue(copy.output().contains("\"event\":\"rehearsed\""), copy::output);
-      assertFalse(copy.output().contains("not-rehearsed"), copy::output);
+      assertTrue(copy.output().contains("\"event\":\"primed\""), copy::output);
+      assertFalse(copy.output().contains("not-primed"), copy::output);
     }
   }
 

@@ -62,8 +62,8 @@ class SnapStartWarmUpTest {
 
     prime();
 
-    assertTrue(lines.stream().anyMatch(line -> line.contains("not-rehearsed")), lines::toString);
-    assertTrue(lines.getLast().contains("\"rehearsed\""), lines::toString);
+    assertTrue(lines.stream().anyMatch(line -> line.contains("not-primed")), lines::toString);
+    assertTrue(lines.getLast().contains("\"primed\""), lines::toString);
   }
 
   private void prime() {

@@ -213,17 +213,17 @@ final class AwsChecks {
             () ->
                 api
                     .logs()
-                    .filterLogEventsPaginator(r -> r.logGroupName(log).filterPattern("rehearsed"))
+                    .filterLogEventsPaginator(r -> r.logGroupName(log).filterPattern("primed"))
                     .events()
                     .stream()
                     .map(event -> event.message().strip())
                     .toList());
-    List<String> bad = lines.stream().filter(line -> line.contains("not-rehearsed")).toList();
+    List<String> bad = lines.stream().filter(line -> line.contains("not-primed")).toList();
     if (!bad.isEmpty()) {
       throw failure(bad.getFirst());
     }
     if (lines.isEmpty()) {
-      throw failure("the function's log has no line 'rehearsed'");
+      throw failure("the function's log has no line 'primed'");
     }
     return "the log says: " + lines.getFirst();
   }
