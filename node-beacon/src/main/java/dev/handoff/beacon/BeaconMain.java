@@ -168,7 +168,7 @@ public final class BeaconMain {
       Transport transport = Transports.open(config, log);
       BeaconProcess beacon = new BeaconProcess(config, boot(config), state, transport, log);
       if (member != null) {
-        member.watch(beacon::tell);
+        member.watch(beacon::post);
       }
       CountDownLatch ended = new CountDownLatch(1);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(beacon, ended), "shutdown"));

@@ -139,7 +139,7 @@ public final class BeaconProcess {
   }
 
   /** Passes on what the cloud has announced. Thread-safe. */
-  void tell(Event event) {
+  void post(Event event) {
     events.add(event);
   }
 

@@ -74,7 +74,7 @@ public final class IsolationGuard {
   /** Groups that are held down, with the epoch that they had. */
   private final Map<String, Long> held = new HashMap<>();
 
-  /** Those of them that are only kept from starting, because isolation has not stopped them. */
+  /** The held groups that are only kept from starting, because isolation has not stopped them. */
   private final Set<String> spared = new HashSet<>();
 
   private long heldSinceNanos;

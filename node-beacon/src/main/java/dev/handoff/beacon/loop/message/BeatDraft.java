@@ -13,11 +13,14 @@ public record BeatDraft(Identity self, long sequence, Duration uptime, Kind kind
 
   /** What a beat asks of the controller. */
   public enum Kind {
-    /** It only proves that the node is alive. */
+    /** The beat only proves that the node is alive. */
     ORDINARY,
-    /** It triggers an evaluation. */
+    /** The beat triggers an evaluation. */
     URGENT,
-    /** It triggers an evaluation, and says that the node shuts down and has stopped what it ran. */
+    /**
+     * The beat triggers an evaluation, and says that the node shuts down and has stopped what it
+     * ran.
+     */
     LEAVING
   }
 

@@ -37,7 +37,7 @@ public sealed interface Event {
    */
   record BeatAcknowledged(long sequence, @Nullable Orders orders) implements Event {}
 
-  /** It is not known whether the store holds the beat. */
+  /** The write failed, so it is unknown whether the store holds the beat. */
   record BeatFailed(long sequence, String detail) implements Event {}
 
   /**

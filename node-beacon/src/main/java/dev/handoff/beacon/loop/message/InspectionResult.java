@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 /** The state of a service before the beacon acts on it. */
 public sealed interface InspectionResult {
 
-  /** It runs. */
+  /** The service runs. */
   record Runs() implements InspectionResult {}
 
   /**
-   * It is fully stopped.
+   * The service is fully stopped.
    *
    * @param obstacle why it could not be started; null: no reason is known
    * @param unchecked why its standby check was not made; null: it was, or it has none
@@ -22,9 +22,11 @@ public sealed interface InspectionResult {
     }
   }
 
-  /** Its supervisor is starting or stopping it, and accepts a start or a stop meanwhile. */
+  /**
+   * The service's supervisor is starting or stopping it, and accepts a start or a stop meanwhile.
+   */
   record InTransition() implements InspectionResult {}
 
-  /** Its state is unknown. */
+  /** The service's state is unknown. */
   record Unclear(String detail) implements InspectionResult {}
 }

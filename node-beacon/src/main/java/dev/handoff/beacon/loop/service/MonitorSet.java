@@ -310,7 +310,7 @@ public final class MonitorSet {
 
     long deadlineNanos;
 
-    /** It has run at least once: the delay of its first run is over. */
+    /** The monitor has run at least once: the delay of its first run is over. */
     boolean hasRun;
 
     /** Run again as soon as the current run ends. */
@@ -325,7 +325,7 @@ public final class MonitorSet {
     /** The previous run failed during a pause, so this one counts. */
     boolean repeated;
 
-    /** A spec has brought its check while the service ran, and it has not passed since. */
+    /** The monitor was added while the service ran, and has not passed since. */
     boolean unproven;
 
     /** The first failure that did not count for that reason; null once the check has passed. */
@@ -341,7 +341,7 @@ public final class MonitorSet {
       this.nextRunNanos = firstRunNanos;
     }
 
-    /** Returns whether its start delay is still running. */
+    /** Returns whether the monitor's start delay is still running. */
     boolean isWaiting() {
       return !hasRun && !monitor.delay().isZero();
     }

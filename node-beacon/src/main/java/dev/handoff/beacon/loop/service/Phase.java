@@ -90,13 +90,13 @@ public sealed interface Phase {
   /** No action and no monitor runs, so a {@link Recheck} observes the service. */
   sealed interface Idle extends Phase {}
 
-  /** It is fully stopped. */
+  /** The service is fully stopped. */
   record Stopped() implements Idle {}
 
-  /** It was found while its supervisor starts or stops it. */
+  /** The service was found while its supervisor starts or stops it. */
   record InTransition() implements Idle {}
 
-  /** Its inspection timed out. As in Pacemaker, it is stopped before it is started. */
+  /** The service's inspection timed out. As in Pacemaker, it is stopped before it is started. */
   record Unresponsive() implements Idle {}
 
   /**
@@ -154,14 +154,17 @@ public sealed interface Phase {
   /** The service is up, and its monitors run. */
   sealed interface Monitored extends Phase {
 
-    /** Returns the task of the start that brought it up, or of the inspection that found it. */
+    /**
+     * Returns the task of the start that brought the service up, or of the inspection that found
+     * it.
+     */
     long instance();
   }
 
   /**
    * Started, but not all monitors have passed yet.
    *
-   * @param instance the start that brought it up
+   * @param instance the start that brought the service up
    */
   record Verifying(long instance, long deadlineNanos) implements Monitored, Timed {
     @Override
@@ -176,15 +179,15 @@ public sealed interface Phase {
   }
 
   /**
-   * It runs.
+   * The service runs.
    *
-   * @param instance the start that brought it up, or the inspection that found it
+   * @param instance the start that brought the service up, or the inspection that found it
    */
   record Running(long instance, long sinceNanos) implements Monitored {}
 
   /**
-   * Another program removed it, or its lease expired. It is restored as soon as its group may start
-   * it. Its dependents keep running meanwhile.
+   * Another program removed the address, or its lease expired. It is restored as soon as its group
+   * may start it. Its dependents keep running meanwhile.
    */
   record Removed() implements Phase {}
 
@@ -192,11 +195,11 @@ public sealed interface Phase {
    * A monitor fails, and the restart is not due yet. It is left running meanwhile: it may serve in
    * part, or recover when something that it needs is back.
    *
-   * @param instance the start that brought it up, or the inspection that found it
+   * @param instance the start that brought the service up, or the inspection that found it
    */
   record Unhealthy(long instance) implements Monitored {}
 
-  /** It has failed and must be stopped before it is started again. */
+  /** The service has failed and must be stopped before it is started again. */
   record Broken() implements Phase {}
 
   /**
@@ -220,7 +223,7 @@ public sealed interface Phase {
     }
   }
 
-  /** It did not stop, even when killed. */
+  /** The service did not stop, even when killed. */
   record Stuck(long retryAtNanos) implements Phase {}
 
   /** A phase with a timeout. Time during which the machine was paused does not count. */
@@ -244,7 +247,7 @@ public sealed interface Phase {
     }
   }
 
-  /** Whether it is known that the service does not run as it should. */
+  /** Returns whether the service is known not to run as it should. */
   default boolean isOut() {
     return switch (this) {
       case Unknown _, Inspecting _, Verifying _, Running _, Removed _, InTransition _ -> false;
@@ -254,7 +257,7 @@ public sealed interface Phase {
     };
   }
 
-  /** Returns whether it was inspected since the beacon started. */
+  /** Returns whether the service was inspected since the beacon started. */
   default boolean isInspected() {
     return switch (this) {
       case Unknown p -> p.tried;

@@ -105,7 +105,7 @@ public final class Recheck {
     return stopped.obstacle();
   }
 
-  /** Returns why its standby check was not made at its last inspection, or null. */
+  /** Returns why the service's standby check was not made at its last inspection, or null. */
   @Nullable String unchecked() {
     return stopped.unchecked();
   }

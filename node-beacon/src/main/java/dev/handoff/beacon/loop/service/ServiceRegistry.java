@@ -44,7 +44,7 @@ public final class ServiceRegistry {
   /** The services of the plan, then the retired ones. */
   private final List<ServiceMachine> all = new ArrayList<>();
 
-  /** Those of them that this node must stop when it is cut off. */
+  /** The services that this node must stop when it is cut off. */
   private final List<ServiceMachine> exclusive = new ArrayList<>();
 
   /** All failures of this boot, including those of services that left the plan. */
