@@ -67,12 +67,6 @@ public record ResourceReport(
     detail = detail == null ? null : PlainText.line(detail, MAX_DETAIL_LENGTH);
   }
 
-  /** Returns a copy with this error of a new monitor; null: none. */
-  public ResourceReport withNeverPassed(@Nullable String error) {
-    return new ResourceReport(
-        resource, state, failures, detail, aftermath, obstacle, unchecked, error);
-  }
-
   /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */
   public @Nullable OnFail onFail(long forgiven) {
     return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;

@@ -132,7 +132,16 @@ final class TestNode {
       }
     }
     reports.replaceAll(report -> reported.getOrDefault(report.resource(), report));
-    reports.replaceAll(report -> report.withNeverPassed(neverPassed.get(report.resource())));
+    reports.replaceAll(r ->
+        new ResourceReport(
+            r.resource(),
+            r.state(),
+            r.failures(),
+            r.detail(),
+            r.aftermath(),
+            r.obstacle(),
+            r.unchecked(),
+            neverPassed.get(r.resource())));
     return reports;
   }
 

@@ -180,12 +180,14 @@ final class PlantedBugs {
         beat.resources().stream()
             .map(r ->
                 new ResourceReport(
-                        r.resource(),
-                        ResourceReport.State.STOPPED,
-                        r.failures(),
-                        r.detail(),
-                        r.aftermath())
-                    .withNeverPassed(r.neverPassed()))
+                    r.resource(),
+                    ResourceReport.State.STOPPED,
+                    r.failures(),
+                    r.detail(),
+                    r.aftermath(),
+                    null,
+                    null,
+                    r.neverPassed()))
             .toList();
     return with(beat, beat.sequence(), beat.groups().stream().map(stopped).toList(), resources);
   }

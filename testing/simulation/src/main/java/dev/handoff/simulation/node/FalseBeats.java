@@ -34,8 +34,8 @@ final class FalseBeats {
             ? real.resources()
             : real.resources().stream()
                 .map(r ->
-                    new ResourceReport(r.resource(), r.state(), number, null)
-                        .withNeverPassed(r.neverPassed()))
+                    new ResourceReport(
+                        r.resource(), r.state(), number, null, null, null, null, r.neverPassed()))
                 .toList();
     return real.toBuilder()
         .sequence(random.chance(0.5) ? real.sequence() : random.pick(EXTREMES))
