@@ -80,7 +80,7 @@ final class ScreensTest {
 
     assertEquals(
         Map.of(
-            Views.HEALTHY, ClusterHealth.Level.OK,
+            Views.WELL, ClusterHealth.Level.OK,
             Views.NO_RESERVE, ClusterHealth.Level.DEGRADED,
             Views.MOVING, ClusterHealth.Level.MOVING,
             Views.DOWN, ClusterHealth.Level.DOWN,

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sample cluster states. */
 public enum Views {
-  HEALTHY {
+  WELL {
     @Override
     public ClusterView view() {
       return cluster(
