@@ -54,6 +54,8 @@ class InstancePrincipalTest {
   @TempDir Path state;
   private final LocalOci oci = LocalOci.start();
   private final InstanceIdentity identity = oci.identity();
+
+  @SuppressWarnings("NullAway") // The keys are made before the first test.
   private final OciMetadata metadata = new OciMetadata(keys);
 
   @BeforeAll
