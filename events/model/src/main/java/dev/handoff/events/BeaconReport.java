@@ -46,7 +46,7 @@ public record BeaconReport(
     previousBoot = plain(previousBoot);
     incarnation = plain(incarnation);
     planRefusal = plain(planRefusal);
-    pending = List.copyOf(pending);
+    pending = pending.stream().distinct().toList();
   }
 
   private static @Nullable String plain(@Nullable String text) {

@@ -15,6 +15,13 @@ import org.jspecify.annotations.Nullable;
 public record OutsideReport(
     String group, @Nullable String peer, long epoch, String check, @Nullable Failure failure) {
 
+  /** Reduces each name to one plain line of at most {@value Beat#MAX_LENGTH} characters. */
+  public OutsideReport {
+    group = PlainText.line(group, Beat.MAX_LENGTH);
+    peer = peer == null ? null : PlainText.line(peer, Beat.MAX_LENGTH);
+    check = PlainText.line(check, Beat.MAX_LENGTH);
+  }
+
   /**
    * How the check fails.
    *

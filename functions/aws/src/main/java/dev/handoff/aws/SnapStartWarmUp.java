@@ -49,8 +49,7 @@ final class SnapStartWarmUp implements Resource {
     Ec2WarmUp.prime(ports.time());
     warmUp(
         "failovers",
-        () ->
-            log.info("primed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
+        () -> log.info("primed", Map.of("failovers", FailoverPriming.play(record, ports.time()))));
   }
 
   /** Does nothing: open connections have expired by now. */

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Formats a meter's values as OpenMetrics text. */
+/** Names and describes a meter's values as metrics. */
 final class Exposition {
 
   private final Meter meter;
@@ -36,7 +36,8 @@ final class Exposition {
     this.nowNanos = nowNanos;
   }
 
-  String text() {
+  /** Copies the meter's values. The caller holds the meter's lock. */
+  OpenMetrics collect() {
     info();
     beats();
     peers();
@@ -45,7 +46,7 @@ final class Exposition {
     services();
     monitors();
     process();
-    return out.text();
+    return out;
   }
 
   private void info() {

@@ -112,9 +112,13 @@ public final class Meter {
    */
   public String text(String version, long nowNanos) {
     ProcessUse use = ProcessUse.now(); // reads files, so it must not block the loop
+    Exposition exposition = new Exposition(this, version, use, nowNanos);
+    OpenMetrics samples;
+    // The loop takes this lock in every step, so the text is written after it is released.
     synchronized (this) {
-      return new Exposition(this, version, use, nowNanos).text();
+      samples = exposition.collect();
     }
+    return samples.text();
   }
 
   private void onEvent(Event event, long nowNanos) {

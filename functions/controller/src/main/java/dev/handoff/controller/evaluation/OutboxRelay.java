@@ -77,7 +77,10 @@ final class OutboxRelay {
         record, latest.evidence().readings(), latest.places(), latest.evidence().now());
   }
 
-  /** Appends the outbox to the journal, which ignores repeats. Returns whether it has it all. */
+  /**
+   * Appends the outbox to the journal, which ignores repeats. Returns whether the journal has every
+   * entry.
+   */
   boolean journal(ClusterRecord record) {
     List<JournalEntry> missing =
         record.outbox().stream()

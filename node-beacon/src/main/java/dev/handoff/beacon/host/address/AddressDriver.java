@@ -63,6 +63,8 @@ public final class AddressDriver implements ServiceDriver {
 
   @Override
   public InspectionResult inspect(Service service, Task task) {
+    // A standby inspects the address when its plan arrives, long before a failover has to add it.
+    Nic.prime();
     try {
       if (findInterface(service).isEmpty()) {
         return new InspectionResult.IsStopped();

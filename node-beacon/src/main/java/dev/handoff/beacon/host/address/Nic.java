@@ -45,6 +45,12 @@ record Nic(
     addresses = List.copyOf(addresses);
   }
 
+  /** Loads the library that compares networks, which takes about 80 ms the first time. */
+  static void prime() {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    var _ = new Network(loopback, 8).contains(loopback);
+  }
+
   /** An address with the length of its network's prefix. */
   record Network(InetAddress address, int prefix) {
 
