@@ -10,7 +10,6 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.beacon.loop.service.ServiceReport;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
@@ -279,6 +278,6 @@ class RecoveryTest {
     world.run(Duration.ofSeconds(8));
 
     String detail = world.report("web").detail();
-    assertEquals("x".repeat(ServiceReport.DETAIL_LENGTH - 1) + "…", detail);
+    assertEquals("x".repeat(159) + "…", detail);
   }
 }

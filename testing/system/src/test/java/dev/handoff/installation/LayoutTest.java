@@ -36,8 +36,8 @@ final class LayoutTest {
             .matcher(Files.readString(ROOT.resolve("pom.xml")))
             .results()
             .map(module -> module.group(1))
-            // The modules of infra only build packages, and may be compiled after this one.
-            .filter(module -> !module.startsWith("infra/"))
+            // These build the packages or hold test code.
+            .filter(module -> !module.matches("infra/.*|testing/(fixtures|system)"))
             .map(module -> ROOT.resolve(module).resolve("target/classes"))
             .toList();
     for (Path folder : folders) {

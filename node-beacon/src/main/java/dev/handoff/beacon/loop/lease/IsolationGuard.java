@@ -214,7 +214,7 @@ public final class IsolationGuard {
    */
   private boolean needsReboot() {
     return hasHadContact()
-        && registry.exclusive().stream().anyMatch(m -> m.phase().isInspected() && !m.isDown());
+        && registry.exclusive().stream().anyMatch(m -> m.isInspected() && !m.isDown());
   }
 
   private boolean hasHadContact() {
@@ -273,7 +273,7 @@ public final class IsolationGuard {
       // the maintenance ends, the controller still believes that the lease ends the service.
       boolean leased =
           registry.exclusive().contains(machine) || (listed && !lease.isPlanReported());
-      if (leased && (machine.phase().isInspected() ? !machine.isDown() : listed)) {
+      if (leased && (machine.isInspected() ? !machine.isDown() : listed)) {
         found.add(machine);
       }
     }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Stopped, InTransition, Unresponsive → whatever a {@link Recheck} finds
  * </pre>
  */
-public sealed interface Phase {
+sealed interface Phase {
 
   /** How long to wait for a killed task to end. */
   Duration KILL_LIMIT = Duration.ofSeconds(2);

@@ -91,7 +91,12 @@ public final class ServiceMachine {
     return isRunning() && health.isServing(spec());
   }
 
-  public Phase phase() {
+  /** Returns whether the service was inspected since the beacon started. */
+  public boolean isInspected() {
+    return phase.isInspected();
+  }
+
+  Phase phase() {
     return phase;
   }
 

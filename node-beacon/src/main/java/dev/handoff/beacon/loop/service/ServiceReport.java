@@ -8,10 +8,10 @@ import dev.handoff.events.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one service's report for a beat. */
-public record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) {
+record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) {
 
   /** A beat should fit into one billed write unit of 1 KB. */
-  public static final int DETAIL_LENGTH = 160;
+  private static final int DETAIL_LENGTH = 160;
 
   ResourceReport get() {
     String detail = detail();
