@@ -61,6 +61,28 @@
         </property>
       </activation>
       <dependencies>
+        <!-- These come first. The lab starts beacons with this class path and a heap of 24 MB, and a JVM
+             keeps the index of each jar that it has to open on the way to a class. -->
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>node-beacon</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>model</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>config</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>lab</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>dev.handoff</groupId>
           <artifactId>fixtures</artifactId>

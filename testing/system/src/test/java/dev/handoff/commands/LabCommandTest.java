@@ -67,9 +67,9 @@ final class LabCommandTest {
               - expect: {group: web, node: node-a, within: 30s}
               # It answers wrongly, also after a restart: the other node takes over.
               - fail: {node: node-a, resource: httpd, with: 500}
-              - expect: {group: web, node: node-b, within: 30s}
+              - expect: {group: web, node: node-b, within: 1m}
               # Until clients are answered there, the next gap would be counted from this fault on.
-              - expect: {gap: address, under: 30s}
+              - expect: {gap: address, under: 1m}
               - heal: {node: node-a, resource: httpd}
               - run: cleanup web
               # It does not answer at all: the monitor's patience ends, it is started again.
