@@ -61,8 +61,8 @@
         </property>
       </activation>
       <dependencies>
-        <!-- These come first. The lab starts beacons with this class path and a heap of 24 MB, and a JVM
-             keeps the index of each jar that it has to open on the way to a class. -->
+        <!-- These come first. The lab starts its processes with this class path, and a JVM opens every
+             jar on the way to a class, which would take a second of each start. -->
         <dependency>
           <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>

@@ -16,10 +16,13 @@ import java.util.function.Function;
 /** Launches the lab's processes with its own JVM and class path. */
 public final class Beacons implements LabMachine.BeaconLauncher {
 
-  /** The production flags. The beacon's notes explain the measurements behind them. */
+  /**
+   * The production flags, except for the heap's limit. A beacon of the lab has the class path of
+   * the whole command, and the JVM keeps the index of each jar that it opens on the heap.
+   */
   private static final List<String> BEACON_FLAGS =
       List.of(
-          "-Xmx24m",
+          "-Xmx64m",
           "-Xms8m",
           "-Xss256k",
           "-XX:+UseSerialGC",
