@@ -86,8 +86,6 @@
 
     <!-- Modules add flags of their own; empty here so that surefire can always expand it. -->
     <test.jvm.flags/>
-    <!-- Test classes are spread over that many JVMs. More than one where tests mostly wait for real time to pass. -->
-    <test.jvms>1</test.jvms>
     <!-- JUnit tags: "full" is that of @Slow and @Requires. The profiles of these names add their tests. -->
     <test.excluded>full,on-demand</test.excluded>
     <test.level>default</test.level>
@@ -668,7 +666,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- With this file, .ci/test runs the module's tests without Maven. -->
+        <!-- With this file, the benchmarks' scripts start test classes without Maven. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -684,12 +682,10 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- .ci/test reads the flags and the excluded variables from here, and repeats the other settings. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED ${test.jvm.flags}</argLine>
-          <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <!-- Tests provoke errors, which are then logged. That output is in target/surefire-reports. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>

@@ -29,14 +29,9 @@ jobs:
           cache: maven
       - run: ./mvnw --batch-mode verify
 
-  # The tests on booted machines and Debian trees have a runner of their own.
   full:
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [machines, rest]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     # The tools are Debian 12's. GitHub mounts Docker's socket into the container, so the LocalStack tests run.
     container:
       image: buildpack-deps:bookworm-scm
@@ -56,11 +51,9 @@ jobs:
           init-shell: none
       # The checkout belongs to the runner's user, and tests have a home without a .gitconfig.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run ${{ matrix.part }}
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: test-reports-${{ matrix.part }}
-          path: |
-            **/target/surefire-reports/
-            target/test-logs/
+          name: test-reports
+          path: "**/target/surefire-reports/"

@@ -53,6 +53,68 @@
 
   <profiles>
     <profile>
+      <id>full</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <!-- Most of these tests wait for real time to pass, so each core takes two. -->
+                  <forkCount>2C</forkCount>
+                  <!-- The booted machines and the tutorials begin, and the short classes fill the end. -->
+                  <runOrder>reversealphabetical</runOrder>
+                  <properties>
+                    <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
+                  </properties>
+                  <excludes>
+                    <exclude>**/RecordedRequestsTest.java</exclude>
+                    <exclude>**/*$*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- These read the requests that all other tests have recorded. -->
+                <id>recorded-requests</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/RecordedRequestsTest.java</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Otherwise a test that is named with -Dtest would run in both executions. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>recorded-requests</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- There is nothing here but tests. -->
       <id>tests</id>
       <activation>
