@@ -31,6 +31,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.installation.iam.GuardedDynamoDb;
 import dev.handoff.installation.iam.GuardedDynamoDb.Caller;
 import dev.handoff.testing.aws.Ec2Metadata;
+import dev.handoff.testing.requests.AwsRequestRecorder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -65,8 +66,8 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
  */
 class NodeCredentialsTest {
 
-  /** The access key of the role's session. */
-  private static final String ACCESS_KEY = "ASIANODE";
+  /** The access key of the role's session. Its requests are judged here, and so not recorded. */
+  private static final String ACCESS_KEY = AwsRequestRecorder.TEST;
 
   private static final String ACCOUNT = "111122223333";
   private static final String TABLE = "handoff-nodes";
