@@ -9,10 +9,12 @@ import dev.handoff.ui.status.JournalMessages;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.LineWrapper;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a scenario that has {@code say} steps as a story: those texts, and under each what failed,
@@ -25,6 +27,9 @@ public final class StoryReporter implements LabReporter {
 
   private final Consumer<String> out;
   private final AnsiColors colors;
+
+  /** The lines that wait for the first step; null: the story has begun. */
+  private @Nullable List<String> early = new ArrayList<>();
 
   /**
    * Creates a reporter.
@@ -51,6 +56,11 @@ public final class StoryReporter implements LabReporter {
     if (step.step() instanceof ScenarioStep.Say(String text)) {
       out.accept("");
       LineWrapper.lines("", INDENT, text, WIDTH).forEach(line -> out.accept(colors.bold(line)));
+    }
+    // The apply that starts the lab may finish the first start, and mail it before the heading.
+    if (early != null) {
+      early.forEach(out);
+      early = null;
     }
   }
 
@@ -103,6 +113,7 @@ public final class StoryReporter implements LabReporter {
   }
 
   private void print(String text, UnaryOperator<String> style) {
-    LineWrapper.lines(INDENT, INDENT + "  ", text, WIDTH).stream().map(style).forEach(out);
+    Consumer<String> sink = early == null ? out : early::add;
+    LineWrapper.lines(INDENT, INDENT + "  ", text, WIDTH).stream().map(style).forEach(sink);
   }
 }
