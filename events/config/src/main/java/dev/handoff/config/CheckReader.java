@@ -9,13 +9,14 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Reads the checks that have keys of their own: {@code http}, {@code udp}, {@code dns} and {@code
- * process}.
+ * Reads the checks that have keys of their own: {@code http}, {@code tcp}, {@code udp}, {@code
+ * dns}, {@code haproxy} and {@code process}.
  */
 final class CheckReader {
 
@@ -30,10 +31,18 @@ final class CheckReader {
     this.scalars = new Scalars(problems);
   }
 
-  /** The check {@code tcp}, an endpoint or a list of them; null if it is not there. */
+  /** The check {@code tcp}: an endpoint, a list of them, or a mapping; null if it is not there. */
   @Nullable Check tcp(Fields monitor) {
     Networks networks = new Networks(problems);
-    return monitor.optional("tcp") instanceof SequenceNode list
+    Node node = monitor.optional("tcp");
+    if (node instanceof MappingNode) {
+      Fields fields = Fields.of(node, "tcp", problems);
+      Check.Tcp server = requiredServer(fields);
+      Check tcp = new Check.Tcp(server.host(), server.port(), fields.optionalText("expect"));
+      fields.refuseUnknown();
+      return tcp;
+    }
+    return node instanceof SequenceNode list
         ? anyOf(
             monitor.nonEmptyList(list, "tcp", "[example.com:443, example.org:443]"),
             one -> networks.endpoint(Place.of(one), scalars.argument(one, "an endpoint of tcp")))
@@ -119,7 +128,7 @@ final class CheckReader {
       return null;
     }
     Fields fields = Fields.of(node, "udp", problems);
-    Check.Tcp server = fields.required("server") == null ? THIS_NAME_SERVER : server(fields);
+    Check.Tcp server = requiredServer(fields);
     Check udp =
         new Check.Udp(
             server.host(), server.port(), fields.text("send"), fields.optionalText("expect"));
@@ -144,6 +153,22 @@ final class CheckReader {
             fields.optionalText("answer"));
     fields.refuseUnknown();
     return dns;
+  }
+
+  /** The check {@code haproxy}; null if it is not there. */
+  @Nullable Check haproxy(Fields monitor) {
+    Node node = monitor.optional("haproxy");
+    if (node == null) {
+      return null;
+    }
+    Fields fields = Fields.of(node, "haproxy", problems);
+    Check haproxy = new Check.Haproxy(fields.optionalText("socket"));
+    fields.refuseUnknown();
+    return haproxy;
+  }
+
+  private Check.Tcp requiredServer(Fields fields) {
+    return fields.required("server") == null ? THIS_NAME_SERVER : server(fields);
   }
 
   private Check.Tcp server(Fields fields) {

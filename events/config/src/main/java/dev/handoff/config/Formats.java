@@ -27,6 +27,7 @@ public enum Formats {
       "(arn:aws[a-z-]*:sns:|ocid1\\.onstopic\\.)\\S+",
       "an SNS topic (arn:aws:sns:…) or an ONS topic (ocid1.onstopic.…)"),
   PATH("/.*", "an absolute path, for example /run/haproxy.pid"),
+  SOCKET("/[!-~]{1,105}", "the absolute path of a socket, for example /run/haproxy/admin.sock"),
   PROCESS("[^/\\s][^/]*", "the name of a program without its path, for example haproxy"),
   SERVER_NAME("[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*", "a host name, for example www.example.com"),
   DNS_NAME(

@@ -32,7 +32,15 @@ record MonitorChecks(ValueChecks values) {
     Origin process = at.key("process", "process").orCalled(what);
     switch (monitor.check()) {
       case Check.Http http -> http(at, http);
-      case Check.Tcp tcp -> values.port(at.key("tcp"), tcp.port());
+      case Check.Tcp tcp -> {
+        values.port(at.key("tcp"), tcp.port());
+        expression(at.key("tcp", "tcp").orCalled(what).key("expect"), tcp.expect());
+      }
+      case Check.Haproxy haproxy ->
+          values.text(
+              at.key("haproxy", "haproxy").orCalled(what).key("socket"),
+              haproxy.socket(),
+              Formats.SOCKET);
       case Check.AnyOf any -> anyOf(at, any.checks());
       case Check.Udp udp -> udp(at.key("udp", "udp").orCalled(what), udp);
       case Check.Dns dns -> {
@@ -74,7 +82,7 @@ record MonitorChecks(ValueChecks values) {
     for (int i = 0; i < checks.size(); i++) {
       Origin one = at.element(i, monitor.what());
       switch (checks.get(i)) {
-        case Check.Tcp check when tcp -> values.port(one, check.port());
+        case Check.Tcp check when tcp && check.expect() == null -> values.port(one, check.port());
         case Check.Http check
             when check.equals(new Check.Http(check.url())) && Networks.isUrl(check.url()) -> {}
         default ->

@@ -13,9 +13,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * Reads the {@code monitor} of a service: one check or a list of them, each {@code http}, {@code
- * tcp}, {@code udp}, {@code dns}, {@code process}, {@code command}, or with none of these the
- * service's own. For a service of type {@code command} the own check is a command of the
- * operator's, which may also stand there bare, as an argument list.
+ * tcp}, {@code udp}, {@code dns}, {@code haproxy}, {@code process}, {@code command}, or with none
+ * of these the service's own. For a service of type {@code command} the own check is a command of
+ * the operator's, which may also stand there bare, as an argument list.
  */
 final class MonitorReader {
 
@@ -32,7 +32,7 @@ final class MonitorReader {
   static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
   private static final List<String> CHECK_TYPES =
-      List.of("http", "tcp", "udp", "dns", "process", "command");
+      List.of("http", "tcp", "udp", "dns", "haproxy", "process", "command");
 
   private final Problems problems;
 
@@ -118,6 +118,7 @@ final class MonitorReader {
             switch (check) {
               case Monitor.Check.Http _, Monitor.Check.Tcp _, Monitor.Check.Command _ -> FALL;
               case Monitor.Check.Udp _, Monitor.Check.Dns _, Monitor.Check.AnyOf _ -> FALL;
+              case Monitor.Check.Haproxy _ -> FALL;
               case Monitor.Check.Own _, Monitor.Check.PidFile _, Monitor.Check.Processes _ -> 1;
             });
     Duration usual = interval.compareTo(RETRY_INTERVAL) < 0 ? interval : RETRY_INTERVAL;
@@ -148,6 +149,7 @@ final class MonitorReader {
                 checkReader.tcp(fields),
                 checkReader.udp(fields),
                 checkReader.dns(fields),
+                checkReader.haproxy(fields),
                 checkReader.process(fields))
             .flatMap(Stream::ofNullable)
             .toList();

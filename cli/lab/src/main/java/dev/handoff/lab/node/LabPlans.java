@@ -224,7 +224,8 @@ public final class LabPlans {
           simulated
               ? new Check.Http(withPort(http.url(), own))
               : http.at(withPort(http.url(), own));
-      case Check.Tcp tcp when redirected -> new Check.Tcp(tcp.host(), own);
+      case Check.Tcp tcp when redirected ->
+          simulated ? new Check.Tcp(tcp.host(), own) : tcp.at(tcp.host(), own);
       case Check.AnyOf any ->
           new Check.AnyOf(
               any.checks().stream().map(one -> check(one, named, own, simulated, demo)).toList());
@@ -232,7 +233,8 @@ public final class LabPlans {
           new Check.Command(
               command.command().stream().map(word -> replaced(word, named, own)).toList());
       case Check.Command _ -> new Check.Own();
-      case Check.PidFile _, Check.Processes _ -> simulated ? new Check.Own() : check;
+      case Check.PidFile _, Check.Processes _, Check.Haproxy _ ->
+          simulated ? new Check.Own() : check;
       // The demo server speaks only HTTP.
       case Check.Udp _, Check.Dns _ when simulated -> new Check.Own();
       case Check.Udp udp when redirected ->

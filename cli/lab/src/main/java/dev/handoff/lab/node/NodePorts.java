@@ -77,7 +77,7 @@ public final class NodePorts {
       case Check.Udp udp -> isLoopback(udp.host()) ? Optional.of(udp.port()) : Optional.empty();
       case Check.Dns dns -> isLoopback(dns.host()) ? Optional.of(dns.port()) : Optional.empty();
       case Check.Command _, Check.Own _, Check.AnyOf _ -> Optional.empty();
-      case Check.PidFile _, Check.Processes _ -> Optional.empty();
+      case Check.PidFile _, Check.Processes _, Check.Haproxy _ -> Optional.empty();
     };
   }
 

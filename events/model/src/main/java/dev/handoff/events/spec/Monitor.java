@@ -63,8 +63,8 @@ public record Monitor(
   public sealed interface Check {
 
     /**
-     * Returns the URL or port that the monitor asks, without credentials and query, so fit for a
-     * mail; null: it asks none.
+     * Returns the URL, port or socket that the monitor names, without credentials and query, so fit
+     * for a mail; null: it names none.
      */
     default @Nullable String target() {
       return switch (this) {
@@ -72,6 +72,7 @@ public record Monitor(
         case Tcp tcp -> tcp.host() + ":" + tcp.port();
         case Udp udp -> udp.host() + ":" + udp.port();
         case Dns dns -> dns.host() + ":" + dns.port();
+        case Haproxy haproxy -> haproxy.socket();
         case AnyOf any ->
             any.checks().stream().map(Check::target).collect(Collectors.joining(" and "));
         case Command _, PidFile _, Processes _, Own _ -> null;
@@ -131,8 +132,31 @@ public record Monitor(
       }
     }
 
-    /** A TCP connection is accepted. */
-    record Tcp(String host, int port) implements Check {}
+    /**
+     * A TCP connection is accepted. Nothing is ever sent on it.
+     *
+     * @param expect a regular expression that the server's greeting must contain, in which each
+     *     character stands for one byte; null: nothing is read
+     */
+    record Tcp(String host, int port, @Nullable String expect) implements Check {
+
+      /** Creates a check that only connects. */
+      public Tcp(String host, int port) {
+        this(host, port, null);
+      }
+
+      /** Returns a copy with another endpoint. */
+      public Tcp at(String otherHost, int otherPort) {
+        return new Tcp(otherHost, otherPort, expect);
+      }
+    }
+
+    /**
+     * HAProxy's worker answers {@code show info}.
+     *
+     * @param socket the path of its stats socket; null: the sockets that distributions configure
+     */
+    record Haproxy(@Nullable String socket) implements Check {}
 
     /**
      * A datagram gets the expected reply. In both texts each character stands for one byte.

@@ -67,7 +67,9 @@ final class DnsCheck {
       throws IOException {
     byte[] wire = query.toWire();
     Message response = new Message(MonitorRun.ask(server, wire, timeout, task));
-    if (!response.getHeader().getFlag(Flags.TC)) {
+    // A name can hold line breaks, as the lengths of its labels. They must not reach the TCP port
+    // of a server that is no name server, and whose datagram only happens to have this bit.
+    if (!answers(query, response) || !response.getHeader().getFlag(Flags.TC)) {
       return response;
     }
     // The answer does not fit a datagram. Over TCP each message follows its length (RFC 1035).
@@ -82,9 +84,13 @@ final class DnsCheck {
     }
   }
 
+  private static boolean answers(Message query, Message response) {
+    return response.getHeader().getFlag(Flags.QR)
+        && response.getHeader().getID() == query.getHeader().getID();
+  }
+
   private TaskResult judge(Message query, Message response, @Nullable Record expected) {
-    if (!response.getHeader().getFlag(Flags.QR)
-        || response.getHeader().getID() != query.getHeader().getID()) {
+    if (!answers(query, response)) {
       return new TaskResult.Failed("sent an invalid DNS response");
     }
     if (response.getRcode() != Rcode.NOERROR) {

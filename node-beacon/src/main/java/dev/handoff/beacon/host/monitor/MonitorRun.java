@@ -6,6 +6,7 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Runs checks that do not depend on the service's kind. Errors of the service are failures. Local
@@ -26,17 +28,19 @@ import java.util.Arrays;
  */
 public final class MonitorRun {
 
-  /** The rest of a longer datagram is dropped. */
-  private static final int MAX_REPLY_BYTES = 4096;
+  /** The rest of a longer datagram or greeting is dropped. */
+  static final int MAX_REPLY_BYTES = 4096;
 
   private MonitorRun() {}
 
-  /** A TCP connection must be accepted. */
+  /** A TCP connection must be accepted, and bring the greeting if one is expected. */
   static TaskResult tcp(Check.Tcp check, Duration timeout, Task task) {
     return tcp(check, timeout, task, NameLookup.SYSTEM);
   }
 
   static TaskResult tcp(Check.Tcp check, Duration timeout, Task task, NameLookup names) {
+    String expect = check.expect();
+    ExpectedReply greeting = expect == null ? null : new ExpectedReply(expect, timeout, task);
     return names.tryEach(
         check.host(),
         timeout,
@@ -44,7 +48,7 @@ public final class MonitorRun {
           try (Socket socket = new Socket()) {
             task.onKill(() -> close(socket));
             socket.connect(new InetSocketAddress(address, check.port()), millis(connectTimeout));
-            return TaskResult.OK;
+            return greeting == null ? TaskResult.OK : greeting.readFrom(socket.getInputStream());
           }
         });
   }
@@ -57,18 +61,9 @@ public final class MonitorRun {
         check.host(),
         timeout,
         (address, share) -> {
+          ExpectedReply expected = expect == null ? null : new ExpectedReply(expect, share, task);
           byte[] reply = ask(new InetSocketAddress(address, check.port()), payload, share, task);
-          if (expect == null) {
-            return TaskResult.OK;
-          }
-          // In binary data, '.' must also match the bytes that end a line.
-          String text = new String(reply, StandardCharsets.ISO_8859_1);
-          return switch (BodySearch.find("(?s)" + expect, text, share.dividedBy(2), task)) {
-            case FOUND -> TaskResult.OK;
-            case NOT_FOUND -> new TaskResult.Failed("sent a reply that does not match " + expect);
-            case GIVEN_UP, UNUSABLE ->
-                new TaskResult.Unknown(expect + " cannot be searched for in its reply");
-          };
+          return expected == null ? TaskResult.OK : expected.judge(reply);
         });
   }
 
@@ -114,6 +109,14 @@ public final class MonitorRun {
     return localError ? new TaskResult.Unknown(describe(e)) : new TaskResult.Failed(describe(e));
   }
 
+  /** Returns the first error, unless a later one is local: that target might have answered. */
+  static TaskResult mostTelling(List<TaskResult> errors) {
+    return errors.stream()
+        .filter(TaskResult.Unknown.class::isInstance)
+        .findFirst()
+        .orElse(errors.getFirst());
+  }
+
   private static boolean hasCause(Throwable thrown, Class<? extends Throwable> type) {
     for (Throwable t = thrown; t != null; t = t.getCause()) {
       if (type.isInstance(t)) {
@@ -138,7 +141,7 @@ public final class MonitorRun {
     return Math.toIntExact(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
   }
 
-  static void close(Socket socket) {
+  static void close(Closeable socket) {
     try {
       socket.close();
     } catch (IOException _) {
@@ -159,6 +162,7 @@ public final class MonitorRun {
       case Check.AnyOf check -> anyOf(check, monitor, own, task);
       case Check.Udp check -> udp(check, monitor.timeout(), task);
       case Check.Dns check -> new DnsCheck(check, task).run(monitor.timeout());
+      case Check.Haproxy check -> HaproxyCheck.of(check).run(monitor.timeout(), task);
       case Check.Command check -> command(check, task);
       case Check.PidFile check -> ProcessCheck.pidFile(check);
       case Check.Processes check -> ProcessCheck.processes(check);

@@ -80,11 +80,8 @@ final class NameLookup {
       }
     }
     // The first address is refused, and the second has an expired certificate: the service is up.
-    return errors.stream()
-        .map(error -> MonitorRun.classify(error, timeout))
-        .filter(TaskResult.Unknown.class::isInstance)
-        .findFirst()
-        .orElseGet(() -> MonitorRun.classify(errors.getFirst(), timeout));
+    return MonitorRun.mostTelling(
+        errors.stream().map(error -> MonitorRun.classify(error, timeout)).toList());
   }
 
   private CompletableFuture<List<InetAddress>> lookUp(String host) {

@@ -1,0 +1,77 @@
+package dev.handoff.beacon.host.monitor;
+
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.TaskResult;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+
+/**
+ * A regular expression that a server's reply must contain. Each character stands for one byte.
+ *
+ * <p>A result never quotes the reply. It goes to the store and into mails, and the beacon can read
+ * from sockets that the author of a spec cannot.
+ */
+final class ExpectedReply {
+
+  private final String pattern;
+  private final Duration timeout;
+  private final Task task;
+  private final long beganNanos = System.nanoTime();
+
+  /** Creates the expectation. Its timeout runs from now. */
+  ExpectedReply(String pattern, Duration timeout, Task task) {
+    this.pattern = pattern;
+    this.timeout = timeout;
+    this.task = task;
+  }
+
+  /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
+  TaskResult judge(byte[] reply) {
+    String text = new String(reply, StandardCharsets.ISO_8859_1);
+    // In binary data, '.' must also match the bytes that end a line.
+    return switch (BodySearch.find("(?s)" + pattern, text, left().dividedBy(2), task)) {
+      case FOUND -> TaskResult.OK;
+      case NOT_FOUND -> new TaskResult.Failed("sent a reply that does not match " + pattern);
+      case GIVEN_UP, UNUSABLE ->
+          new TaskResult.Unknown(pattern + " cannot be searched for in its reply");
+    };
+  }
+
+  /**
+   * Reads a socket's stream until it matches, ends, or has brought {@link
+   * MonitorRun#MAX_REPLY_BYTES}. When the time is over, it closes the stream.
+   */
+  TaskResult readFrom(InputStream in) {
+    // A timeout of each read would let a server that sends one byte at a time go on for an hour.
+    Runnable cancelTimer = Task.after(left(), () -> MonitorRun.close(in));
+    try {
+      return read(in);
+    } catch (IOException e) {
+      return MonitorRun.classify(left().isPositive() ? e : new SocketTimeoutException(), timeout);
+    } finally {
+      cancelTimer.run();
+    }
+  }
+
+  private TaskResult read(InputStream in) throws IOException {
+    byte[] reply = new byte[MonitorRun.MAX_REPLY_BYTES];
+    TaskResult result = new TaskResult.Failed("closed the connection without a reply");
+    for (int length = 0; length < reply.length && result instanceof TaskResult.Failed; ) {
+      int count = in.read(reply, length, reply.length - length);
+      if (count < 0) {
+        break;
+      }
+      length += count;
+      result = judge(Arrays.copyOf(reply, length));
+    }
+    return result;
+  }
+
+  private Duration left() {
+    return timeout.minusNanos(System.nanoTime() - beganNanos);
+  }
+}
