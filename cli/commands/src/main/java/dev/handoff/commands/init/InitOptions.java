@@ -64,7 +64,7 @@ final class InitOptions {
       names = "--port",
       paramLabel = "PORT",
       description =
-          "Check that the last service accepts TCP connections on this port of 127.0.0.1.")
+          "The port of the last service, or none. The other nodes check it, and so does its own node at 127.0.0.1, except for HAProxy.")
   String port = "";
 
   @Option(

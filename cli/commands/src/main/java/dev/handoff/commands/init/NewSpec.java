@@ -8,14 +8,15 @@ import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Builds a spec with one group from options and answers. */
 record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup lookup) {
 
   static final String ADDRESS = "address";
+  private static final String NONE = "none";
   private static final String LINK =
       """
 
@@ -31,10 +32,6 @@ outside-check: {tcp: PORT}
       "If the nodes run a host firewall, allow UDP port "
           + LinkSpec.DEFAULT.port()
           + " between them.";
-
-  /** Services that keep no state of their own, and so can run on all nodes at once. */
-  private static final Set<String> PROXIES =
-      Set.of("haproxy", "nginx", "envoy", "traefik", "caddy", "varnish", "squid", "pgbouncer");
 
   Draft draft() throws InvalidInputException, IOException {
     String preset = nameOfDirectory();
@@ -57,7 +54,9 @@ outside-check: {tcp: PORT}
     Services services =
         nat
             ? new Services(
-                NatGateway.resources(lookup.routeTables("default", options.routeTables)), "")
+                NatGateway.resources(lookup.routeTables("default", options.routeTables)),
+                "",
+                List.of())
             : services(!kind.equals("private-ip"));
     // Without a private IP, only the link shows the nodes each other's address.
     boolean checked = !services.port().isEmpty() && (linked || kind.equals("private-ip"));
@@ -81,14 +80,18 @@ outside-check: {tcp: PORT}
                 services.yaml().indent(6)
                     + (checked ? OUTSIDE.replace("PORT", services.port()).indent(4) : ""),
                 linked ? LINK : "");
-    return Draft.of(text, linked ? List.of(FIREWALL) : List.of(), true);
+    List<String> notes = new ArrayList<>(linked ? List.of(FIREWALL) : List.of());
+    notes.addAll(services.notes());
+    return Draft.of(text, notes, true);
   }
 
   private String nameOfDirectory() {
     Path directory = options.output.toAbsolutePath().normalize().getFileName();
     String name = directory == null ? "" : directory.toString();
     boolean taken =
-        name.equals(ADDRESS) || PROXIES.contains(name) || options.services.contains(name);
+        name.equals(ADDRESS)
+            || KnownServer.of(name) != KnownServer.OTHER
+            || options.services.contains(name);
     return Formats.CLUSTER_NAME.matches(name) && !taken ? name : "web";
   }
 
@@ -226,8 +229,13 @@ outside-check: {tcp: PORT}
                 : "");
   }
 
-  /** The services as YAML, and the port on which clients reach them; empty: not known. */
-  private record Services(String yaml, String port) {}
+  /**
+   * The services of the group.
+   *
+   * @param port on which clients reach them; empty: not known
+   * @param notes what the user should check
+   */
+  private record Services(String yaml, String port, List<String> notes) {}
 
   private Services services(boolean mayRunEverywhere) throws InvalidInputException, IOException {
     List<String> units =
@@ -241,38 +249,41 @@ outside-check: {tcp: PORT}
     }
     StringBuilder yaml = new StringBuilder();
     String port = "";
+    List<String> notes = new ArrayList<>();
     for (String unit : units) {
       String name = unit.replaceFirst("\\.service$", "").replaceAll("[^\\w-]", "-");
-      port = unit.equals(units.getLast()) ? port(unit) : "";
+      KnownServer server = KnownServer.of(unit);
+      String answer = unit.equals(units.getLast()) ? port(unit, server) : "";
+      port = answer.equals(NONE) ? "" : answer;
+      String checked = answer.isEmpty() ? server.usualPort() : port;
+      if (answer.isEmpty() && !checked.isEmpty()) {
+        notes.add(
+            "%s is checked on port %s of 127.0.0.1. If it does not listen there, correct its 'monitor' in cluster.yaml."
+                .formatted(unit, checked));
+      }
       yaml.append(
-          """
-          %s:
-            type: systemd
-            unit: %s
-            # Check the service itself. A check that passes through to its backends fails on all nodes at once.
-            %s
-            # With this line it runs on all nodes. Without it, it is stopped on the standby.
-            %sruns: everywhere
-          """
-              .formatted(
-                  Draft.scalar(name),
-                  Draft.scalar(unit),
-                  port.isEmpty() ? "# monitor: {tcp: 80}" : "monitor: {tcp: " + port + "}",
-                  mayRunEverywhere && PROXIES.contains(name) ? "" : "# "));
+              "%s:\n  type: systemd\n  unit: %s\n"
+                  .formatted(Draft.scalar(name), Draft.scalar(unit)))
+          .append(server.yaml(checked, mayRunEverywhere).indent(2));
     }
-    return new Services(yaml.toString(), port);
+    return new Services(yaml.toString(), port, notes);
   }
 
-  /** There is no default: a check of the wrong port would restart a healthy service. */
-  private String port(String unit) throws InvalidInputException, IOException {
+  /** Returns a port, {@link #NONE}, or an empty text for no answer. */
+  private String port(String unit, KnownServer server) throws InvalidInputException, IOException {
+    String request =
+        server.needsPort()
+            ? "On which TCP port of 127.0.0.1 does %s listen? With none, Handoff checks only that the unit is active. [%s]"
+                .formatted(unit, server.usualPort().isEmpty() ? NONE : server.usualPort())
+            : "On which TCP port do clients reach %s? The other nodes then check it as a client would. [none]"
+                .formatted(unit);
     return prompter.get(
         "--port",
         options.port,
-        "On which TCP port of 127.0.0.1 does %s listen? Without one, Handoff checks only that the unit is active. [none]"
-            .formatted(unit),
+        request,
         text ->
-            text.isEmpty() || text.equals("none")
-                ? ""
+            text.isEmpty() || text.equals(NONE)
+                ? text
                 : Prompter.require(
                     text,
                     text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= 65_535,
@@ -281,7 +292,7 @@ outside-check: {tcp: PORT}
 
   private static List<String> units(String text) throws InvalidInputException {
     List<String> units =
-        Prompter.require(text, Formats.ANY).equals("none") ? List.of() : Prompter.words(text);
+        Prompter.require(text, Formats.ANY).equals(NONE) ? List.of() : Prompter.words(text);
     for (String unit : units) {
       Prompter.require(unit, Formats.UNIT);
     }

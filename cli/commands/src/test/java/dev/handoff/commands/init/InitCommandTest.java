@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.events.spec.Monitor.StatusRange;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Service;
@@ -33,7 +37,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -272,6 +278,50 @@ final class InitCommandTest {
     assertThrows(InvalidInputException.class, () -> init("--upgrade"));
 
     assertTrue(Files.exists(mine));
+  }
+
+  static Stream<Arguments> checksOfServers() {
+    List<StatusRange> refused = List.of(new StatusRange(400, 400));
+    return Stream.of(
+        arguments("haproxy.service", new Check.Haproxy(null)),
+        arguments("haproxy --port 443", new Check.Haproxy(null)),
+        arguments(
+            "nginx --port 443",
+            new Check.Http("http://127.0.0.1:443/%00", refused, null, null, null)),
+        arguments("nginx --port none", new Check.Own()),
+        arguments("unbound", new Check.Dns("127.0.0.1", 53, "localhost", "A", null)),
+        arguments("postfix@-", new Check.Tcp("127.0.0.1", 25, "^220")),
+        arguments("mariadb --port 3307", new Check.Tcp("127.0.0.1", 3307, "^...\\x00")),
+        arguments("envoy --port 443", new Check.Tcp("127.0.0.1", 443)),
+        arguments("app", new Check.Own()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("checksOfServers")
+  void aServerGetsItsCheckOrACommentOnWhatIsMissed(String service, Check check) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service " + service);
+
+    Service written = spec().groups().getFirst().services().getLast();
+    assertEquals(List.of(check), written.monitors().stream().map(Monitor::check).toList());
+    assertEquals(
+        check instanceof Check.Own || (check instanceof Check.Tcp tcp && tcp.expect() == null),
+        Files.readString(folder.resolve("cluster.yaml")).contains("misses a hang"));
+  }
+
+  @Test
+  void aPortThatWasAssumedIsPointedOut() throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service apache2");
+
+    assertTrue(out.toString().contains("apache2 is checked on port 80"), out::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"elastic-ip, 1", "private-ip --ip 10.0.0.5/24, 3"})
+  void onlyAProxyOnAllNodesMovesAtItsFirstFailure(String address, int threshold) throws Exception {
+    init(AWS + "--address " + address);
+
+    Meta meta = spec().groups().getFirst().options("haproxy").meta();
+    assertEquals(threshold, meta.migrationThreshold().value());
   }
 
   @ParameterizedTest

@@ -185,7 +185,7 @@ class FirstUseIT {
     Typos typos = new Typos(shell, machines);
     try (SteadyClient client = machines.client("lb2");
         SubscribedQueue people = subscribe()) {
-      typos.wrongPortInTheSpec(people);
+      typos.wrongSocketInTheSpec(people);
       awaitReady("lb2");
       typos.wrongKeyInTheBeaconsSettings();
       assertEquals(standby, haproxy("lb1"));

@@ -26,10 +26,10 @@ record Typos(Workstation shell, Machines machines) {
       "beacon_settings = { allow = { command = [\"/usr/local/lib/handoff/\"] } }\n";
 
   /** The alert comes at the moment at which a check that counts would restart the proxies. */
-  void wrongPortInTheSpec(SubscribedQueue people) throws IOException {
+  void wrongSocketInTheSpec(SubscribedQueue people) throws IOException {
     Path spec = shell.directory.resolve("cluster.yaml");
     String right = Files.readString(spec);
-    Files.writeString(spec, right.replace("8080", "8008"));
+    Files.writeString(spec, right.replace("haproxy: {}", "haproxy: {socket: /run/hapoxy.sock}"));
     shell.type("handoff apply cluster.yaml");
     await("the alert")
         .until(
