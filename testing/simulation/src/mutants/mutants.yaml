@@ -368,8 +368,8 @@ beacon/loop/service/Group:
     was: "boolean stuck = anyExclusiveStuck() || (isBlocked() && target() == TargetState.DOWN);"
     becomes: "boolean stuck = false;"
   - name: stops a service before those that need it are down
-    was: "&& dependentsAreDown(i)\n        && !isHeldUp(i)) {"
-    becomes: "&& !isHeldUp(i)) {"
+    was: "return dependentsAreDown(i) && !isHeldUp(i);"
+    becomes: "return !isHeldUp(i);"
   - name: never gives up
     was: "(f.isAtThreshold() && !f.keepsTrying())"
     becomes: "false"

@@ -10,10 +10,10 @@ groups:
       s: {type: process, command: [serve]}
   back:
     resources:
-      t: {type: process, command: [serve]}
+      t: {type: process, command: [relay]}
   side:
     resources:
-      u: {type: process, command: [serve]}
+      u: {type: process, command: [cache]}
 constraints:
   - {type: colocation, group: front, with: back, score: INFINITY}
   - {type: colocation, group: back, with: u, score: 5}

@@ -9,5 +9,5 @@ groups:
   front:
     resources:
       s: {type: process, command: [serve], monitor: {http: {url: "http://h/", body: "*"}}}
-      t: {type: process, command: [serve], monitor: {http: {url: "http://h/", status: 299-200}}}
-      u: {type: process, command: [serve], monitor: {http: {url: "http://h/", tls: {verify: false}}}}
+      t: {type: process, command: [relay], monitor: {http: {url: "http://h/", status: 299-200}}}
+      u: {type: process, command: [cache], monitor: {http: {url: "http://h/", tls: {verify: false}}}}

@@ -9,5 +9,5 @@ groups:
   front:
     resources:
       s: {type: process, command: [serve], stop-timeout: 3s}
-      t: {type: process, command: [serve], stop-timeout: 1s}
+      t: {type: process, command: [relay], stop-timeout: 1s}
       u: {type: external, monitor: {tcp: 80}}

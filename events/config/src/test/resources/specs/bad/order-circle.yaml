@@ -10,10 +10,10 @@ groups:
       s: {type: process, command: [serve]}
   back:
     resources:
-      t: {type: process, command: [serve]}
+      t: {type: process, command: [relay]}
   side:
     resources:
-      u: {type: process, command: [serve]}
+      u: {type: process, command: [cache]}
 constraints:
   - {type: order, first: front, then: back}
   - {type: order, first: t, then: s, mandatory: false}

@@ -12,10 +12,10 @@ groups:
       s: {type: process, command: [serve]}
   back:
     resources:
-      t: {type: process, command: [serve]}
+      t: {type: process, command: [relay]}
   side:
     resources:
-      u: {type: process, command: [serve]}
+      u: {type: process, command: [cache]}
 constraints:
   - {type: location, group: frnt, node: a, score: 5}
   - {type: location, group: front, node: srv, score: 5}

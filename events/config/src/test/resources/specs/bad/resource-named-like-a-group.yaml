@@ -7,7 +7,7 @@ groups:
   front:
     resources:
       back: {type: process, command: [serve]}
-      front: {type: process, command: [serve]}
+      front: {type: process, command: [relay]}
   back:
     resources:
-      s: {type: process, command: [serve]}
+      s: {type: process, command: [cache]}

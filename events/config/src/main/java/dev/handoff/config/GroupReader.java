@@ -113,8 +113,9 @@ final class GroupReader {
     String what = "the resources of group " + Problems.quoted(groupName);
     Fields fields = Fields.of(all, what, problems);
     for (Fields.Entry entry : fields.entries()) {
-      names.declareResource(entry.key(), entry.place(), groupName);
       ResourceReader.@Nullable Read one = resources.read(entry, shared);
+      names.declareResource(
+          entry.key(), entry.place(), groupName, one == null ? null : one.resource());
       if (one != null) {
         read.add(one.resource());
         if (!one.options().equals(shared)) {

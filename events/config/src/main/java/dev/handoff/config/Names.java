@@ -3,6 +3,8 @@ package dev.handoff.config;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.Service;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 /** The names that a spec declares. Each must have its form and be unique. */
 final class Names {
 
+  private static final String UNIQUE = "names must be unique in a cluster";
+
   private final Problems problems;
   private final Map<String, Place> nodes = new LinkedHashMap<>();
   private final Map<String, Place> groups = new LinkedHashMap<>();
   private final Map<String, Place> probes = new LinkedHashMap<>();
   private final Map<String, Declared> resources = new LinkedHashMap<>();
 
-  private record Declared(Place place, String group) {}
+  private record Declared(Place place, String group, boolean everywhere) {}
 
   Names(Problems problems) {
     this.problems = problems;
@@ -30,7 +34,7 @@ final class Names {
     allNodes.forEach(node -> declareNode(node.name(), Place.START));
     for (GroupSpec group : allGroups) {
       declareGroup(group.name(), Place.START);
-      group.resources().forEach(r -> declareResource(r.name(), Place.START, group.name()));
+      group.resources().forEach(r -> declareResource(r.name(), Place.START, group.name(), r));
     }
     allProbes.forEach(probe -> declareProbe(probe.name(), Place.START));
   }
@@ -47,10 +51,28 @@ final class Names {
     check("probe", name, place, Formats.ATTRIBUTE, probes.putIfAbsent(name, place));
   }
 
-  /** A resource; its name must be free in the whole cluster. */
-  void declareResource(String name, Place place, String group) {
-    Declared first = resources.putIfAbsent(name, new Declared(place, group));
-    check("resource", name, place, Formats.NAME, first == null ? null : first.place());
+  /**
+   * Declares a resource. Its name must be free in the whole cluster, unless another group shares
+   * the service; {@link ProgramChecks} has the rules for that.
+   *
+   * @param resource null: it cannot be read
+   */
+  void declareResource(String name, Place place, String group, @Nullable Resource resource) {
+    boolean everywhere =
+        resource instanceof Service service && service.runs() == Service.Runs.EVERYWHERE;
+    Declared first = resources.putIfAbsent(name, new Declared(place, group, everywhere));
+    check("resource", name, place, Formats.NAME, null);
+    if (first == null || (everywhere && first.everywhere() && !first.group().equals(group))) {
+      return;
+    }
+    declaredTwice(
+        "resource",
+        name,
+        place,
+        first.place(),
+        resource instanceof Service
+            ? UNIQUE + ", but groups can share a service that has 'runs: everywhere' in each"
+            : UNIQUE);
   }
 
   private void check(String kind, String name, Place place, Formats form, @Nullable Place first) {
@@ -59,12 +81,13 @@ final class Names {
       problems.add(place, "the name of a " + kind + " cannot be " + quoted, form.allowed());
     }
     if (first != null) {
-      String where = place.equals(Place.START) ? "" : ", first at " + first;
-      problems.add(
-          place,
-          kind + " " + quoted + " is declared twice" + where,
-          "names must be unique in a cluster");
+      declaredTwice(kind, name, place, first, UNIQUE);
     }
+  }
+
+  private void declaredTwice(String kind, String name, Place place, Place first, String allowed) {
+    String where = place.equals(Place.START) ? "" : ", first at " + first;
+    problems.add(place, kind + " " + Problems.quoted(name) + " is declared twice" + where, allowed);
   }
 
   /** Call this after all groups are declared, because a group may follow the resource. */
@@ -75,7 +98,7 @@ final class Names {
         problems.add(
             resource.place(),
             "resource " + Problems.quoted(name) + " has the same name as the group at " + group,
-            "names must be unique in a cluster");
+            UNIQUE);
       }
     });
   }

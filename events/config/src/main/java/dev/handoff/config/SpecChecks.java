@@ -73,6 +73,7 @@ public final class SpecChecks {
     if (top.isWritten() || problems.none()) {
       new ConsistencyChecks(problems, names, values, top).check(spec);
       new CloudChecks(problems, names, values, top.key("beat").key("interval").place()).check(spec);
+      new ProgramChecks(values, top.key("groups")).check(spec);
       new PoolChecks(values, top).check(spec);
       new ConstraintChecks(problems, names).check(spec, constraints);
     }
@@ -149,7 +150,7 @@ public final class SpecChecks {
     Origin at = constraint.origin();
     switch (constraint.value()) {
       case Constraint.OnNode c -> {
-        groupOrResource(at.key("group"), c.group());
+        groupOrResource(spec, at.key("group"), c.group());
         if (spec.pools().isEmpty() || names.nodes().contains(c.node())) {
           known(at.key("node"), "node", c.node(), Formats.NODE_NAME, names.nodes());
         } else {
@@ -162,19 +163,26 @@ public final class SpecChecks {
                   .formatted(spec.pools().getFirst().name()));
         }
       }
-      case Constraint.ByRule c -> groupOrResource(at.key("group"), c.group());
+      case Constraint.ByRule c -> groupOrResource(spec, at.key("group"), c.group());
       case Constraint.Colocation c -> {
-        groupOrResource(at.key("group"), c.group());
-        groupOrResource(at.key("with"), c.with());
+        groupOrResource(spec, at.key("group"), c.group());
+        groupOrResource(spec, at.key("with"), c.with());
       }
       case Constraint.Order c -> {
-        groupOrResource(at.key("first"), c.first());
-        groupOrResource(at.key("then"), c.then());
+        groupOrResource(spec, at.key("first"), c.first());
+        groupOrResource(spec, at.key("then"), c.then());
       }
     }
   }
 
-  private void groupOrResource(Origin at, String name) {
+  private void groupOrResource(ClusterSpec spec, Origin at, String name) {
+    List<String> groups = spec.groupsOf(name).stream().map(GroupSpec::name).toList();
+    if (groups.size() > 1) {
+      values.report(
+          at,
+          Problems.quoted(name) + " is in several groups, so a constraint cannot name it",
+          "one of " + String.join(", ", groups));
+    }
     known(at, "group or resource", name, Formats.NAME, names.groupsAndResources());
   }
 

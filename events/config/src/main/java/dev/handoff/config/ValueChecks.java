@@ -150,4 +150,9 @@ final class ValueChecks {
   private static String cannotBe(Origin at) {
     return at.what() + " cannot be " + Problems.quoted(at.text());
   }
+
+  /** Returns whether the reader has found no mistake, so that no value is a placeholder. */
+  boolean isReadable() {
+    return unreadable.isEmpty();
+  }
 }

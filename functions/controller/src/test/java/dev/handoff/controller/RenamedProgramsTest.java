@@ -64,8 +64,10 @@ class RenamedProgramsTest {
   }
 
   @Test
-  void letsTwoServicesHaveTheSameProgram() {
-    assertApplies(spec("x", PROCESS, "y", PROCESS));
+  void knowsAUnitByItsFullNameToo() {
+    ClusterSpec next = spec("z", REDIS, "y", new Kind.Systemd("nginx.service"));
+
+    assertTrue(refusal(next).startsWith("y would start the program of x"));
   }
 
   @Test

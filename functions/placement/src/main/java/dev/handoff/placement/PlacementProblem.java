@@ -10,7 +10,8 @@ import java.util.List;
  * @param now decides which failures and constraints have expired; never read from a clock
  * @param nodes every node of the cluster, names unique
  * @param units groups and lone resources in the order of definition, which is the order of
- *     placement among units of equal priority; names of units and members are unique
+ *     placement among units of equal priority; names of units are unique, and so are those of the
+ *     members that a constraint names
  * @param constraints in the order of definition; one that names an unknown unit, member or node has
  *     no effect
  */

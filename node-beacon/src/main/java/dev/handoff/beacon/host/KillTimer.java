@@ -238,7 +238,7 @@ public final class KillTimer {
 
   private String target(Service service) {
     return service.kind() instanceof Kind.Systemd systemd
-        ? "unit:" + ClusterUnits.fullName(systemd.unit()) + "/" + UnitFlags.fileName(systemd.unit())
+        ? "unit:" + Kind.Systemd.fullName(systemd.unit()) + "/" + UnitFlags.fileName(systemd.unit())
         : "mark:"
             + state.mark(service.name()).number()
             + "/"

@@ -66,6 +66,7 @@ public final class FailcountCommand extends BaseCommand {
     List<ServiceView> services =
         view.groups().stream()
             .flatMap(group -> group.services().stream().filter(service -> isWanted(group, service)))
+            .distinct()
             .toList();
     if (json) {
       services.forEach(s -> out().println(JsonLine.of("fail-count", view.at()).withMembersOf(s)));

@@ -4,6 +4,7 @@ import dev.handoff.events.text.Durations;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.ImportedPrograms;
 import dev.handoff.importer.draft.NodeInterface;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remark.Kind;
@@ -78,10 +79,11 @@ public final class KeepalivedImport {
     List<String> locations = new ArrayList<>();
     Map<String, List<Field>> probes = new LinkedHashMap<>();
     NodeInterface shared = new NodeInterface();
+    ImportedPrograms programs = new ImportedPrograms();
     Map<String, Optional<Directive>> configured = new LinkedHashMap<>();
     nodes.forEach(node -> configured.put(node, Optional.ofNullable(confs.get(node))));
     for (VrrpGroup group : new LinkedHashSet<>(routers.values())) {
-      List<Field> fields = group.fields(names, shared, configured);
+      List<Field> fields = group.fields(names, shared, programs, configured);
       if (!fields.isEmpty()) {
         groups.put(group.name(), fields);
         nodes.forEach(node -> locations.add(group.location(node, confs.containsKey(node))));

@@ -1,7 +1,9 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.events.spec.Kind.Systemd;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.ImportedPrograms;
 import dev.handoff.importer.draft.NodeInterface;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remark.Kind;
@@ -10,9 +12,11 @@ import dev.handoff.importer.model.MalformedConfigurationException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -122,20 +126,27 @@ final class VrrpGroup {
    * @param nodes all nodes of the spec, each with its configuration if that was given
    */
   List<Field> fields(
-      ImportedNames names, NodeInterface shared, Map<String, Optional<Directive>> nodes) {
+      ImportedNames names,
+      NodeInterface shared,
+      ImportedPrograms programs,
+      Map<String, Optional<Directive>> nodes) {
     remarks.about(name);
-    NotifyScripts.Units units = scripts.convert();
+    NotifyScripts.Units named = scripts.convert();
     addresses.bindElasticIps(nodes);
     addresses.compare(roles.size(), shared);
     List<Role> ranked =
         roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
     Role first = ranked.getFirst();
     checks.reportPartial(ranked.size());
+    NotifyScripts.Units units =
+        new NotifyScripts.Units(
+            claim(named.onOwner(), programs, first.instance()),
+            claim(named.everywhere(), programs, first.instance()));
     Map<String, List<Field>> services = services(units);
     int gap = ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0;
     // A check may fail on every standby if it needs something that only the owner has.
     boolean mayBan =
-        ranked.getLast().preempts() && units.onOwner().isEmpty() && !checks.mention(addresses::has);
+        ranked.getLast().preempts() && named.onOwner().isEmpty() && !checks.mention(addresses::has);
     checks.convertWeights(name, gap, mayBan, names);
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     BiConsumer<String, List<Field>> add =
@@ -159,6 +170,24 @@ final class VrrpGroup {
     return List.of(
         Field.of("resource-stickiness", first.preempts() ? "0" : "INFINITY"),
         Field.of("resources", resources));
+  }
+
+  /** Returns the units that no earlier group has, and reports the others. */
+  private Set<String> claim(Set<String> units, ImportedPrograms programs, Directive instance) {
+    Set<String> own = new LinkedHashSet<>();
+    for (String unit : units) {
+      programs
+          .claim(new Systemd(unit), name)
+          .ifPresentOrElse(
+              first ->
+                  remarks.add(
+                      Kind.LEFT_OUT,
+                      instance,
+                      "the unit " + unit,
+                      ImportedPrograms.whyLeftOut(first)),
+              () -> own.add(unit));
+    }
+    return own;
   }
 
   private Map<String, List<Field>> services(NotifyScripts.Units units) {

@@ -1,7 +1,9 @@
 package dev.handoff.importer.pacemaker;
 
 import dev.handoff.config.Formats;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.importer.draft.Field;
+import dev.handoff.importer.draft.ImportedPrograms;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.draft.TargetCloud;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns primitives that run something into services. */
@@ -35,6 +38,10 @@ final class Services {
           Map.entry("healthcpu", "only ping publishes node attributes"),
           Map.entry("healthsmart", "only ping publishes node attributes"));
 
+  /** A parameter that no agent reads. It only makes two services of one agent differ. */
+  private static final String INSTANCE = "handoff_instance";
+
+  private final ImportedPrograms programs = new ImportedPrograms();
   private final Conversion conversion;
   private final Remarks remarks;
   private final Monitors monitors;
@@ -58,7 +65,14 @@ final class Services {
     }
     List<Field> fields = new ArrayList<>();
     ConsumableSettings parameters = new ConsumableSettings(primitive.id(), primitive.parameters());
-    kind(primitive, parameters, fields);
+    String first = programs.claim(kind(primitive, parameters, fields), primitive.id()).orElse(null);
+    if (first != null) {
+      remarks.leftOut(
+          primitive.line(),
+          primitive.id() + " (" + primitive.agent() + ")",
+          ImportedPrograms.whyLeftOut(first));
+      return List.of();
+    }
     fields.addAll(monitors.fields(primitive));
     actions(primitive, fields);
     return fields;
@@ -78,35 +92,58 @@ final class Services {
     };
   }
 
-  private void kind(Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
+  /** Adds the fields that name the program, and returns it. */
+  private Kind kind(Primitive primitive, ConsumableSettings parameters, List<Field> fields) {
     Agent agent = primitive.agent();
-    switch (agent.standard().toLowerCase(Locale.ROOT)) {
-      case "ocf" -> {
-        fields.add(Field.of("type", "ocf"));
-        fields.add(Field.of("agent", Quoting.yaml(agent.provider() + ":" + agent.type())));
-        List<Field> passed = agentParameters(primitive, parameters);
-        if (!passed.isEmpty()) {
-          fields.add(Field.of("parameters", passed));
-        }
-      }
-      case "lsb" -> {
-        String script = "/etc/init.d/" + agent.type();
-        fields.add(Field.of("type", "command"));
-        fields.add(Field.of("start", "[" + script + ", start]"));
-        fields.add(Field.of("stop", "[" + script + ", stop]"));
-      }
-      default -> {
-        fields.add(Field.of("type", "systemd"));
-        fields.add(Field.of("unit", Quoting.yaml(agent.type())));
-        if (!agent.standard().equals("systemd")) {
-          remarks.changed(
-              primitive.line(),
-              primitive.id() + " (" + agent + ")",
-              "it is run as the systemd unit of that name");
-        }
-      }
-    }
+    Kind program =
+        switch (agent.standard().toLowerCase(Locale.ROOT)) {
+          case "ocf" -> {
+            fields.add(Field.of("type", "ocf"));
+            fields.add(Field.of("agent", Quoting.yaml(agent.provider() + ":" + agent.type())));
+            List<Field> passed = agentParameters(primitive, parameters);
+            // An agent such as Dummy or docker tells its instances apart by their names.
+            programs
+                .find(ocf(agent, passed))
+                .ifPresent(first -> {
+                  passed.add(Field.of(INSTANCE, Quoting.yaml(primitive.id())));
+                  remarks.changed(
+                      primitive.line(),
+                      primitive.id(),
+                      "it has the agent and the parameters of %s, so the parameter %s marks it as another instance"
+                          .formatted(first, INSTANCE));
+                });
+            if (!passed.isEmpty()) {
+              fields.add(Field.of("parameters", passed));
+            }
+            yield ocf(agent, passed);
+          }
+          case "lsb" -> {
+            String script = "/etc/init.d/" + agent.type();
+            fields.add(Field.of("type", "command"));
+            fields.add(Field.of("start", "[" + script + ", start]"));
+            fields.add(Field.of("stop", "[" + script + ", stop]"));
+            yield new Kind.Command(List.of(script, "start"), List.of(script, "stop"), List.of());
+          }
+          default -> {
+            fields.add(Field.of("type", "systemd"));
+            fields.add(Field.of("unit", Quoting.yaml(agent.type())));
+            if (!agent.standard().equals("systemd")) {
+              remarks.changed(
+                  primitive.line(),
+                  primitive.id() + " (" + agent + ")",
+                  "it is run as the systemd unit of that name");
+            }
+            yield new Kind.Systemd(agent.type());
+          }
+        };
     parameters.reportRest(remarks, name -> "such a service has no parameters");
+    return program;
+  }
+
+  private static Kind ocf(Agent agent, List<Field> parameters) {
+    return new Kind.Ocf(
+        agent.provider() + ":" + agent.type(),
+        parameters.stream().collect(Collectors.toMap(Field::key, Field::yaml, (_, last) -> last)));
   }
 
   private void actions(Primitive primitive, List<Field> fields)

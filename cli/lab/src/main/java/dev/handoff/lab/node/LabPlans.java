@@ -168,7 +168,7 @@ public final class LabPlans {
         lines.add("Probe " + probe.name() + " always passes; its check is not run.");
       }
     }
-    return lines;
+    return lines.stream().distinct().toList();
   }
 
   /**

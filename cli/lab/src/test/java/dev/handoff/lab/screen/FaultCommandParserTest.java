@@ -33,7 +33,7 @@ final class FaultCommandParserTest {
             httpd: {type: process, command: [handoff-demo-server]}
         back:
           resources:
-            db: {type: process, command: [handoff-demo-server]}
+            db: {type: systemd, unit: db}
       """;
 
   private final FaultCommandParser lines =

@@ -342,7 +342,7 @@ final class ClusterViewBuilder {
         failures.count() == 0 ? null : failures.detail(),
         failures.count() == 0
             ? null
-            : FailureExpiry.of(record, group, service.name(), node.name(), failures),
+            : FailureExpiry.of(record, service.name(), node.name(), failures),
         report == null || (failures.count() == 0 && mayDescribeAPastFailure(report, failures))
             ? null
             : report.detail());

@@ -177,7 +177,19 @@ public record ClusterSpec(
     return Optional.empty();
   }
 
-  /** The group that a name stands for: the group itself, or the one that holds that resource. */
+  /**
+   * Returns the groups that a name stands for: the group itself, or all that have that resource.
+   */
+  public List<GroupSpec> groupsOf(String groupOrResource) {
+    return groups.stream()
+        .filter(g -> g.name().equals(groupOrResource) || g.resource(groupOrResource).isPresent())
+        .toList();
+  }
+
+  /**
+   * Returns the first of {@link #groupsOf}. The groups that share a service agree on its definition
+   * and on how its failures count.
+   */
   public Optional<GroupSpec> groupOf(String groupOrResource) {
     Optional<GroupSpec> named = group(groupOrResource);
     if (named.isPresent()) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Resources kept together on one node, started in order and stopped in reverse. A lone resource is
  * a group of one.
  *
- * @param resources at least one, in start order; names are unique in the cluster
+ * @param resources at least one, in start order; names are unique in the cluster, except that
+ *     several groups may share a service that runs everywhere
  * @param meta resolved: the group's own values over the cluster's defaults
  * @param targetRole of every resource that has none of its own
  * @param managed false: the controller only monitors; applies to resources without their own value

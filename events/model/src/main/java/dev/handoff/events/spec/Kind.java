@@ -2,10 +2,33 @@ package dev.handoff.events.spec;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The type of a service: how it is started, stopped and checked. */
 public sealed interface Kind {
+
+  /**
+   * Returns whether a start or a stop of the other kind acts on the same program as one of this
+   * kind. Nothing starts or stops an external service, so it equals no other.
+   */
+  default boolean isSameProgram(Kind other) {
+    return switch (this) {
+      case Systemd one ->
+          other instanceof Systemd two
+              && Systemd.fullName(one.unit()).equals(Systemd.fullName(two.unit()));
+      case Ocf one ->
+          other instanceof Ocf two
+              && Ocf.name(one.agent()).equals(Ocf.name(two.agent()))
+              && one.parameters().equals(two.parameters());
+      case Command one ->
+          other instanceof Command two
+              && one.start().equals(two.start())
+              && one.stop().equals(two.stop());
+      case Supervised _, InterfaceAddress _ -> equals(other);
+      case External _ -> false;
+    };
+  }
 
   /** Started, supervised and stopped by the beacon itself. */
   record Supervised(
@@ -18,12 +41,27 @@ public sealed interface Kind {
   }
 
   /** A systemd unit. */
-  record Systemd(String unit) implements Kind {}
+  record Systemd(String unit) implements Kind {
+    private static final Pattern TYPE =
+        Pattern.compile(
+            "\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)$");
+
+    /** Returns the name of a unit with its type suffix. The result is always a plain file name. */
+    public static String fullName(String unit) {
+      String name = unit.replace('/', '-');
+      return TYPE.matcher(name).find() ? name : name + ".service";
+    }
+  }
 
   /** An OCF resource agent, for example {@code heartbeat:apache}. */
   record Ocf(String agent, Map<String, String> parameters) implements Kind {
     public Ocf {
       parameters = SortedCopy.of(parameters);
+    }
+
+    /** Returns the name of an agent as {@code provider:agent}, without a leading {@code ocf:}. */
+    public static String name(String agent) {
+      return agent.startsWith("ocf:") ? agent.substring("ocf:".length()) : agent;
     }
   }
 

@@ -91,7 +91,7 @@ public final class Alerts {
     if (entry.details() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
-    return name == null ? record.spec().groups() : record.spec().groupOf(name).stream().toList();
+    return name == null ? record.spec().groups() : record.spec().groupsOf(name);
   }
 
   /** An outage that has lasted until a critical alert is not called a failover any longer. */

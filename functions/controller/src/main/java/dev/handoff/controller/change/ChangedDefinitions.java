@@ -45,6 +45,7 @@ public final class ChangedDefinitions {
                     || former.stream()
                         .anyMatch(old -> old.name().equals(service.name()) && !old.equals(service)))
             .map(Service::name)
+            .distinct()
             .toList();
     List<String> probes =
         next.spec().probes().stream()
@@ -145,7 +146,7 @@ public final class ChangedDefinitions {
     });
     List<String> groups =
         services.stream()
-            .flatMap(s -> record.spec().groupOf(s).stream())
+            .flatMap(s -> record.spec().groupsOf(s).stream())
             .map(GroupSpec::name)
             .toList();
     groups.forEach(group -> nodes.replaceAll((_, node) -> node.withoutSetbacks(group)));

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 /**
  * Finds the renames that would run a program twice. Nodes report services by name. So a handover
  * can wait for a name that a spec drops, and hold back a name that it adds, but it cannot follow a
- * program from one name to another in any other way. Two programs are the same if their definitions
- * are equal.
+ * program from one name to another in any other way. {@link Kind#isSameProgram} says when two
+ * programs are the same.
  */
 public final class RenamedPrograms {
 
@@ -28,9 +28,7 @@ public final class RenamedPrograms {
       Kind program = service.getValue();
       for (String to : after.keySet()) {
         boolean renamed =
-            program.equals(after.get(to))
-                && !program.equals(before.get(to))
-                && !program.equals(after.get(from));
+            has(after, to, program) && !has(before, to, program) && !has(after, from, program);
         // Two services swap their programs. Each node restarts its own service at once, and one
         // starts the program that the other is still stopping.
         if (renamed && (after.containsKey(from) || before.containsKey(to))) {
@@ -48,6 +46,11 @@ public final class RenamedPrograms {
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean has(Map<String, Kind> programs, String service, Kind program) {
+    Kind known = programs.get(service);
+    return known != null && known.isSameProgram(program);
   }
 
   private static Map<String, Kind> programs(ClusterSpec spec) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Finds what a new spec stops, starts and moves. */
 public final class SpecEffects {
@@ -66,7 +67,7 @@ public final class SpecEffects {
   }
 
   public List<String> lines() {
-    return lines;
+    return lines.stream().distinct().toList(); // Groups may share a service.
   }
 
   public boolean interrupts() {
@@ -78,7 +79,7 @@ public final class SpecEffects {
     String owner = before.group(name).owner();
     String node =
         group.resources().stream()
-            .flatMap(r -> placement.nodeOfResource(r.name()).stream())
+            .flatMap(r -> placement.nodeOfResource(name, r.name()).stream())
             .findFirst()
             .orElse(null);
     GroupSpec old = before.spec().group(name).orElse(null);
@@ -118,7 +119,14 @@ public final class SpecEffects {
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
       boolean runs = assignment.owner() != null && !assignment.inactive().contains(service.name());
       boolean kept = group.resource(service.name()).isPresent();
-      if (!kept && (everywhere || runs)) {
+      Service elsewhere =
+          everywhere && !kept ? runningEverywhere(next, service.name()).orElse(null) : null;
+      if (elsewhere != null) {
+        // A node knows a service by its name, whichever groups have it.
+        if (!elsewhere.kind().equals(service.kind())) {
+          interrupt(service.name() + " RESTARTS on all nodes");
+        }
+      } else if (!kept && (everywhere || runs)) {
         interrupt(service.name() + " STOPS on " + (everywhere ? "all nodes" : assignment.owner()));
       }
     }
@@ -142,12 +150,16 @@ public final class SpecEffects {
       String name = service.name();
 
       Service former =
-          old.services().stream().filter(s -> s.name().equals(name)).findFirst().orElse(null);
+          old.services().stream()
+              .filter(s -> s.name().equals(name))
+              .findFirst()
+              .or(() -> runningEverywhere(before, name))
+              .orElse(null);
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
       boolean ran = former != null && !before.group(group.name()).inactive().contains(name);
       boolean redefined = former != null && !former.kind().equals(service.kind());
       String where = " on " + (everywhere ? "all nodes" : owner);
-      if (!everywhere && placement.nodeOfResource(name).isEmpty()) {
+      if (!everywhere && placement.nodeOfResource(group.name(), name).isEmpty()) {
         if (ran) {
           interrupt(name + " STOPS" + where);
         }
@@ -163,6 +175,14 @@ public final class SpecEffects {
         lines.add(name + (everywhere ? " starts" : " stops") + " on all nodes but " + owner);
       }
     }
+  }
+
+  /** Returns the service of this name if it runs on every node, for any group. */
+  private static Optional<Service> runningEverywhere(ClusterRecord record, String name) {
+    return record.spec().groupsOf(name).stream()
+        .flatMap(group -> group.services().stream())
+        .filter(service -> service.name().equals(name) && service.runs() == Service.Runs.EVERYWHERE)
+        .findFirst();
   }
 
   private static List<Service> managedServices(GroupSpec group) {

@@ -199,9 +199,7 @@ public final class NodeStatusUpdate {
         events.add(failed(beat, report, before, after, meta));
       }
       recovered(beat, report, after, meta).ifPresent(events::add);
-      after =
-          expire(
-              after, FailureExpiry.of(record, group.get(), report.resource(), beat.node(), after));
+      after = expire(after, FailureExpiry.of(record, report.resource(), beat.node(), after));
       if (!after.equals(Failures.NONE)) {
         next.put(report.resource(), after);
       }

@@ -275,37 +275,42 @@ public final class Operations {
 
   private OperationResult cleanup(OperatorCommand.Cleanup cleanup) {
     String target = cleanup.target();
-    Optional<GroupSpec> found = request.group(target);
-    if (found.isEmpty()) {
+    List<GroupSpec> groups = record.spec().groupsOf(target);
+    if (groups.isEmpty()) {
       return request.unknownGroup(target);
     }
     String node = cleanup.node();
     if (node != null && !request.knows(node)) {
       return request.unknownNode(node);
     }
-    GroupSpec group = found.get();
+    ClusterRecord next = record;
+    for (GroupSpec group : groups) {
+      next = cleaned(next, group, target, node);
+    }
+    String where = node == null ? "all nodes" : node;
+    return next.equals(record)
+        ? new Unchanged("no failure of %s counts on %s".formatted(target, where))
+        : request.granted(
+            next, "reset the failure counts of " + target + (node == null ? "" : " on " + node));
+  }
+
+  private ClusterRecord cleaned(
+      ClusterRecord before, GroupSpec group, String target, @Nullable String node) {
     Set<String> resources =
         group.name().equals(target)
             ? group.resources().stream().map(Resource::name).collect(Collectors.toSet())
             : Set.of(target);
-    Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
+    Map<String, NodeRecord> nodes = new TreeMap<>(before.nodes());
     nodes.replaceAll((name, known) ->
         node == null || node.equals(name)
             ? known
                 .withFailures(forgiven(known.failures(), resources))
                 .withoutSetbacks(group.name())
             : known);
-    List<OperatorConstraint> left =
-        request.without(
-            group.name(),
-            constraint -> constraint.kind().isFailure() && (node == null || constraint.isOn(node)));
-    ClusterRecord next =
-        request.resetMoveLimit(group.name()).withNodes(nodes).withConstraints(left);
-    String where = node == null ? "all nodes" : node;
-    return next.equals(record)
-        ? new Unchanged("no failure of %s counts on %s".formatted(target, where))
-        : request.granted(
-            next, "reset the failure counts of " + target + (node == null ? "" : " on " + node));
+    List<OperatorConstraint> left = new ArrayList<>(before.constraints());
+    left.removeIf(c ->
+        c.group().equals(group.name()) && c.kind().isFailure() && (node == null || c.isOn(node)));
+    return request.resetMoveLimit(before, group.name()).withNodes(nodes).withConstraints(left);
   }
 
   private static Map<String, Failures> forgiven(

@@ -67,8 +67,10 @@ final class Request {
     return preview;
   }
 
+  /** Returns the group that a name stands for; empty if there is none, or more than one. */
   Optional<GroupSpec> group(String groupOrResource) {
-    return record().spec().groupOf(groupOrResource);
+    List<GroupSpec> groups = record().spec().groupsOf(groupOrResource);
+    return groups.size() == 1 ? Optional.of(groups.getFirst()) : Optional.empty();
   }
 
   boolean knows(String node) {
@@ -118,11 +120,16 @@ final class Request {
 
   /** Resets the move limit of a group: after a manual action, past moves are not flapping. */
   ClusterRecord resetMoveLimit(String group) {
-    Map<String, Assignment> groups = new TreeMap<>(record().groups());
+    return resetMoveLimit(record(), group);
+  }
+
+  /** Resets the move limit of a group in a record that the command has changed already. */
+  ClusterRecord resetMoveLimit(ClusterRecord record, String group) {
+    Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.computeIfPresent(
         group, (name, assignment) -> assignment.withMoves(List.of()).held(null));
-    ClusterRecord touched = record().withGroups(groups);
-    return record().group(group).hold() instanceof Hold.MoveLimitReached parked
+    ClusterRecord touched = record.withGroups(groups);
+    return record.group(group).hold() instanceof Hold.MoveLimitReached parked
         ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, parked))
         : touched;
   }
@@ -135,6 +142,12 @@ final class Request {
   }
 
   Refused unknownGroup(String name) {
+    List<String> sharing = record().spec().groupsOf(name).stream().map(GroupSpec::name).toList();
+    if (!sharing.isEmpty()) {
+      return new Refused(
+          "%s is in several groups; name one of them: %s"
+              .formatted(name, String.join(", ", sharing)));
+    }
     List<String> names =
         record().spec().groups().stream()
             .flatMap(group ->

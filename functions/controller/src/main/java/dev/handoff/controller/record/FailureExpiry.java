@@ -7,7 +7,9 @@ import dev.handoff.events.spec.Meta;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,15 @@ public final class FailureExpiry {
 
   /** Returns the time by the controller's clock; null: only a cleanup or a reboot ends them. */
   public static @Nullable Instant of(
+      ClusterRecord record, String service, String node, NodeRecord.Failures failures) {
+    // Groups that share a service share its fail-count, so it ends when the first of them is due.
+    return record.spec().groupsOf(service).stream()
+        .flatMap(group -> Stream.ofNullable(inGroup(record, group, service, node, failures)))
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  private static @Nullable Instant inGroup(
       ClusterRecord record,
       GroupSpec group,
       String service,

@@ -169,7 +169,7 @@ public final class PlacementInput {
           var failures = node.failures(resource.name());
           if (failures.count() > 0) {
             // Placement lets a count expire one failure-timeout after the time that it is given.
-            Instant expiry = FailureExpiry.of(record, group, resource.name(), name, failures);
+            Instant expiry = FailureExpiry.of(record, resource.name(), name, failures);
             Duration timeout = group.options(resource.name()).meta().failureTimeout();
             Instant last = expiry == null ? failures.last() : expiry.minus(timeout);
             counts.add(new Member.FailCount(name, failures.count(), last));

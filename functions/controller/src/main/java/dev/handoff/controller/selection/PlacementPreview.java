@@ -96,9 +96,13 @@ public final class PlacementPreview {
         .awaited(wanted, record.spec().group(group).orElseThrow());
   }
 
-  /** Returns the node of a resource, which may be all that runs of its group; empty: none. */
-  public Optional<String> nodeOfResource(String resource) {
-    return placed.node(resource);
+  /** Returns the node of a group's resource, which may be all that runs of it; empty: none. */
+  public Optional<String> nodeOfResource(String group, String resource) {
+    return placed.unit(group).stream()
+        .flatMap(unit -> unit.members().stream())
+        .filter(member -> member.member().equals(resource))
+        .flatMap(member -> Stream.ofNullable(member.node()))
+        .findFirst();
   }
 
   /** Explains the placement of a group. */

@@ -32,6 +32,7 @@ import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -343,7 +344,10 @@ public final class Conditions {
       found.add(new Warning(Kind.PLAN_REFUSED, null, null, beat.node(), refusal));
     }
     for (ResourceReport report : beat.resources()) {
-      record.spec().groupOf(report.resource()).ifPresent(g -> ofService(g, beat, report));
+      // A service that groups share is reported once, if possible for a group that the node owns.
+      record.spec().groupsOf(report.resource()).stream()
+          .min(Comparator.comparing(g -> !beat.node().equals(record.group(g.name()).owner())))
+          .ifPresent(g -> ofService(g, beat, report));
     }
   }
 

@@ -19,15 +19,8 @@ import java.util.TreeMap;
  */
 public record OcfAgent(String name, Path root) {
 
-  private static final String STANDARD = "ocf:";
-
   static OcfAgent of(Service service, Path root) {
-    return new OcfAgent(name(((Kind.Ocf) service.kind()).agent()), root);
-  }
-
-  /** Strips the optional {@code ocf:} prefix. */
-  public static String name(String agent) {
-    return agent.startsWith(STANDARD) ? agent.substring(STANDARD.length()) : agent;
+    return new OcfAgent(Kind.Ocf.name(((Kind.Ocf) service.kind()).agent()), root);
   }
 
   List<String> command(String action) {

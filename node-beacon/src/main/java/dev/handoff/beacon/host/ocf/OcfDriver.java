@@ -162,7 +162,7 @@ public final class OcfDriver implements ServiceDriver {
   @Override
   public @Nullable String refusal(Service service) {
     Kind.Ocf kind = (Kind.Ocf) service.kind();
-    String agent = OcfAgent.name(kind.agent());
+    String agent = Kind.Ocf.name(kind.agent());
     if (!allowed.agent(agent)) {
       return "the beacon.yaml of this machine does not allow agent %s: add it to 'agents' of 'allow'"
           .formatted(agent);

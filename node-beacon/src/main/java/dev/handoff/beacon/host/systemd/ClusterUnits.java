@@ -1,6 +1,5 @@
 package dev.handoff.beacon.host.systemd;
 
-import dev.handoff.beacon.host.ocf.OcfAgent;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.GroupSpec;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +52,6 @@ public final class ClusterUnits {
       RefuseManualStop=no
       StopWhenUnneeded=no
       """;
-
-  /** Unit type suffixes. A name without one is a service. */
-  private static final Pattern KIND =
-      Pattern.compile(
-          "\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)$");
 
   /** How the cluster uses a unit. */
   enum Use {
@@ -105,20 +98,15 @@ public final class ClusterUnits {
         }
         if (service.kind() instanceof Kind.Systemd kind) {
           boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
-          units.put(fullName(kind.unit()), everywhere ? Use.EVERYWHERE : Use.EXCLUSIVE);
+          units.put(
+              Kind.Systemd.fullName(kind.unit()), everywhere ? Use.EVERYWHERE : Use.EXCLUSIVE);
         } else if (service.kind() instanceof Kind.Ocf kind
-            && OcfAgent.name(kind.agent()).startsWith("heartbeat:docker")) {
+            && Kind.Ocf.name(kind.agent()).startsWith("heartbeat:docker")) {
           units.putIfAbsent("docker.service", Use.NEEDED);
         }
       }
     }
     return units;
-  }
-
-  /** Returns the name with its type suffix. The result is always a plain file name. */
-  public static String fullName(String unit) {
-    String name = unit.replace('/', '-');
-    return KIND.matcher(name).find() ? name : name + ".service";
   }
 
   UnitFlags flags() {
@@ -156,7 +144,8 @@ public final class ClusterUnits {
           Path.of(stateDirectory, "exclusive-units"),
           units.entrySet().stream()
               .filter(unit -> unit.getValue() == Use.EXCLUSIVE)
-              .map(unit -> fullName(unit.getKey()) + " " + flags.standby(unit.getKey()) + "\n")
+              .map(unit ->
+                  Kind.Systemd.fullName(unit.getKey()) + " " + flags.standby(unit.getKey()) + "\n")
               .collect(Collectors.joining()));
     }
   }
@@ -192,7 +181,7 @@ public final class ClusterUnits {
   }
 
   private Path file(String unit) {
-    return folder.resolve(fullName(unit) + ".d", FILE);
+    return folder.resolve(Kind.Systemd.fullName(unit) + ".d", FILE);
   }
 
   private String text(String unit, Use use) {
@@ -204,7 +193,7 @@ public final class ClusterUnits {
         ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%s'
         """
             .formatted(flags.failed(unit));
-    String service = fullName(unit).endsWith(".service") ? ofServices : "";
+    String service = Kind.Systemd.fullName(unit).endsWith(".service") ? ofServices : "";
     return switch (use) {
       case NEEDED -> ORDER;
       case EVERYWHERE -> ORDER + OBEY + service;

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host.systemd;
 
+import dev.handoff.events.spec.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class UnitFlags {
 
   /** Without the characters that systemd or a shell would interpret. */
   public static String fileName(String unit) {
-    return ClusterUnits.fullName(unit).replaceAll("[^A-Za-z0-9@.:-]", "_");
+    return Kind.Systemd.fullName(unit).replaceAll("[^A-Za-z0-9@.:-]", "_");
   }
 
   /** The unit is about to be started, or was found running. */

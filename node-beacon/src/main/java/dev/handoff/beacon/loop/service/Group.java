@@ -5,8 +5,10 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -21,6 +23,8 @@ import java.util.function.Predicate;
  *       removed it, its dependents may keep running.
  *   <li>A service stops if it is not wanted, has failed or has a dependency down. It waits until
  *       its dependents are down.
+ *   <li>A service that several groups share waits for its dependents in all of them. It has the
+ *       same dependencies in each.
  * </ul>
  */
 public final class Group {
@@ -29,12 +33,23 @@ public final class Group {
   private final boolean managed;
   private final List<ServiceMachine> members;
 
+  /** The other groups that have one of these members too. */
+  private List<Group> sharers = List.of();
+
   private Desired desired = new Desired(TargetState.LEFT_ALONE, Set.of(), List.of());
 
   Group(GroupSpec spec, List<ServiceMachine> members) {
     this.spec = spec;
     this.managed = spec.isManaged();
     this.members = new ArrayList<>(members);
+  }
+
+  /** Notes which of the plan's groups share a service with this one. */
+  void findSharers(List<Group> all) {
+    sharers =
+        all.stream()
+            .filter(other -> other != this && !Collections.disjoint(other.members, members))
+            .toList();
   }
 
   public GroupSpec spec() {
@@ -152,8 +167,7 @@ public final class Group {
     } else if (!wanted && member.isDown()) {
       clearProblemOnStandby(member);
     } else if ((!wanted || member.mustStop() || aDependencyIsOut(i))
-        && dependentsAreDown(i)
-        && !isHeldUp(i)) {
+        && holdsInEachGroup(i, Group::isFreeToStop)) {
       member.stop(nowNanos, out);
     }
   }
@@ -166,16 +180,38 @@ public final class Group {
 
   private void startIfPossible(int i, long nowNanos, Outbox out) {
     ServiceMachine member = members.get(i);
-    // Before the first decision, the dependents of a service that runs everywhere are not stopped.
-    // If it waited for them, the node could not become the owner of what it already runs.
-    boolean dependentsMayRun = member.isRemoved() || target() == TargetState.LEFT_ALONE;
     if (!isLeftAlone(member)
         && wanted(member)
         && member.mayStart(nowNanos)
         && dependenciesRun(i)
-        && (dependentsMayRun || dependentsAreDown(i))) {
+        && holdsInEachGroup(i, Group::isFreeToStart)) {
       member.start(nowNanos, out);
     }
+  }
+
+  private boolean isFreeToStop(int i) {
+    return dependentsAreDown(i) && !isHeldUp(i);
+  }
+
+  private boolean isFreeToStart(int i) {
+    // Before the first decision, the dependents of a service that runs everywhere are not stopped.
+    // If it waited for them, the node could not become the owner of what it already runs.
+    return members.get(i).isRemoved() || target() == TargetState.LEFT_ALONE || dependentsAreDown(i);
+  }
+
+  /**
+   * Returns whether a condition holds for a member in each group that has it. Two groups have a
+   * container each, and share Docker. If one of them restarted Docker alone, the other's container
+   * would be down while its group believes that it runs.
+   */
+  private boolean holdsInEachGroup(int i, BiPredicate<Group, Integer> condition) {
+    for (Group other : sharers) {
+      int there = other.members.indexOf(members.get(i));
+      if (there >= 0 && !condition.test(other, there)) {
+        return false;
+      }
+    }
+    return condition.test(this, i);
   }
 
   private boolean isManaged(ServiceMachine member) {
@@ -274,7 +310,9 @@ public final class Group {
 
   /** A plan gives a service another command. It can stop only after its dependents have. */
   private boolean isAboutToRestart(int i) {
-    return members.get(i).isOutdated() && !isLeftAlone(members.get(i)) && !isHeldUp(i);
+    return members.get(i).isOutdated()
+        && !isLeftAlone(members.get(i))
+        && holdsInEachGroup(i, (group, at) -> !group.isHeldUp(at));
   }
 
   /**

@@ -69,6 +69,7 @@ public final class ServiceRegistry {
     plan.groups()
         .forEach(
             spec -> groups.add(group(spec, spare, justApplied.test(spec.name()), nowNanos, out)));
+    groups.forEach(group -> group.findSharers(groups));
     Stream.concat(machines.values().stream(), spare.values().stream())
         .forEach(machine -> machine.follow(plan));
     // A rename is taken back while the former service still stops. The new one has never run, and a
@@ -99,7 +100,7 @@ public final class ServiceRegistry {
     return !machine.phase().isInspected()
         && retired.stream()
             .flatMap(group -> group.members().stream())
-            .anyMatch(former -> former.spec().kind().equals(machine.spec().kind()));
+            .anyMatch(former -> former.spec().kind().isSameProgram(machine.spec().kind()));
   }
 
   /** Takes all steps that are possible now. */
@@ -276,7 +277,8 @@ public final class ServiceRegistry {
       Outbox out) {
     List<ServiceMachine> members = new ArrayList<>();
     for (Service service : spec.services()) {
-      ServiceMachine machine = spare.remove(service.name());
+      // Several groups may name a service that runs everywhere. It has one machine for all of them.
+      ServiceMachine machine = machines.getOrDefault(service.name(), spare.remove(service.name()));
       if (machine == null) {
         FailureRecord record = records.getOrDefault(service.name(), FailureRecord.NONE);
         // Only its monitors show whether an external service runs at all.

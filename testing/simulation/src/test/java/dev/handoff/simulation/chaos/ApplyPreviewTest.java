@@ -1,19 +1,11 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.config.SpecReader;
-import dev.handoff.config.SpecResult;
-import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.ApplyPreview;
-import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -133,12 +125,5 @@ class ApplyPreviewTest extends ScriptedCluster {
     if (fact instanceof Fact.ServiceChanged changed && !changed.running()) {
       stopped.add(changed.service());
     }
-  }
-
-  private ApplyPreview preview(String yaml) {
-    SpecResult read = SpecReader.read("spec", yaml);
-    ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
-    Instant sent = assertInstanceOf(NodeReading.Heard.class, readings().get("a")).beat().sent();
-    return ApplyPreview.of(new Evidence(record(), readings(), Map.of(), Duration.ZERO, sent), spec);
   }
 }

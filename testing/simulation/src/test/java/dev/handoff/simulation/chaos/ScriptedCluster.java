@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -30,6 +32,7 @@ import dev.handoff.simulation.port.Mailbox;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -190,5 +193,13 @@ abstract class ScriptedCluster {
     SpecResult read = SpecReader.read("spec", yaml);
     var valid = assertInstanceOf(SpecResult.Valid.class, read, read::toString);
     functions.operate("c", new OperatorCommand.Apply(valid.spec()), _ -> {});
+  }
+
+  /** Returns what an apply of this spec would do. */
+  ApplyPreview preview(String yaml) {
+    SpecResult read = SpecReader.read("spec", yaml);
+    ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
+    Instant sent = assertInstanceOf(NodeReading.Heard.class, readings().get("a")).beat().sent();
+    return ApplyPreview.of(new Evidence(record(), readings(), Map.of(), Duration.ZERO, sent), spec);
   }
 }
