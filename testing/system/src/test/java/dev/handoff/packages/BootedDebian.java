@@ -21,11 +21,11 @@ import org.awaitility.core.TerminalFailureException;
  * A Debian tree that a real systemd has booted, as the first process of its own pid and mount
  * namespaces. Unless it is given a network of its own, it shares this machine's.
  */
-final class BootedDebian implements Machine {
+public final class BootedDebian implements Machine {
 
   private static final long TIMEOUT_SECONDS = 120;
 
-  static final String SYSTEMD = "systemd-sysv dbus";
+  public static final String SYSTEMD = "systemd-sysv dbus";
 
   private final DebianTree tree;
   private final Process outside;
@@ -49,7 +49,7 @@ final class BootedDebian implements Machine {
    *
    * @param network a command that runs its arguments in a network namespace
    */
-  static BootedDebian powerOn(DebianTree tree, List<String> network)
+  public static BootedDebian powerOn(DebianTree tree, List<String> network)
       throws IOException, InterruptedException {
     Path console = Path.of(tree.root() + ".console");
     List<String> command = new ArrayList<>(List.of("sh", "-c", script(), tree.root().toString()));
@@ -70,7 +70,7 @@ final class BootedDebian implements Machine {
     }
   }
 
-  void awaitBoot() throws IOException, InterruptedException {
+  public void awaitBoot() throws IOException, InterruptedException {
     try {
       await()
           .atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
@@ -118,14 +118,19 @@ final class BootedDebian implements Machine {
 
   /** Shuts it down as an operator does, and waits until it is off. */
   void powerOff() throws IOException, InterruptedException {
-    run("systemctl", "poweroff");
+    shutDown("poweroff");
+  }
+
+  /** Runs {@code systemctl poweroff} or {@code reboot}, and waits until the machine is down. */
+  public void shutDown(String verb) throws IOException, InterruptedException {
+    run("systemctl", verb);
     if (!outside.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError("it does not go down: " + Files.readString(console));
     }
   }
 
   /** Cuts its power, if it is still on. */
-  void close() throws InterruptedException {
+  public void close() throws InterruptedException {
     // The first process ends after all others of its namespace, and its parent waits for it.
     outside.children().forEach(ProcessHandle::destroyForcibly);
     if (!outside.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

@@ -55,7 +55,8 @@ public final class DebianTree implements Machine {
    * One with these packages, as their scripts leave them. It is built once for each list, and the
    * archives stay in apt's cache, so that they can be installed again without a network.
    */
-  static DebianTree with(String packages, String name) throws IOException, InterruptedException {
+  public static DebianTree with(String packages, String name)
+      throws IOException, InterruptedException {
     return copy(installed(packages), name);
   }
 
@@ -138,7 +139,7 @@ public final class DebianTree implements Machine {
   }
 
   /** Copies a package file into the tree. */
-  String copyPackage(Path built) throws IOException {
+  public String copyPackage(Path built) throws IOException {
     Path name = Objects.requireNonNull(built.getFileName());
     Files.copy(built, file("/root/" + name), StandardCopyOption.REPLACE_EXISTING);
     return "/root/" + name;

@@ -129,7 +129,7 @@ final class InitCommandTest {
   void aNatGatewayGetsBothAddressesAndTheHookOfTheTestedSample() throws Exception {
     init("--node a,b --address nat-gateway --cloud aws");
 
-    String sample = Files.readString(Path.of("../../docs/samples/gateways/nat.yaml"));
+    String sample = Files.readString(Path.of("../../infra/examples/nat/cluster.yaml"));
     var tested =
         ((SpecResult.Valid) SpecReader.read("nat.yaml", sample)).spec().groups().getFirst();
     var written = spec().groups().getFirst();

@@ -105,7 +105,8 @@ public final class LocalFunction implements AutoCloseable {
     return fromSnapshot(zip, front, front, tables);
   }
 
-  private static LocalFunction fromSnapshot(Path zip, URI store, URI aws, String tables)
+  /** Resumes any zip, with DynamoDB at {@code store}, and EC2 and SNS at {@code aws}. */
+  public static LocalFunction fromSnapshot(Path zip, URI store, URI aws, String tables)
       throws IOException {
     List<String> flags = new ArrayList<>(LambdaProcess.LAMBDA_FLAGS);
     flags.add("-Dorg.crac.Core.Compat=com.amazonaws.services.lambda.crac");

@@ -1,5 +1,4 @@
-# A NAT gateway whose connections survive a failover. On both nodes, first run:
-#   /usr/lib/handoff-beacon/nat/setup 10.0.0.0/16 10.0.1.10 10.0.2.10
+# A NAT gateway whose connections survive a failover.
 cluster: nat
 link: {}
 

@@ -1,0 +1,5 @@
+#!/bin/sh -e
+# Run this on each node, as root, once the beacon is installed.
+apt-get install -y nftables conntrack conntrackd
+# The network to translate, and the private IPs of the two nodes.
+/usr/lib/handoff-beacon/nat/setup 10.0.0.0/16 10.0.1.10 10.0.2.10

@@ -1,0 +1,23 @@
+# nginx on one node at a time, behind an Elastic IP.
+cluster: nginx
+link: {}
+
+nodes:
+  node-a: {instance: i-0aaa, interface: eni-0aaa}
+  node-b: {instance: i-0bbb, interface: eni-0bbb}
+
+groups:
+  web:
+    # nginx does not bind to the address, so it may start while the address is still moving.
+    overlap: true
+    resources:
+      public: {type: elastic-ip, allocation: eipalloc-0ccc}
+      nginx:
+        type: systemd
+        unit: nginx
+        # nginx itself answers this path, so a dead backend does not fail the check.
+        monitor: {http: "http://127.0.0.1/alive", interval: 1s}
+        standby-check: [/usr/sbin/nginx, -t]
+        # A frozen nginx is killed after this time. Keep it above worker_shutdown_timeout.
+        stop-timeout: 3s
+    outside-check: {tcp: 80}

@@ -1,0 +1,4 @@
+#!/bin/sh -e
+# Run this on each node, as root, in this folder.
+apt-get install -y wireguard-tools
+install -m 600 wg0.conf /etc/wireguard/

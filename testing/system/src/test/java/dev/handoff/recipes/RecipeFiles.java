@@ -1,0 +1,72 @@
+package dev.handoff.recipes;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testbed.Build;
+import dev.handoff.testbed.VirtualMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The folder of a recipe, as the manual shows it. */
+record RecipeFiles(Recipe recipe) {
+
+  private static final Pattern INSTALL = Pattern.compile("(?m)^apt-get install -y (.*)$");
+
+  private Path specOf(Build build) {
+    return build.checkout().resolve("infra/examples").resolve(recipe.spec).normalize();
+  }
+
+  private Path file(String name) {
+    return specOf(Build.OWN).resolveSibling(name);
+  }
+
+  String read(String name) throws IOException {
+    return Files.readString(file(name));
+  }
+
+  /** Returns the spec for a build. Another build gets its own if it has one, as keys may differ. */
+  String specFor(Build build) throws IOException {
+    return Files.readString(Files.exists(specOf(build)) ? specOf(build) : specOf(Build.OWN));
+  }
+
+  ClusterSpec spec() throws IOException {
+    return switch (SpecReader.read(recipe.spec, specFor(Build.OWN))) {
+      case SpecResult.Valid valid -> valid.spec();
+      case SpecResult.Invalid invalid -> throw new AssertionError(invalid.toString());
+    };
+  }
+
+  String beaconSettings() throws IOException {
+    return Files.exists(file("allow.yaml")) ? read("allow.yaml") : "";
+  }
+
+  /** Returns the packages of {@code setup.sh}. A node has no internet, so its disk brings them. */
+  String packages() throws IOException {
+    Matcher line = INSTALL.matcher(read("setup.sh"));
+    if (!line.find()) {
+      throw new AssertionError(file("setup.sh") + " installs no package");
+    }
+    return (line.group(1) + " " + recipe.packagesOfTheBed()).strip();
+  }
+
+  /** Copies the folder to a node, and runs {@code setup.sh} there. */
+  void setUp(VirtualMachine node, Map<String, String> placeholders)
+      throws IOException, InterruptedException {
+    try (Stream<Path> files = Files.list(file("."))) {
+      for (Path file : files.toList()) {
+        String text = Files.readString(file);
+        for (var placeholder : placeholders.entrySet()) {
+          text = text.replace(placeholder.getKey(), placeholder.getValue());
+        }
+        node.write("/root/recipe/" + file.getFileName(), text);
+      }
+    }
+    node.sh("cd /root/recipe; sh -e setup.sh");
+  }
+}

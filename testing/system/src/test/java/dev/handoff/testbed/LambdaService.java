@@ -1,0 +1,121 @@
+package dev.handoff.testbed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.aws.local.LocalFunction;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.testing.http.LoopbackServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Collectors;
+
+/**
+ * A fake of what invokes the zip, written from Lambda's guide: the Invoke API, the schedule, and
+ * the stream's event source. That polls four times a second, and keeps the order only within each
+ * node's beats. An invocation gets a process that is idle, so a slow one holds up no other.
+ */
+public final class LambdaService implements AutoCloseable {
+
+  /** One for each of two nodes, and one for an operator or the schedule. */
+  private static final int PROCESSES = 3;
+
+  private static final long POLL_MILLIS = 250;
+
+  private final List<LocalFunction> processes = new ArrayList<>();
+  private final BlockingDeque<LocalFunction> idle = new LinkedBlockingDeque<>();
+  private final ConcurrentMap<JsonElement, ExecutorService> laneByNode = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService triggers = Executors.newScheduledThreadPool(2);
+  private final List<Future<?>> running;
+  private final LoopbackServer api;
+
+  /** Starts the processes from their snapshots, as SnapStart does, and the triggers. */
+  LambdaService(Path zip, String installation, URI ec2AndSns) throws IOException {
+    URI store = DynamoDbLocalServer.shared().endpoint();
+    for (int i = 0; i < PROCESSES; i++) {
+      processes.add(LocalFunction.fromSnapshot(zip, store, ec2AndSns, installation));
+    }
+    idle.addAll(processes);
+    api =
+        LoopbackServer.start(exchange -> {
+          String event = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+          LoopbackServer.reply(exchange, 200, invoke(event));
+        });
+    running =
+        List.of(
+            triggers.scheduleAtFixedRate(this::poll, 0, POLL_MILLIS, MILLISECONDS),
+            triggers.scheduleAtFixedRate(this::runSchedule, 1, 1, MINUTES));
+  }
+
+  URI endpoint() {
+    return api.endpoint();
+  }
+
+  /** Does now what the schedule does every minute. */
+  public void runSchedule() {
+    invoke("{\"source\":\"aws.scheduler\"}");
+  }
+
+  private void poll() {
+    for (String event : processes.getFirst().pump().poll().stream().toList()) {
+      JsonParser.parseString(event).getAsJsonObject().getAsJsonArray("Records").asList().stream()
+          .collect(
+              Collectors.groupingBy(
+                  record -> record.getAsJsonObject().getAsJsonObject("dynamodb").get("Keys")))
+          .forEach((node, records) ->
+              laneByNode
+                  .computeIfAbsent(node, _ -> Executors.newSingleThreadExecutor())
+                  .execute(() -> invoke("{\"Records\":" + records + "}")));
+    }
+  }
+
+  private String invoke(String event) {
+    try {
+      LocalFunction process = idle.takeFirst();
+      try {
+        return process.invoke(event).body();
+      } finally {
+        idle.addFirst(process);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return "";
+    }
+  }
+
+  /** Returns the stored record of a cluster. */
+  public ClusterRecord record(String cluster) {
+    return processes.getFirst().record(cluster);
+  }
+
+  /** Returns what the processes have logged, one after the other. */
+  public String log() {
+    return processes.stream().map(LocalFunction::output).collect(Collectors.joining());
+  }
+
+  @Override
+  public void close() throws IOException {
+    running.forEach(trigger -> trigger.cancel(false));
+    triggers.close();
+    laneByNode.values().forEach(ExecutorService::close);
+    api.close();
+    for (LocalFunction process : processes) {
+      process.close();
+    }
+  }
+}

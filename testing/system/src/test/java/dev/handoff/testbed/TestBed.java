@@ -1,0 +1,288 @@
+package dev.handoff.testbed;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.events.spec.Address;
+import dev.handoff.testing.Program;
+import dev.handoff.testing.aws.Ec2Metadata;
+import dev.handoff.testing.requests.AwsRequestRecorder;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+
+/**
+ * Booted nodes in an AWS account, on which a {@link Build} can be installed.
+ *
+ * <pre>
+ *   node-a ───┐           ┌─ instance metadata         a fake
+ *   node-b ───┤           ├─ DynamoDB Local ─────────┐ its stream
+ *   servers ──┼─ router ──┤                          ├─ the Lambda zip ── the command
+ *   clients ──┤    ▲      └─ EC2 and SNS, by moto ───┘
+ *   internet ─┘    └─────────── moves ───┘
+ * </pre>
+ *
+ * <p>The beacon, the function, the command, systemd and the servers are real. The network is a
+ * {@link Vpc}, {@link AwsApi} adds the cloud's delays, and {@link LambdaService} invokes the
+ * function. There is no TLS and no IAM. A test requires root, debootstrap, iproute2, nftables and
+ * moto.
+ */
+public final class TestBed {
+
+  /** Where a node reaches EC2. */
+  public static final String EC2 = "http://" + Vpc.ENDPOINTS + ":8001";
+
+  private static final String STORE = "http://" + Vpc.ENDPOINTS + ":8000";
+  private static final String REGION = DynamoDbLocalServer.REGION.id();
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private static final String BEACON =
+      """
+      cluster: %s
+      node: %s
+      state-directory: /var/lib/handoff
+      transport: {type: dynamodb, table: %s-nodes, region: %s}
+      """;
+
+  /**
+   * The SDK's own variable leaves beacon.yaml as a user has it. And a real node does not share its
+   * processors with other tests.
+   */
+  private static final String UNIT =
+      "[Service]\nEnvironment=AWS_ENDPOINT_URL_DYNAMODB=" + STORE + "\nNice=-15\n";
+
+  private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+  private final List<VirtualMachine> nodes = new ArrayList<>();
+  private final Map<Host, Ec2Metadata> metadata = new HashMap<>();
+  private final Path folder = Files.createTempDirectory("handoff-bed");
+  private final Vpc vpc = own(new Vpc());
+  private final String installation = vpc.router().name();
+  private final AwsAccount account;
+  private final AwsApi api;
+  private @Nullable LambdaService lambda;
+
+  private TestBed(List<Host> hosts) throws IOException {
+    account = own(new AwsAccount(installation, hosts));
+    api = own(new AwsApi(account, vpc));
+  }
+
+  /**
+   * Boots the nodes. They have no beacon yet.
+   *
+   * @param packages Debian's, separated by blanks
+   */
+  public static TestBed boot(List<Host> hosts, String packages) throws Exception {
+    TestBed bed = new TestBed(hosts);
+    try {
+      bed.offerServices();
+      for (Host host : hosts) {
+        bed.launch(host, packages);
+      }
+      return bed;
+    } catch (Exception | AssertionError e) {
+      bed.close();
+      throw e;
+    }
+  }
+
+  private void offerServices() throws IOException, InterruptedException {
+    URI store = DynamoDbLocalServer.shared().endpoint();
+    own(new Relay(vpc.router(), Vpc.ENDPOINTS, URI.create(STORE).getPort(), _ -> store));
+    own(new Relay(vpc.router(), Vpc.ENDPOINTS, URI.create(EC2).getPort(), _ -> api.endpoint()));
+    own(new Relay(vpc.router(), Vpc.METADATA, 80, this::metadataFor));
+  }
+
+  private URI metadataFor(String source) {
+    return Objects.requireNonNull(metadata.get(vpc.holderOf(source).orElseThrow())).endpoint();
+  }
+
+  private void launch(Host host, String packages) throws IOException, InterruptedException {
+    String instance = account.instanceOf(host);
+    Ec2Metadata service =
+        own(new Ec2Metadata(DynamoDbLocalServer.ACCOUNT, instance, AwsRequestRecorder.TEST));
+    service.show(
+        "network/interfaces/macs/" + host.mac() + "/local-ipv4s",
+        () -> String.join("\n", vpc.privateIpsOf(host)));
+    metadata.put(host, service);
+    VirtualMachine node = new VirtualMachine(vpc, host, packages);
+    parts.push(node::delete);
+    nodes.add(node);
+    node.boot();
+  }
+
+  /** Closes something together with the bed. */
+  public <T extends AutoCloseable> T own(T part) {
+    parts.push(part);
+    return part;
+  }
+
+  /** Installs the command and deploys the function, as {@code terraform apply} would. */
+  public void deploy(Build build) throws IOException {
+    build.unpack(folder.resolve("handoff"));
+    lambda = own(new LambdaService(artifact("*-lambda.zip"), installation, api.endpoint()));
+    String account = DynamoDbLocalServer.ACCOUNT;
+    Map<String, String> deployment =
+        Map.of(
+            "region", REGION,
+            "account", account,
+            "tables", installation,
+            "function", "arn:aws:lambda:%s:%s:function:handoff:live".formatted(REGION, account),
+            "topic", this.account.topic());
+    Files.writeString(folder.resolve("deployment.json"), new Gson().toJson(deployment));
+  }
+
+  /**
+   * Installs and starts the deployed build's beacon on each node, as {@code handoff enroll} would.
+   *
+   * @param settings further lines of {@code beacon.yaml}
+   */
+  public void enroll(String cluster, String settings) throws IOException, InterruptedException {
+    for (VirtualMachine node : nodes) {
+      node.write("/etc/systemd/system/handoff-beacon.service.d/test-bed.conf", UNIT);
+      node.install(artifact("handoff-beacon_*_" + node.sh("dpkg --print-architecture") + ".deb"));
+      node.write(
+          "/etc/handoff/beacon.yaml",
+          BEACON.formatted(cluster, node.name(), installation, REGION) + settings);
+      node.sh("systemctl restart handoff-beacon || { journalctl -u handoff-beacon; exit 1; }");
+    }
+  }
+
+  private Path artifact(String glob) throws IOException {
+    return Build.only(folder.resolve("handoff/artifacts"), glob);
+  }
+
+  /** Runs {@code handoff apply} for a spec with the placeholders of {@link AwsAccount}. */
+  public String apply(String spec) throws IOException {
+    Files.writeString(folder.resolve("cluster.yaml"), account.withIds(spec));
+    return handoff("apply cluster.yaml --yes").orFail().output();
+  }
+
+  /** Runs the installed command. The arguments are separated by blanks. */
+  public Program.Result handoff(String arguments) {
+    return Program.shell("handoff/bin/handoff " + arguments + " --deployment deployment.json")
+        .with(
+            Map.of(
+                "HOME", folder.toString(),
+                "AWS_ACCESS_KEY_ID", AwsRequestRecorder.TEST,
+                "AWS_SECRET_ACCESS_KEY", "test",
+                "AWS_ENDPOINT_URL", api.endpoint().toString(),
+                "AWS_ENDPOINT_URL_LAMBDA", lambda().endpoint().toString(),
+                "AWS_ENDPOINT_URL_DYNAMODB", DynamoDbLocalServer.shared().endpoint().toString()))
+        .run(folder);
+  }
+
+  /** Returns what {@code handoff status --json} prints. */
+  public JsonObject status() {
+    return JsonParser.parseString(handoff("status --json").output()).getAsJsonObject();
+  }
+
+  /** Points an address of a spec to a node, as a person would, and waits for EC2's answer. */
+  public void assign(Address address, VirtualMachine node) {
+    String target = account.interfaceOf(node.host());
+    try (Ec2Client ec2 = AwsAccount.configure(Ec2Client.builder(), api.endpoint()).build()) {
+      switch (address) {
+        case Address.ElasticIp ip ->
+            ec2.associateAddress(r ->
+                r.allocationId(account.withIds(ip.allocation()))
+                    .networkInterfaceId(target)
+                    .privateIpAddress(ip.privateIpOn(node.name()))
+                    .allowReassociation(true));
+        case Address.PrivateIp ip ->
+            ec2.assignPrivateIpAddresses(r ->
+                r.networkInterfaceId(target)
+                    .privateIpAddresses(ip.address())
+                    .allowReassignment(true));
+        case Address.Route route ->
+            ec2.createRoute(r ->
+                r.routeTableId(account.withIds(route.tables().getFirst()))
+                    .destinationCidrBlock(route.destination())
+                    .networkInterfaceId(target));
+        case Address.PublicIp _ -> throw new IllegalArgumentException("AWS has no " + address);
+      }
+    }
+  }
+
+  /** Waits for a condition, and fails with {@link #diagnosis}. */
+  public void await(String what, Callable<Boolean> condition) throws Exception {
+    try {
+      Awaitility.await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(200)).until(condition);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(e.getMessage() + "\n" + diagnosis(), e);
+    }
+  }
+
+  /** Returns the status, the history and the end of each node's journal. */
+  public String diagnosis() throws IOException, InterruptedException {
+    StringBuilder all = new StringBuilder();
+    if (lambda != null) {
+      all.append(handoff("status").output()).append(handoff("history").output());
+    }
+    for (VirtualMachine node : nodes) {
+      if (node.isOn()) {
+        all.append(node.run("journalctl --lines=40 --output=short-precise").output());
+      }
+    }
+    return all.toString();
+  }
+
+  public List<VirtualMachine> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  /** Returns the node that packets for an address of a spec reach now. */
+  public VirtualMachine holderOf(Address address) {
+    String destination =
+        switch (address) {
+          case Address.ElasticIp ip -> account.addressOf(account.withIds(ip.allocation()));
+          case Address.PrivateIp ip -> ip.address();
+          case Address.Route route -> route.destination();
+          case Address.PublicIp _ -> throw new IllegalArgumentException("AWS has no " + address);
+        };
+    Host holder = vpc.holderOf(destination).orElseThrow();
+    return nodes.stream().filter(node -> node.host().equals(holder)).findFirst().orElseThrow();
+  }
+
+  public Vpc vpc() {
+    return vpc;
+  }
+
+  public AwsAccount account() {
+    return account;
+  }
+
+  public AwsApi api() {
+    return api;
+  }
+
+  public LambdaService lambda() {
+    return Objects.requireNonNull(lambda, "nothing is deployed");
+  }
+
+  /** Returns a folder that is deleted with the bed. The command runs there. */
+  public Path folder() {
+    return folder;
+  }
+
+  /** Removes everything, the newest part first. */
+  public void close() throws Exception {
+    while (!parts.isEmpty()) {
+      parts.pop().close();
+    }
+    Program.of("rm", "-rf", folder.toString()).run();
+  }
+}

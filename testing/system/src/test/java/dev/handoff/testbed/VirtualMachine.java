@@ -1,0 +1,116 @@
+package dev.handoff.testbed;
+
+import dev.handoff.packages.BootedDebian;
+import dev.handoff.packages.DebianTree;
+import dev.handoff.testing.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Debian with its own systemd, processes and network, in a {@link Vpc}. It shares this machine's
+ * kernel. Its disk outlasts a boot, and the state of its network does not.
+ */
+public final class VirtualMachine {
+
+  /** What a cloud's image of Debian brings, as far as the tests need it. */
+  private static final String IMAGE = BootedDebian.SYSTEMD + " iproute2 procps curl";
+
+  /** Arguments: the host name and the resolver. */
+  private static final String PREPARE =
+      """
+      echo $0 >/etc/hostname
+      echo "127.0.0.1 localhost $0" >/etc/hosts
+      echo "nameserver $1" >/etc/resolv.conf
+      systemctl mask apt-daily.timer apt-daily-upgrade.timer fstrim.timer e2scrub_reap.service
+      """;
+
+  private final Vpc vpc;
+  private final Host host;
+  private final DebianTree disk;
+  private volatile @Nullable BootedDebian running;
+
+  /**
+   * Creates the machine, which is still off.
+   *
+   * @param packages Debian's, separated by blanks; they are left as their scripts leave them
+   */
+  public VirtualMachine(Vpc vpc, Host host, String packages)
+      throws IOException, InterruptedException {
+    this.vpc = vpc;
+    this.host = host;
+    disk =
+        DebianTree.with((IMAGE + " " + packages).strip(), vpc.router().name() + "-" + host.name());
+    disk.run("sh", "-ec", PREPARE, host.name(), Vpc.RESOLVER).orFail();
+  }
+
+  public Host host() {
+    return host;
+  }
+
+  public String name() {
+    return host.name();
+  }
+
+  public boolean isOn() {
+    return running != null;
+  }
+
+  /** Plugs the machine in, and waits for the end of its boot. */
+  public void boot() throws IOException, InterruptedException {
+    BootedDebian booting = BootedDebian.powerOn(disk, vpc.plugIn(host).command());
+    running = booting;
+    booting.awaitBoot();
+  }
+
+  /** Runs {@code systemctl reboot}, and waits until the machine is down. {@link #boot} goes on. */
+  public void goDownForReboot() throws IOException, InterruptedException {
+    system().shutDown("reboot");
+    cutPower();
+  }
+
+  /** Ends all processes at once, and no peer gets a reset. */
+  public void cutPower() throws InterruptedException {
+    BootedDebian system = running;
+    if (system != null) {
+      running = null;
+      vpc.unplug(host);
+      system.close();
+    }
+  }
+
+  /** Runs a script as root. It stops at the first command that fails. */
+  public Program.Result run(String script) throws IOException, InterruptedException {
+    return system().run("sh", "-ec", script);
+  }
+
+  /** Runs a script that must succeed, and returns its output. */
+  public String sh(String script) throws IOException, InterruptedException {
+    return run(script).orFail().output().strip();
+  }
+
+  /**
+   * Writes a file, also while the machine is off. Files below /run and /tmp are not on its disk.
+   */
+  public void write(String path, String text) throws IOException {
+    Files.createDirectories(Objects.requireNonNull(disk.file(path).getParent()));
+    Files.writeString(disk.file(path), text);
+  }
+
+  /** Installs a package file of this machine. */
+  public void install(Path deb) throws IOException, InterruptedException {
+    sh("dpkg -i " + disk.copyPackage(deb));
+  }
+
+  private BootedDebian system() {
+    return Objects.requireNonNull(running, () -> name() + " is off");
+  }
+
+  /** Cuts the power, and deletes the disk. */
+  public void delete() throws InterruptedException {
+    cutPower();
+    Program.of("rm", "-rf", disk.root().toString(), disk.root() + ".console").run();
+  }
+}

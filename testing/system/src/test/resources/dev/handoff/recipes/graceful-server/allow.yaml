@@ -1,0 +1,2 @@
+allow:
+  commands: [/usr/bin/python3]

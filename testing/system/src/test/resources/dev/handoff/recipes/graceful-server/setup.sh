@@ -1,0 +1,3 @@
+#!/bin/sh -e
+apt-get install -y python3
+cp server.py /usr/local/lib/
