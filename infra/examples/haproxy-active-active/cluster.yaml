@@ -7,17 +7,28 @@ nodes:
   node-b: {instance: i-0bbb, interface: eni-0bbb} # 10.0.2.10 and 10.0.2.11
 
 groups:
-  gateway:
+  left:
     resources:
-      public: {type: elastic-ip, allocation: eipalloc-0ccc}
-  other:
+      first: {type: elastic-ip, allocation: eipalloc-0ccc}
+      haproxy: &haproxy
+        type: systemd
+        unit: haproxy
+        runs: everywhere
+        monitor: {haproxy: {}, interval: 1s}
+        stop-timeout: 2s
+        migration-threshold: 1
+        failure-timeout: 1m
+  right:
     resources:
       second:
         type: elastic-ip
         allocation: eipalloc-0ddd
+        # A private IP holds one Elastic IP, so each node needs a second one for this.
         private-ip: {node-a: 10.0.1.11, node-b: 10.0.2.11}
+      # The same name makes it the same service.
+      haproxy: *haproxy
 
 # These scores exceed the stickiness, so each address returns to its node.
 constraints:
-  - {type: location, group: gateway, node: node-a, score: 1000}
-  - {type: location, group: other, node: node-b, score: 1000}
+  - {type: location, group: left, node: node-a, score: 1000}
+  - {type: location, group: right, node: node-b, score: 1000}
