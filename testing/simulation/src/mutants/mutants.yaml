@@ -15,7 +15,7 @@ controller/handover/Handovers:
     was: "if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
   - name: overlaps while another node holds the group
-    was: "if ((c.group().overlap() || restarts || first != null) && !next.otherHolders().isEmpty()) {"
+    was: "if ((overlap || restarts || first != null) && !next.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
   - name: fences a holder whose standby order is not stored yet
     was: "withTimeToStop(c, now))"
@@ -24,8 +24,8 @@ controller/handover/Handovers:
     was: "Objects.requireNonNullElse(moving.moved(), c.now())"
     becomes: "c.now()"
   - name: starts services before the address has moved
-    was: "new Phase.Moving(handover, null, c.group().overlap(), handover.arrived())"
-    becomes: "new Phase.Moving(handover, null, true)"
+    was: "new Phase.Moving(timed, null, overlap, handover.arrived())"
+    becomes: "new Phase.Moving(timed, null, true)"
   - name: ignores a holder that returns during the move
     was: "!phase.ordersStart() && "
     becomes: "false && "

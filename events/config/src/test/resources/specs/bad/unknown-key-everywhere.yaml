@@ -1,8 +1,8 @@
 # expect 16:8: unknown key 'intervall' in beat; did you mean 'interval'? (allowed: interval, timeout)
 # expect 17:13: unknown key 'afer' in isolation; did you mean 'after'? (allowed: after, do)
 # expect 18:10: unknown key 'max_moves' in limits; did you mean 'max-moves'? (allowed: max-moves, window, failback-delay)
-# expect 19:12: unknown key 'stickiness' in defaults; did you mean 'resource-stickiness'? (allowed: resource-stickiness, migration-threshold, failure-timeout, start-failure-is-fatal, when-all-fail, planned-move)
-# expect 19:29: unknown key 'priority' in defaults; allowed: resource-stickiness, migration-threshold, failure-timeout, start-failure-is-fatal, when-all-fail, planned-move
+# expect 19:12: unknown key 'stickiness' in defaults; did you mean 'resource-stickiness'? (allowed: resource-stickiness, migration-threshold, failure-timeout, start-failure-is-fatal, when-all-fail)
+# expect 19:29: unknown key 'priority' in defaults; allowed: resource-stickiness, migration-threshold, failure-timeout, start-failure-is-fatal, when-all-fail
 # expect 21:7: unknown key 'instanze' in node 'a'; did you mean 'instance'? (allowed: instance, interface, attributes)
 # expect 21:22: unknown key 'interfaces' in node 'a'; did you mean 'interface'? (allowed: instance, interface, attributes)
 # expect 24:5: unknown key 'target_role' in group 'front'; did you mean 'target-role'? (allowed: resource-stickiness, migration-threshold, failure-timeout, priority, target-role, managed, resources, overlap, outside-check)

@@ -2,6 +2,7 @@ package dev.handoff.commands;
 
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
@@ -10,6 +11,7 @@ import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.help.CommandIndex;
 import dev.handoff.ui.help.HelpPage;
 import dev.handoff.ui.help.HelpText;
+import dev.handoff.ui.operator.MoveOutcome;
 import dev.handoff.ui.operator.OperatorVerb;
 import dev.handoff.ui.run.Commands;
 import java.nio.file.Path;
@@ -124,6 +126,8 @@ public final class Handoff implements CommandIndex {
       OperatorCommand wanted = verb.command(Path.of(""));
       try (ClusterClient controller = connection.openToChange()) {
         leaf.commandLine().getOut().println(controller.operate(wanted));
+        leaf.commandLine().getOut().flush();
+        MoveOutcome.await(controller, wanted, new SystemTime());
       }
       return ExitCode.DONE;
     } catch (InvalidInputException

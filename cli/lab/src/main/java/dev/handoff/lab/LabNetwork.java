@@ -102,6 +102,11 @@ final class LabNetwork implements Addresses, AutoCloseable {
   }
 
   @Override
+  public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
+    return cloud.dryRun(spec, addresses, target);
+  }
+
+  @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
     return each(spec, addresses, one -> cloud.move(spec, one, target, current));

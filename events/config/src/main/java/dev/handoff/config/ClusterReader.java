@@ -136,11 +136,6 @@ final class ClusterReader {
     STOP
   }
 
-  private enum PlannedMove {
-    ADDRESS_FIRST,
-    STOP_FIRST
-  }
-
   private Defaults defaults(Fields top) {
     Node node = top.optional("defaults");
     if (node == null) {
@@ -154,9 +149,6 @@ final class ClusterReader {
     }
     if (fields.choice("when-all-fail", WhenAllFail.RETRY) == WhenAllFail.RETRY) {
       options.add(ClusterOption.KEEP_TRYING);
-    }
-    if (fields.choice("planned-move", PlannedMove.ADDRESS_FIRST) == PlannedMove.STOP_FIRST) {
-      options.add(ClusterOption.STOP_FIRST);
     }
     fields.refuseUnknown();
     return new Defaults(meta, options);

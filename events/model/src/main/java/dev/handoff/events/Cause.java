@@ -51,6 +51,9 @@ public sealed interface Cause {
    */
   record CalledOff(String to, String why) implements Cause {}
 
+  /** The cloud has not completed a planned move to a node, so the group returns from there. */
+  record MoveFailed(String to) implements Cause {}
+
   /** A service failed, and its monitor's {@code on-fail} asks for more than a restart. */
   record FailureDemands(String resource, String node, Monitor.OnFail onFail) implements Cause {}
 
@@ -130,6 +133,7 @@ public sealed interface Cause {
           ServiceFailed _,
           StartFailed _,
           AddressRefused _,
+          MoveFailed _,
           NotReached _,
           FailureDemands _,
           NoEligibleNode _,
@@ -180,6 +184,7 @@ public sealed interface Cause {
       case StopAll c -> "stop-all-resources is on";
       case Follows c -> "restart after " + c.first;
       case AddressRefused c -> "the cloud refused the move to " + c.node;
+      case MoveFailed c -> "the cloud did not complete the move to " + c.to;
       case NotReached c -> "the outside-check failed on " + c.node;
       case NewAddress c -> "the spec changed";
       case FallbackEnded c -> "back from the NAT gateway";

@@ -42,6 +42,7 @@ public record Warning(
     ADDRESS_CONTESTED,
     ADDRESS_UNREADABLE,
     MOVE_REFUSED,
+    MOVE_FAILED,
     FAILOVER_DENIED,
     DECISION_LOOP,
     MAINTENANCE,
@@ -84,6 +85,7 @@ public record Warning(
       case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
       case ADDRESS_UNREADABLE -> "the cloud does not show where " + resource + " points";
       case MOVE_REFUSED -> "the cloud refused to move " + group + " to " + node;
+      case MOVE_FAILED -> node + " still serves " + group + ", because a move has failed";
       case FAILOVER_DENIED -> "the cloud would deny a failover of " + group;
       case DECISION_LOOP -> "the controller does not come to a decision";
       case MAINTENANCE -> "maintenance is still on";

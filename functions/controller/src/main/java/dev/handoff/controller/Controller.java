@@ -2,6 +2,7 @@ package dev.handoff.controller;
 
 import dev.handoff.controller.change.ChangedDefinitions;
 import dev.handoff.controller.decision.Decision;
+import dev.handoff.controller.decision.FailedMoves;
 import dev.handoff.controller.decision.Fallbacks;
 import dev.handoff.controller.decision.GroupSteps;
 import dev.handoff.controller.decision.ProbeChanges;
@@ -93,7 +94,9 @@ public final class Controller {
     if (deletion != null) {
       return DeletionSteps.ifArrived(decision, deletion, snapshot.now());
     }
-    if (!decision.moves().isEmpty() || !decision.fallbacks().isEmpty()) {
+    if (!decision.moves().isEmpty()
+        || !decision.fallbacks().isEmpty()
+        || !decision.dryRuns().isEmpty()) {
       return decision; // The addresses come first. The next round updates the warnings.
     }
     List<Warning> conditions =
@@ -135,8 +138,7 @@ public final class Controller {
     Instant now = snapshot.now();
     ClusterRecord record =
         updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, verdicts, now);
-    record =
-        Fallbacks.withRoutesAtGateways(snapshot, Standings.withoutOverdueMoves(snapshot, record));
+    record = Fallbacks.withRoutesAtGateways(snapshot, FailedMoves.noted(snapshot, record));
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
     int maxMoves = record.spec().limits().maxMoves();
     if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {

@@ -15,7 +15,6 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
@@ -178,21 +177,6 @@ class EvaluationTest {
     assertEquals("node-a", cluster.owner());
     assertInstanceOf(Phase.Settled.class, cluster.phase());
     assertTrue(cluster.node("node-a").isActive("web"));
-  }
-
-  @Test
-  void stopFirstAsksTheOldOwnerToStopBeforeTheAddressMoves() {
-    TestCluster cluster = TestCluster.serving(Specs.twoNodes().with(ClusterOption.STOP_FIRST));
-
-    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
-
-    assertInstanceOf(Phase.Releasing.class, cluster.phase());
-    assertEquals(1, cluster.addresses.calls().size());
-
-    cluster.advance(3);
-    assertEquals("node-b", cluster.owner());
-    assertInstanceOf(Phase.Settled.class, cluster.phase());
-    assertFalse(cluster.node("node-a").isActive("web"));
   }
 
   @Test

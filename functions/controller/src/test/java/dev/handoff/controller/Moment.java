@@ -1,6 +1,6 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.OperatorCommand;
@@ -19,15 +19,15 @@ enum Moment {
         cluster.node("node-a").ignoresOrders(false);
       }),
   MOVING(
-      "node-a still serves the group, and the address is on its way to node-b",
+      "node-a has stopped the group, and the address is on its way to node-b",
       Phase.Moving.class,
       cluster -> {
+        moveToB(cluster);
         cluster.clock.advance(cluster.spec.beat().interval());
         cluster.actors.values().forEach(TestNode::beat);
         Killing killing = Killing.atFirst(cluster.ports, "Addresses.move", Killing.Moment.BEFORE);
         try {
-          new Operator(killing.ports())
-              .run(cluster.spec.cluster(), new OperatorCommand.Move("web", "node-b", null));
+          new Evaluation(killing.ports()).run(cluster.spec.cluster(), Trigger.BEAT);
         } catch (Killing.Killed expected) {
           // The record is in Moving, and its evaluation is dead.
         }

@@ -21,12 +21,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The cloud refuses to move an address to some nodes, or does not show it. */
 class RefusedMoveTest {
   @Test
-  void ownerServesOnAfterARefusedFailback() {
+  void ownerServesAgainAfterARefusedFailback() {
     TestCluster cluster = afterRefusedFailback();
 
     assertTrue(cluster.node("node-b").isActive("web"));
     assertEquals(
-        new Cause.CalledOff("node-a", "the cloud refused it"),
+        new Cause.MoveFailed("node-a"),
         cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause());
   }
 
@@ -39,7 +39,10 @@ class RefusedMoveTest {
 
     assertEquals(epoch, cluster.group().epoch());
     assertEquals(
-        List.of("the cloud refused to move web to node-a", "web is served, but cannot fail over"),
+        List.of(
+            "the cloud refused to move web to node-a",
+            "node-b still serves web, because a move has failed",
+            "web is served, but cannot fail over"),
         raised(cluster));
   }
 

@@ -45,7 +45,9 @@ public record Member(String name, Settings settings, Observed observed) {
     /** The node is currently unreadable. */
     UNREADABLE,
     /** The resource has reached its move limit. */
-    PARKED
+    PARKED,
+    /** A planned move away from the node has failed. */
+    KEPT
   }
 
   /**

@@ -109,6 +109,7 @@ public sealed interface Term {
         case HANDED_OVER -> "a handover to it is under way";
         case UNREADABLE -> "its state cannot be read at present";
         case PARKED -> "parked there";
+        case KEPT -> "kept there since a move failed";
         case FREE -> "free to move";
       };
     }

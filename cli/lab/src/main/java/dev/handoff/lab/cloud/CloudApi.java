@@ -67,6 +67,13 @@ public final class CloudApi implements Addresses {
   }
 
   @Override
+  public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
+    return condition == Condition.SLOW
+        ? cloud.dryRun(spec, addresses, target)
+        : change(addresses, () -> cloud.dryRun(spec, addresses, target));
+  }
+
+  @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
     return change(addresses, () -> cloud.move(spec, addresses, target, current));

@@ -92,7 +92,7 @@ public final class OperatorVerbs {
       description = {
         "Move a group to another node.",
         "The group prefers that node until the move expires or you run 'handoff clear'."
-            + " It can still fail over."
+            + " It can still fail over. The command waits until the addresses have moved, and fails if they do not."
       },
       footer = "handoff move web node-b --lifetime 30m")
   static final class Move extends Expiring {
@@ -192,7 +192,7 @@ public final class OperatorVerbs {
       name = "standby",
       description = {
         "Move everything off a node and keep it empty.",
-        "Use this before you patch or reboot the node. 'handoff online' ends the standby."
+        "Use this before you patch or reboot the node. 'handoff online' ends the standby. The command waits until the addresses have moved, and fails if the node still serves."
       },
       footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {

@@ -10,6 +10,7 @@ import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.PoolMember;
 import dev.handoff.controller.record.RequiredResources;
@@ -96,7 +97,8 @@ final class ClusterViewBuilder {
         located.stream().map(each -> address(each, urls)).toList(),
         record.spec().constraints().stream().map(SpecSummary::describe).toList(),
         record.constraints().stream()
-            .filter(constraint -> !constraint.isOver(now))
+            // A kept group stays until the next evaluation has asked the cloud again.
+            .filter(c -> !c.isOver(now) || c.kind() == OperatorConstraint.Kind.KEPT)
             .map(constraint ->
                 new ManualPreference(
                     constraint.group(),
@@ -130,6 +132,7 @@ final class ClusterViewBuilder {
       case GROUP_DOWN,
           NOT_REACHED,
           MOVE_REFUSED,
+          MOVE_FAILED,
           FAILOVER_DENIED,
           FAILS_EVERYWHERE,
           OWNER_UNREACHABLE,

@@ -303,13 +303,18 @@ public final class StatusText {
           case ADDRESS_REFUSED -> "the cloud refused to move it to " + preference.node();
           case NOT_REACHED -> "its outside-check failed on " + preference.node();
           case START_FAILED -> "did not start on " + preference.node();
+          case KEPT -> preference.node() + " still serves it, because its move has failed";
         };
     Instant until = preference.until();
     String end = until == null ? "no end" : left(view.at(), until) + " left";
     boolean against = preference.kind() == Kind.BAN || preference.kind().isFailure();
-    return named(
-        against ? Mark.WARNING : Mark.NONE,
-        preference.group(),
-        description + ", " + end + "; undo: " + preference.lift());
+    String rest = ", " + end + "; undo: " + preference.lift();
+    if (preference.kind() == Kind.KEPT) {
+      rest =
+          until == null
+              ? "; try again: " + preference.lift()
+              : "; Handoff asks the cloud each minute";
+    }
+    return named(against ? Mark.WARNING : Mark.NONE, preference.group(), description + rest);
   }
 }

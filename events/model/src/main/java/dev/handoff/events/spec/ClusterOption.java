@@ -13,10 +13,5 @@ public enum ClusterOption {
    */
   KEEP_TRYING,
   /** {@code stop-all-resources: true}: everything that is managed is stopped. */
-  STOP_ALL,
-  /**
-   * {@code planned-move: stop-first}: the old owner stops before the addresses move. By default it
-   * serves until the cloud has moved them.
-   */
-  STOP_FIRST
+  STOP_ALL
 }

@@ -2,6 +2,8 @@ package dev.handoff.events.spec;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -175,6 +177,24 @@ public record ClusterSpec(
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns these groups, and all that a colocation of {@code INFINITY} ties to one of them. */
+  public Set<String> colocatedWith(Set<String> names) {
+    Set<String> tied = new TreeSet<>(names);
+    boolean grown = !tied.isEmpty();
+    while (grown) {
+      grown = false;
+      for (Constraint constraint : constraints) {
+        if (constraint instanceof Constraint.Colocation pair && pair.score().isInfinity()) {
+          String one = groupOf(pair.group()).map(GroupSpec::name).orElse(pair.group());
+          String other = groupOf(pair.with()).map(GroupSpec::name).orElse(pair.with());
+          grown |= tied.contains(one) && tied.add(other);
+          grown |= tied.contains(other) && tied.add(one);
+        }
+      }
+    }
+    return tied;
   }
 
   /**

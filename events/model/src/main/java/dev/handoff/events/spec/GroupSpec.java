@@ -160,6 +160,12 @@ public record GroupSpec(
         .toList();
   }
 
+  /** Whether a handover stops more than an address on an interface. */
+  public boolean hasExclusiveProgram() {
+    return controlledServices().stream()
+        .anyMatch(service -> !(service.kind() instanceof Kind.InterfaceAddress));
+  }
+
   public Optional<Resource> resource(String name) {
     for (Resource resource : resources) {
       if (resource.name().equals(name)) {

@@ -6,7 +6,7 @@ import java.time.Duration;
  * The limits against flapping. After {@code maxMoves} automatic moves within {@code window}, a
  * group is parked: it still fails over, but does not move to a node that is merely better.
  *
- * @param window is also the first pause after a failed start or a move that was called off
+ * @param window is also the first pause after a failed start
  * @param failbackDelay how long a node must have been ready before a group that serves moves there
  *     unasked, or a route leaves its gateway for it. It is keepalived's {@code preempt_delay}
  */

@@ -252,6 +252,18 @@ public final class Ec2Calls {
     return retry(action(request), () -> call.accept(ec2, request), retries, current);
   }
 
+  /**
+   * Makes a call that has {@code DryRun} set, and retries it like a read.
+   *
+   * @return done if EC2 would have carried the call out
+   */
+  <R extends Ec2Request> ChangeResult dryRun(R request, BiConsumer<Ec2Client, R> call) {
+    Retries retries = new Retries(limits.read(), limits.read(), BACKOFF);
+    ChangeResult result =
+        retry(action(request) + " (dry run)", () -> call.accept(ec2, request), retries, () -> true);
+    return result.isRefusedWith("DryRunOperation") ? new ChangeResult.Done() : result;
+  }
+
   /** Makes one attempt of a call. */
   <R extends Ec2Request> ChangeResult once(R request, BiConsumer<Ec2Client, R> call) {
     return retry(action(request), () -> call.accept(ec2, request), Retries.NONE, () -> true);

@@ -8,6 +8,7 @@ import dev.handoff.dispatch.address.NextHop;
 import dev.handoff.dispatch.address.RouteKind;
 import dev.handoff.events.spec.Address.Route;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,6 +101,27 @@ final class Ec2Routes implements RouteKind {
     Listing<RouteTable> tables = calls.routeTables(route.tables(), Attempts.ONE);
     return ChangeResult.inEachTable(
         route.tables(), id -> moveIn(id, tables.get(id), route, to.networkInterface(), current));
+  }
+
+  /**
+   * The permission depends only on the table. Emulators of EC2 ignore DryRun for routes, so the
+   * call names the target that the route has already.
+   */
+  @Override
+  public ChangeResult dryRun(ClusterSpec spec, Route route, Place place, String networkInterface) {
+    String present =
+        place instanceof Place.AtNode(String node)
+            ? spec.node(node).map(NodeSpec::networkInterface).orElse(null)
+            : null;
+    if (present == null) {
+      return new ChangeResult.Done();
+    }
+    return ChangeResult.inEachTable(
+        route.tables(),
+        id ->
+            calls.dryRun(
+                new RouteEntry(id, route.destination()).replace(present).dryRun(true).build(),
+                Ec2Client::replaceRoute));
   }
 
   @Override

@@ -82,6 +82,13 @@ final class ElasticIps implements AddressKind<ElasticIp> {
     return calls.change(request, Ec2Client::associateAddress, current);
   }
 
+  @Override
+  public ChangeResult dryRun(
+      ClusterSpec spec, ElasticIp address, Place place, String networkInterface) {
+    return calls.dryRun(
+        association(address, networkInterface).dryRun(true).build(), Ec2Client::associateAddress);
+  }
+
   static AssociateAddressRequest.Builder association(ElasticIp address, String networkInterface) {
     return AssociateAddressRequest.builder()
         .allocationId(address.allocation())

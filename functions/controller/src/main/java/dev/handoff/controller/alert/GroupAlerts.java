@@ -84,7 +84,7 @@ final class GroupAlerts {
   private static String way(ClusterEvent.OwnerChanged changed) {
     String from = changed.from();
     return switch (changed.cause()) {
-      case Cause.Drift _ -> "is back at " + changed.to();
+      case Cause.Drift _, Cause.MoveFailed _ -> "is back at " + changed.to();
       case Cause.CalledOff _ -> "stays on " + changed.to();
       case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
           "is served again by " + changed.to();
@@ -102,6 +102,9 @@ final class GroupAlerts {
       case Cause.Drift _ ->
           "Handoff has moved the address back. Find out what took it, such as a change in the cloud console or a 'terraform apply'.";
       case Cause.CalledOff _ -> "The move did not take place.";
+      case Cause.MoveFailed _ ->
+          "The move has failed, and %s still serves, even on standby or under a ban. Handoff does not try again until you act."
+              .formatted(changed.to());
       case Cause cause when cause.isUnplanned() ->
           "The recovery has finished. Its cause may still need a fix.";
       default -> "";
@@ -164,7 +167,7 @@ final class GroupAlerts {
             "history --kind drift-found", "shows where the address was found, and how often")
       };
     }
-    if (changed.cause() instanceof Cause.CalledOff) {
+    if (changed.cause() instanceof Cause.CalledOff || changed.cause() instanceof Cause.MoveFailed) {
       return new Command[] {new Command("doctor", "shows what would keep it from moving")};
     }
     return changed.cause() instanceof Cause.ServiceFailed failed

@@ -149,6 +149,15 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
                   new Command(
                       "cleanup " + w.group() + " " + w.node(),
                       "after the fix: lets the group move there again"));
+          case MOVE_FAILED ->
+              AlertContent.of(
+                  Severity.WARNING,
+                  subject,
+                  "Do not shut this node down, even if it is on standby or banned. If it fails, Handoff still tries a failover.",
+                  new Command("doctor", "checks permissions and suggests fixes"),
+                  new Command(
+                      "cleanup " + w.group() + " " + w.node(),
+                      "after the fix: lets the group move again"));
           case FAILOVER_DENIED ->
               AlertContent.of(
                   Severity.CRITICAL,
@@ -207,6 +216,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
       case ADDRESS_CONTESTED -> "something else keeps taking it";
       case ADDRESS_UNREADABLE -> "the cloud does not show where it points";
       case MOVE_REFUSED -> "the cloud refused to move it to " + w.node();
+      case MOVE_FAILED -> "a move has failed, so it stays on " + w.node();
       case FAILOVER_DENIED -> "the cloud would deny a failover";
       default -> w.title();
     };

@@ -65,6 +65,22 @@ public record Decision(
         .toList();
   }
 
+  /** Returns the planned moves about which this evaluation has to ask the cloud. */
+  public List<Snapshot.Target> dryRuns() {
+    return steps.entrySet().stream()
+        .flatMap(step ->
+            step.getValue() instanceof Step.DryRun(_, String node)
+                ? Stream.of(new Snapshot.Target(step.getKey(), node))
+                : Stream.of())
+        .toList();
+  }
+
+  /** Whether the dry runs are due now. A failover of another group does not wait for them. */
+  public boolean awaitsOnlyDryRuns() {
+    return !dryRuns().isEmpty()
+        && steps.values().stream().allMatch(s -> s instanceof Step.DryRun || !s.progresses());
+  }
+
   /** Groups whose routes this evaluation has to point to their NAT gateways. */
   public List<String> fallbacks() {
     return steps.entrySet().stream()

@@ -33,13 +33,16 @@ public final class GroupSteps {
   /**
    * Takes the next step of every group.
    *
-   * @throws IllegalStateException if {@code choices} lacks a group of the spec
+   * @throws IllegalStateException if {@code wanted} lacks a group of the spec
    */
   public static Decision advance(
       Snapshot snapshot,
-      ClusterRecord record,
+      ClusterRecord placed,
       Map<String, LivenessVerdict> verdicts,
-      Map<String, PlacementDecision> choices) {
+      Map<String, PlacementDecision> wanted) {
+    PlannedMoves planned = PlannedMoves.of(snapshot, placed, verdicts, wanted);
+    ClusterRecord record = planned.record();
+    Map<String, PlacementDecision> choices = planned.choices();
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     List<OperatorConstraint> constraints = new ArrayList<>(record.constraints());
@@ -54,12 +57,15 @@ public final class GroupSteps {
             Sequencing.constrain(
                 group.name(), choices, snapshot.record(), record.withGroups(groups), verdicts);
       }
-      Step step =
-          RefusedNodes.note(
-              group.name(),
-              step(snapshot, record, verdicts, group, choice),
-              constraints,
-              snapshot.now());
+      Step step = planned.waits().get(group.name());
+      if (step == null) {
+        step =
+            RefusedNodes.note(
+                group.name(),
+                step(snapshot, record, verdicts, group, choice),
+                constraints,
+                snapshot.now());
+      }
       steps.put(group.name(), step);
       groups.put(group.name(), step.next());
       for (ClusterEvent event : step.events()) {
@@ -80,6 +86,7 @@ public final class GroupSteps {
       GroupSpec group = record.spec().group(step.getKey()).orElseThrow();
       for (ClusterEvent event : step.getValue().events()) {
         next = Standings.after(event, group, record.group(group.name()), next, snapshot.now());
+        next = FailedMoves.after(event, next);
       }
     }
     return new Decision(next, verdicts, steps);

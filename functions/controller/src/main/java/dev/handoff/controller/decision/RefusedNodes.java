@@ -52,6 +52,9 @@ final class RefusedNodes {
       constraints.add(mark);
       return new Step.Advance(step.next(), step.events());
     }
+    if (step instanceof Step.Hold && moving.handover().due() != null) {
+      return new Step.Advance(step.next(), step.events()); // A planned move returns at once.
+    }
     boolean othersWait =
         constraints.subList(constraints.indexOf(mark) + 1, constraints.size()).stream()
             .anyMatch(other -> other.kind() == Kind.ADDRESS_REFUSED && other.group().equals(group));

@@ -8,6 +8,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasNewBeat whether this evaluation has read a beat that the record had not seen
  * @param places where addresses point, by address name; those that were not queried are absent
  * @param results the results of this evaluation's move calls, by address name
+ * @param dryRuns the results of this evaluation's dry runs, one for each address
  * @param ownMoves the groups whose addresses this evaluation is moving, each with the time until
  *     which the calls of earlier attempts may land
  * @param fences the results of power-off calls, by node
@@ -32,11 +34,15 @@ public record Snapshot(
     boolean hasNewBeat,
     Map<String, Place> places,
     Map<String, Moved> results,
+    Map<Target, List<Moved>> dryRuns,
     Map<String, Instant> ownMoves,
     Map<String, Fenced> fences,
     Map<String, Moved> releases,
     Duration lateBound,
     @Nullable Set<String> listed) {
+
+  /** A node to which a group is to move. */
+  public record Target(String group, String node) {}
 
   /** Whether the record has a node for every instance that the pools are known to have. */
   boolean knowsAllMembers() {

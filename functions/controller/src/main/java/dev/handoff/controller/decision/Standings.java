@@ -3,20 +3,16 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Proof;
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Standing;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Notice;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -28,9 +24,6 @@ import java.util.TreeMap;
  * Keeps the {@link Standing} of each node: since when it is ready, and which moves to it failed.
  */
 public final class Standings {
-
-  /** The least time that the cloud gets for a planned move. The owner serves meanwhile. */
-  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
 
   private Standings() {}
 
@@ -72,49 +65,6 @@ public final class Standings {
   }
 
   /**
-   * Gives up on the planned moves whose addresses the cloud has not moved in time. The setback
-   * makes placement leave each group with its owner, which calls the move off. A group that may not
-   * stay goes on trying, and so does one whose owner is about to be taken away.
-   */
-  public static ClusterRecord withoutOverdueMoves(Snapshot snapshot, ClusterRecord record) {
-    ClusterRecord next = record;
-    for (GroupSpec group : record.spec().groups()) {
-      Assignment assignment = record.group(group.name());
-      if (assignment.isMovingAhead() && isOverdue(snapshot, group, assignment)) {
-        Notice notice = record.noticeOf(Objects.requireNonNull(assignment.owner()));
-        if (notice == null || !notice.isFinal()) {
-          String to = Objects.requireNonNull(assignment.destination());
-          next = setBack(next, group.name(), to, snapshot.now());
-        }
-      }
-    }
-    return next;
-  }
-
-  private static boolean isOverdue(Snapshot snapshot, GroupSpec group, Assignment assignment) {
-    // A busy API server needs 2 s to answer, although none of its calls lands late. The late bound
-    // alone would call off a move that is about to succeed.
-    Duration timeout = Collections.max(List.of(MIN_TIMEOUT, snapshot.lateBound()));
-    if (!(assignment.phase() instanceof Phase.Moving moving)
-        || moving.retryAt() == null
-        || moving.refusal() != null
-        || snapshot.now().isBefore(moving.handover().begun().plus(timeout))) {
-      return false;
-    }
-    Place target = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
-    List<Place> missing =
-        assignment.addresses(group).stream()
-            .map(a -> snapshot.places().getOrDefault(a.name(), new Place.Unreadable("not asked")))
-            .filter(place -> !place.equals(target))
-            .toList();
-    // A call that the cloud has accepted has probably moved the address, although no read shows it.
-    return assignment.isAccepted()
-        ? !snapshot.now().isBefore(moving.retryAt())
-            && !missing.stream().allMatch(Place.Unreadable.class::isInstance)
-        : !missing.isEmpty();
-  }
-
-  /**
    * Returns the record after an event of a group's step.
    *
    * @param before the group before that step
@@ -129,7 +79,7 @@ public final class Standings {
           when isFailedStart(failed, group, before) ->
           setBack(record, name, failed.node(), now);
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
-          withoutMoveTo(record, name, to);
+          FailedMoves.withdrawn(record, name, to);
       case ClusterEvent.OwnerChanged served ->
           record.withNode(served.to(), record.node(served.to()).withoutSetbacks(name));
       default -> record;
@@ -150,15 +100,7 @@ public final class Standings {
     }
     NodeRecord known = record.node(node);
     Standing paused = known.standing(group).setBack(now, record.spec().limits().window());
-    return withoutMoveTo(record.withNode(node, known.withStanding(group, paused)), group, node);
-  }
-
-  /** An operator's move that has failed is withdrawn, or it would be tried again at some time. */
-  private static ClusterRecord withoutMoveTo(ClusterRecord record, String group, String node) {
-    return record.withConstraints(
-        record.constraints().stream()
-            .filter(c ->
-                !(c.group().equals(group) && c.kind() == (c.isOn(node) ? Kind.MOVE : Kind.AWAY)))
-            .toList());
+    return FailedMoves.withdrawn(
+        record.withNode(node, known.withStanding(group, paused)), group, node);
   }
 }

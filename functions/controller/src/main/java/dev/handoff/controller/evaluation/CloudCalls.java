@@ -51,6 +51,7 @@ final class CloudCalls {
   private final Map<String, Place> places = new HashMap<>();
   private final Map<String, String> publicIps = new HashMap<>();
   private final Map<String, Moved> results = new HashMap<>();
+  private final Map<Snapshot.Target, List<Moved>> dryRuns = new HashMap<>();
   private final Map<String, Moved> releases = new HashMap<>();
   private final Map<String, Fenced> fences = new HashMap<>();
   private final Map<String, Claim> claims = new HashMap<>();
@@ -144,6 +145,7 @@ final class CloudCalls {
         hasNewBeat,
         places,
         results,
+        dryRuns,
         own,
         fences,
         releases,
@@ -202,6 +204,29 @@ final class CloudCalls {
     }
   }
 
+  /** Makes the dry runs of planned moves, with one call of the port for each node. */
+  void dryRun(ClusterRecord record, List<Snapshot.Target> targets) {
+    ClusterSpec spec = record.spec();
+    for (NodeSpec node : spec.nodes()) {
+      List<Address> addresses =
+          targets.stream()
+              .filter(target -> target.node().equals(node.name()))
+              .map(target -> spec.group(target.group()).orElseThrow())
+              .flatMap(group -> record.group(group.name()).addresses(group).stream())
+              .toList();
+      if (addresses.isEmpty()) {
+        continue;
+      }
+      for (Moved answer : ports.addresses().dryRun(spec, addresses, node)) {
+        String group = spec.groupOf(answer.address().name()).orElseThrow().name();
+        dryRuns
+            .computeIfAbsent(new Snapshot.Target(group, node.name()), _ -> new ArrayList<>())
+            .add(answer);
+        noteProblem(group + ": ", answer);
+      }
+    }
+  }
+
   /**
    * A peer falsely reports a node as lost, and this function is paused after its read. The beat
    * that it has read then looks overdue, although the node has long replaced it. So the beat is
@@ -250,12 +275,16 @@ final class CloudCalls {
     for (Moved result : calls) {
       into.put(result.address().name(), result);
       places.remove(result.address().name());
-      switch (result) {
-        case Moved.Refused refused -> problems.add(prefix + refused.detail());
-        case Moved.Throttled throttled -> problems.add(prefix + throttled.detail());
-        case Moved.Unknown unknown -> problems.add(prefix + unknown.detail());
-        case Moved.Accepted _, Moved.NotCurrent _ -> {}
-      }
+      noteProblem(prefix, result);
+    }
+  }
+
+  private void noteProblem(String prefix, Moved result) {
+    switch (result) {
+      case Moved.Refused refused -> problems.add(prefix + refused.detail());
+      case Moved.Throttled throttled -> problems.add(prefix + throttled.detail());
+      case Moved.Unknown unknown -> problems.add(prefix + unknown.detail());
+      case Moved.Accepted _, Moved.NotCurrent _ -> {}
     }
   }
 }

@@ -133,6 +133,13 @@ public final class EvaluationRun {
     boolean locatedAll = cloud.locate(record, readings);
     Decision decision =
         decide(behind ? heldAsBehind(record) : record.withPublicIps(cloud.publicIps()), readings);
+    if (decision.awaitsOnlyDryRuns()) {
+      // Nothing is committed, so the move still finds its cause, such as a ban that has expired.
+      // The beats are read again, because the cloud may take seconds to answer.
+      cloud.dryRun(decision.next(), decision.dryRuns());
+      knownVersion = found.version();
+      return null;
+    }
     ClusterRecord next = decision.next().delivered(relay.delivered());
     if (rounds == MAX_ROUNDS - 1 && decision.progressed()) {
       next = Warnings.looped(next, decision.steps().toString(), ports.time().now());

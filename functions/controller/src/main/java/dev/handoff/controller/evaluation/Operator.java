@@ -12,6 +12,7 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Pools;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -228,7 +230,8 @@ public final class Operator {
     if (commit instanceof Commit.TooLarge tooLarge) {
       return new Reply.Refused(tooLarge.detail());
     }
-    return evaluated(cluster, message + storeText(cluster, command));
+    String said = message + storeText(cluster, command);
+    return reply(evaluation.run(cluster, Trigger.OPERATOR), command, said);
   }
 
   /**
@@ -252,20 +255,33 @@ public final class Operator {
     String owner = granted.group(group).owner();
     Outcome outcome = evaluation.run(granted.spec().cluster(), Trigger.OPERATOR);
     if (outcome instanceof Outcome.Evaluated after
+        && KeptGroups.failureOf(after.record(), move).isEmpty()
         && owner != null
         && owner.equals(after.record().group(group).owner())
         && after.record().constraints().stream()
             .noneMatch(c -> c.group().equals(group) && c.kind().isMove())) {
       String why = String.join("; ", after.troubles().stream().distinct().toList());
       return new Reply.Refused(
-          "the move was called off, and %s stays on %s: %s"
-              .formatted(group, owner, why.isEmpty() ? "'handoff history' shows why" : why));
+          "the move was called off, and %s still serves %s: %s"
+              .formatted(owner, group, why.isEmpty() ? "'handoff history' shows why" : why));
     }
-    return reply(outcome, message);
+    return reply(outcome, move, message);
   }
 
   private Reply evaluated(String cluster, String message) {
     return reply(evaluation.run(cluster, Trigger.OPERATOR), message);
+  }
+
+  /** A command that was to take a group away fails if that group is kept where it was. */
+  private static Reply reply(Outcome outcome, OperatorCommand command, String message) {
+    if (!(outcome instanceof Outcome.Evaluated after)) {
+      return reply(outcome, message);
+    }
+    String troubles =
+        after.troubles().stream().distinct().map(t -> "; " + t).collect(Collectors.joining());
+    return KeptGroups.failureOf(after.record(), command)
+        .<Reply>map(why -> new Reply.Refused(why + troubles))
+        .orElseGet(() -> reply(outcome, message));
   }
 
   private static Reply reply(Outcome outcome, String message) {
@@ -288,7 +304,7 @@ public final class Operator {
 
     record Done(String message) implements Reply {}
 
-    /** The command cannot be carried out. Nothing has changed, or the change is being undone. */
+    /** The command cannot be carried out. Nothing has changed, or a move has failed. */
     record Refused(String why) implements Reply {}
 
     /** The state could not be read or written; try again. */

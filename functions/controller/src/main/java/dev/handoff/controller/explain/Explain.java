@@ -6,6 +6,7 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.selection.PlacementPreview;
@@ -220,8 +221,11 @@ public final class Explain {
                   + node
                   + (inForce ? "" : ", but no other node can run it now");
           case START_FAILED -> "It did not start on " + node;
+          case KEPT -> node + " still serves it: " + KeptGroups.describe(constraint);
         };
-    return text + "; that " + TimeText.ends(now, constraint.until(), constraint.lift()) + ".";
+    return constraint.kind() == OperatorConstraint.Kind.KEPT
+        ? text + "."
+        : text + "; that " + TimeText.ends(now, constraint.until(), constraint.lift()) + ".";
   }
 
   private List<String> elsewhere() {

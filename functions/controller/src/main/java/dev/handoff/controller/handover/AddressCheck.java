@@ -52,6 +52,12 @@ final class AddressCheck {
       return Optional.of(Handovers.move(c, now, phase));
     }
     Instant soon = c.now().plus(RETRY_DELAY);
+    // A group returns because the cloud refuses its route. That route has never left, so it does
+    // not
+    // matter that its way back is refused too.
+    addresses.removeIf(address ->
+        c.results().get(address.name()) instanceof Moved.Refused
+            && owner.equals(c.places().get(address.name())));
     List<ClusterEvent> refusals =
         Moved.refusals(c.record(), c.group().name(), addresses, now.destination(), c.results());
     if (!refusals.isEmpty()) {

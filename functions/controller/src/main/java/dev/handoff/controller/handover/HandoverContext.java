@@ -52,6 +52,12 @@ public record HandoverContext(
     Instant lastChecked,
     Instant now) {
 
+  /**
+   * The least time that the cloud gets for a planned move. A busy API server needs 2 s to answer,
+   * although none of its calls lands late. The late bound alone would give up too early.
+   */
+  private static final Duration MIN_MOVE_TIME = Duration.ofSeconds(10);
+
   ClusterSpec cluster() {
     return record.spec();
   }
@@ -96,6 +102,13 @@ public record HandoverContext(
       }
     }
     return now.plus(longest);
+  }
+
+  /** Returns when the addresses of a planned move must have arrived, if it makes its calls next. */
+  Instant moveDeadline(Assignment assignment) {
+    Instant late = assignment.callsMayLandUntil();
+    Instant first = late != null && late.isAfter(now) ? now.plus(lateBound) : now;
+    return first.plus(Collections.max(List.of(MIN_MOVE_TIME, lateBound)));
   }
 
   /** Returns the step that waits for a node which cannot take groups now. */

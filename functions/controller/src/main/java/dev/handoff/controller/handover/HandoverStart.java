@@ -153,6 +153,7 @@ final class HandoverStart {
     moves.removeIf(move -> !move.isAfter(c.now().minus(limits.window())));
     boolean manual =
         cause instanceof Cause.Operator
+            || cause instanceof Cause.MoveFailed
             || cause instanceof Cause.NodeStandby
             || cause instanceof Cause.NodeDraining;
     if (!manual
@@ -165,7 +166,10 @@ final class HandoverStart {
     }
     Handover fresh = new Handover(from(c, now, former), cause, c.now(), detectionTime(c, now));
     boolean announced = ahead != null && ahead.cause().equals(cause);
-    Handover handover = ahead == null ? fresh : (announced ? ahead : fresh).arrivedAt(c.now());
+    Handover handover = c.placement().planned() ? fresh.dueAt(c.moveDeadline(now)) : fresh;
+    if (ahead != null) {
+      handover = (announced ? ahead : fresh).arrivedAt(c.now());
+    }
     Assignment next =
         now.handedTo(
                 to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, now, handover))

@@ -119,13 +119,18 @@ public final class Handovers {
     }
     String first = c.placement().awaits();
     boolean restarts = handover.cause() instanceof Cause.Follows;
-    if ((c.group().overlap() || restarts || first != null) && !next.otherHolders().isEmpty()) {
+    // The cloud went down just after its dry run, and the addresses have never left. If the group
+    // waited for the cloud to confirm that, it would be down for as long as the cloud is.
+    boolean overlap = c.group().overlap() || handover.cause() instanceof Cause.MoveFailed;
+    if ((overlap || restarts || first != null) && !next.otherHolders().isEmpty()) {
       return awaitRevocation(next);
     }
     if (first != null) {
       return new Step.Advance(next.in(new Phase.Waiting(handover, first)));
     }
-    Phase.Moving moving = new Phase.Moving(handover, null, c.group().overlap(), handover.arrived());
+    // The cloud's time begins now, however long the stop has taken.
+    Handover timed = handover.due() == null ? handover : handover.dueAt(c.moveDeadline(now));
+    Phase.Moving moving = new Phase.Moving(timed, null, overlap, handover.arrived());
     next = next.in(moving);
     return handover.arrived() != null || next.addresses(c.group()).isEmpty()
         ? start(c, next, moving)
@@ -178,8 +183,7 @@ public final class Handovers {
 
   private static Step fence(HandoverContext c, Assignment now, String node, Handover handover) {
     if (c.cluster().fence() == Fencing.NONE) {
-      return AddressesFirst.returnIfAhead(
-          c, c.hold(now, new Hold.StopFailed(node)), node, handover);
+      return c.hold(now, new Hold.StopFailed(node));
     }
     boolean reported = now.hold() instanceof Hold.FenceRefused held && held.node().equals(node);
     return switch (c.fences().get(node)) {
@@ -217,9 +221,6 @@ public final class Handovers {
   }
 
   private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
-    if (phase.handover().addressesTo() != null) {
-      return AddressesFirst.returning(c, now, phase);
-    }
     if (!phase.ordersStart() && !Holders.inState(c, now, Clearance.UNCLEAN).isEmpty()) {
       // A holder that counted as stopped is back.
       return new Step.Advance(now.in(HandoverStart.releasing(c, now, phase.handover())));

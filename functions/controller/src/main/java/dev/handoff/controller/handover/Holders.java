@@ -377,7 +377,7 @@ public final class Holders {
     }
 
     /** Whether all of the group runs. Just after maintenance, the beat still says "unmanaged". */
-    boolean serves() {
+    public boolean serves() {
       return progress() == Progress.ACTIVE
           || (progress() == Progress.UNMANAGED
               && reports(group.services()).allMatch(s -> s.state() == State.RUNNING));

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param reasons why no node may run the whole group, one line for each node
  * @param awaits a group that has to run before this one starts, and does not; null: none
  * @param follows a group that restarts or moves now, so that this one must restart; null: none
+ * @param planned whether this takes the group from an owner that serves, and to which it returns if
+ *     the addresses do not move
  */
 public record PlacementDecision(
     @Nullable String node,
@@ -20,19 +22,25 @@ public record PlacementDecision(
     Cause cause,
     List<String> reasons,
     @Nullable String awaits,
-    @Nullable String follows) {
+    @Nullable String follows,
+    boolean planned) {
   /** Creates the placement of a group that no other one affects. */
   public PlacementDecision(
       @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
-    this(node, inactive, cause, reasons, null, null);
+    this(node, inactive, cause, reasons, null, null, false);
   }
 
   PlacementDecision after(@Nullable String awaited, @Nullable String followed) {
-    return new PlacementDecision(node, inactive, cause, reasons, awaited, followed);
+    return new PlacementDecision(node, inactive, cause, reasons, awaited, followed, planned);
   }
 
   /** Returns a copy with a more exact cause. */
   public PlacementDecision because(Cause exact) {
-    return new PlacementDecision(node, inactive, exact, reasons, awaits, follows);
+    return new PlacementDecision(node, inactive, exact, reasons, awaits, follows, planned);
+  }
+
+  /** Returns a copy that is a planned move. */
+  public PlacementDecision asPlanned() {
+    return new PlacementDecision(node, inactive, cause, reasons, awaits, follows, true);
   }
 }

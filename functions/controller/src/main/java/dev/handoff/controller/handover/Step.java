@@ -26,7 +26,7 @@ public sealed interface Step {
   /** Whether another round of the same evaluation can go on at once. */
   default boolean progresses() {
     return switch (this) {
-      case Advance _, Move _, FallBack _, PowerOff _, GiveUp _ -> true;
+      case Advance _, DryRun _, Move _, FallBack _, PowerOff _, GiveUp _ -> true;
       case NoChange _, AwaitListing _, WaitForNode _, RequeueAfter _, Hold _ -> false;
     };
   }
@@ -52,6 +52,9 @@ public sealed interface Step {
       this(next, List.of(events));
     }
   }
+
+  /** This evaluation asks the cloud whether it would move the addresses to a node. */
+  record DryRun(Assignment next, String node) implements Step {}
 
   /** This evaluation moves the addresses to the owner. */
   record Move(Assignment next, List<ClusterEvent> events) implements Step {}

@@ -64,4 +64,9 @@ public record Evidence(
   @Nullable Beat beat(String node) {
     return readings.get(node) instanceof NodeReading.Heard heard ? heard.beat() : null;
   }
+
+  /** Returns the same readings with another record. */
+  public Evidence with(ClusterRecord other) {
+    return new Evidence(other, readings, firstRead, sinceFirstRead, now);
+  }
 }

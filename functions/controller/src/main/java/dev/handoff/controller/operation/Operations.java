@@ -13,6 +13,7 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FormerPlans;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.MonitorChange;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
@@ -66,7 +67,13 @@ public final class Operations {
    */
   public static OperationResult decide(
       Evidence evidence, OperatorCommand command, @Nullable String by) {
-    return new Operations(new Request(evidence, command, by)).decide();
+    ClusterRecord released = KeptGroups.releasedBy(evidence.record(), command);
+    var request = new Request(evidence.with(released), command, by);
+    OperationResult result = new Operations(request).decide();
+    // The node is on standby already, but its group could not leave. The repeat tries again.
+    return result instanceof Unchanged(String message) && !released.equals(evidence.record())
+        ? request.granted(released, message + "; a group whose move had failed may move again")
+        : result;
   }
 
   /**
@@ -217,6 +224,7 @@ public final class Operations {
                 wanted.constraints().stream()
                     .filter(constraint ->
                         groups.contains(constraint.group()) && nodes.contains(constraint.node()))
+                    .filter(constraint -> constraint.kind() != OperatorConstraint.Kind.KEPT)
                     .toList());
     next = ChangedDefinitions.afterApply(record, next, request.now());
     List<String> changes = changes(record, spec);

@@ -32,6 +32,17 @@ public interface Addresses {
   }
 
   /**
+   * Asks whether the cloud would move addresses to a node, and changes nothing. Where the cloud has
+   * no dry run, it is enough that it shows the address.
+   *
+   * @return one result for each address, in the same order; {@link Moved.Accepted} means that
+   *     nothing speaks against the move
+   */
+  default List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
+    return locate(spec, addresses).stream().map(Located::asDryRun).toList();
+  }
+
+  /**
    * Moves all addresses to one node in parallel. Each is attempted even if others fail. Idempotent.
    * Temporary refusals are retried with jitter until the implementation's deadline.
    *
@@ -80,6 +91,13 @@ public interface Addresses {
   record Located(Address address, Place place, @Nullable String publicIp) {
     public Located(Address address, Place place) {
       this(address, place, null);
+    }
+
+    /** Returns what this read says about a move of the address. */
+    public Moved asDryRun() {
+      return place instanceof Place.Unreadable(String detail)
+          ? new Moved.Unknown(address, detail)
+          : new Moved.Accepted(address);
     }
 
     /** Returns the address as people know it: its IP address or route, or else its id. */

@@ -57,7 +57,13 @@ public record OperatorConstraint(
      * may run the group. It ends when the node is the owner and the check does not fail, or by a
      * reboot or a cleanup.
      */
-    NOT_REACHED;
+    NOT_REACHED,
+    /**
+     * A planned move away from the node has failed, so the group stays there even on standby or
+     * under a ban. It expires if only the dry run has failed. Otherwise it ends when an operator
+     * acts, or when a failure takes the group away.
+     */
+    KEPT;
 
     /** Returns whether the constraint comes from an operator's move. */
     public boolean isMove() {
@@ -69,7 +75,7 @@ public record OperatorConstraint(
      * it.
      */
     public boolean isFailure() {
-      return this == START_FAILED || this == ADDRESS_REFUSED || this == NOT_REACHED;
+      return this == START_FAILED || this == ADDRESS_REFUSED || this == NOT_REACHED || this == KEPT;
     }
   }
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *           Stopped or Waiting      an address is found elsewhere
  * </pre>
  *
- * <p>A move from an owner that serves begins in Moving under the old epoch. Its new epoch begins
- * when the addresses have arrived.
+ * <p>If the owner has nothing to stop but an address on its interface, a planned move begins in
+ * Moving under the old epoch. Its new epoch begins when the addresses have arrived.
  */
 public sealed interface Phase {
 
@@ -105,9 +105,11 @@ public sealed interface Phase {
    * @param from the node that the group leaves; null: none
    * @param begun when the handover was committed
    * @param detect how long the failure had lasted by then, as far as that is known
-   * @param addressesTo the node that gets the addresses in place of the owner: the next owner, or
-   *     the former one if it cannot stop; null: the owner gets them
+   * @param addressesTo the next owner, while the addresses go ahead to it; null: the owner gets
+   *     them
    * @param arrived when the cloud showed the addresses at the owner, if they went ahead of it
+   * @param due when a planned move has failed unless its addresses have arrived; null: the handover
+   *     is not planned, and never gives up
    */
   record Handover(
       @Nullable String from,
@@ -115,21 +117,27 @@ public sealed interface Phase {
       Instant begun,
       Duration detect,
       @Nullable String addressesTo,
-      @Nullable Instant arrived) {
+      @Nullable Instant arrived,
+      @Nullable Instant due) {
 
     /** Creates a handover whose addresses have yet to move to the owner. */
     public Handover(@Nullable String from, Cause cause, Instant begun, Duration detect) {
-      this(from, cause, begun, detect, null, null);
+      this(from, cause, begun, detect, null, null, null);
     }
 
-    /** Returns a copy whose addresses are to move to this node; null: to the owner. */
-    public Handover sendingAddressesTo(@Nullable String node) {
-      return new Handover(from, cause, begun, detect, node, null);
+    /** Returns a copy whose addresses go ahead to this node. */
+    public Handover sendingAddressesTo(String node) {
+      return new Handover(from, cause, begun, detect, node, null, due);
     }
 
     /** Returns a copy whose addresses have reached the owner. */
     public Handover arrivedAt(Instant time) {
-      return new Handover(from, cause, begun, detect, null, time);
+      return new Handover(from, cause, begun, detect, null, time, null);
+    }
+
+    /** Returns a planned move whose addresses have to arrive by this time. */
+    public Handover dueAt(Instant time) {
+      return new Handover(from, cause, begun, detect, addressesTo, arrived, time);
     }
   }
 

@@ -15,8 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Converts the constraints of the spec and of operators for placement. */
-record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+/**
+ * Converts the constraints of the spec and of operators for placement.
+ *
+ * @param kept the node of each group that stays there since a planned move failed
+ */
+record ConstraintsInForce(
+    ClusterRecord record, Map<String, LivenessVerdict> verdicts, Map<String, String> kept) {
 
   List<PlacementConstraint> all() {
     List<PlacementConstraint> all = new ArrayList<>();
@@ -26,8 +31,17 @@ record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> ver
         all.add(convert("constraint-" + (i + 1), constraints.get(i)));
       }
     }
-    record.constraints().forEach(constraint -> all.add(convert(constraint)));
+    record.constraints().stream().filter(c -> !isOverlooked(c)).forEach(c -> all.add(convert(c)));
     return all;
+  }
+
+  /** Only a failure on the node that keeps a group sends that group away. */
+  private boolean isOverlooked(OperatorConstraint constraint) {
+    return constraint.node().equals(kept.get(constraint.group()))
+        && switch (constraint.kind()) {
+          case BAN, AWAY, DRAIN, ADDRESS_REFUSED, KEPT -> true;
+          case PREFER, MOVE, START_FAILED, NOT_REACHED -> false;
+        };
   }
 
   /** A spec adds a probe and a rule "not defined". Judged at once, it would ban every node. */
@@ -75,7 +89,7 @@ record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> ver
   private static PlacementConstraint convert(OperatorConstraint constraint) {
     String end = constraint.group() + "-on-" + constraint.node();
     return switch (constraint.kind()) {
-      case PREFER, MOVE ->
+      case PREFER, MOVE, KEPT ->
           new OnNode(
               "cli-prefer-" + end,
               constraint.group(),

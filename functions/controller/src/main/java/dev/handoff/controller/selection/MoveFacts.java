@@ -131,6 +131,7 @@ public record MoveFacts(
                   case BAN, START_FAILED, DRAIN, ADDRESS_REFUSED, NOT_REACHED ->
                       "the ban from " + c.node() + " expired";
                   case PREFER, MOVE, AWAY -> "the operator's move expired";
+                  case KEPT -> "the cloud answers again";
                 });
     boolean forgiven =
         before.node(to).failures().entrySet().stream()

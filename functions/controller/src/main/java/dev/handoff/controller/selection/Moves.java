@@ -8,7 +8,6 @@ import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Notice;
-import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
@@ -134,23 +133,7 @@ public final class Moves {
     record.constraints().stream()
         .filter(constraint -> isUnderWay(record, constraint))
         .forEach(constraint -> released.add(constraint.group()));
-    boolean grown = !released.isEmpty();
-    while (grown) {
-      grown = false;
-      for (Constraint constraint : record.spec().constraints()) {
-        if (constraint instanceof Constraint.Colocation pair && pair.score().isInfinity()) {
-          String one = groupOf(record, pair.group());
-          String other = groupOf(record, pair.with());
-          grown |= released.contains(one) && released.add(other);
-          grown |= released.contains(other) && released.add(one);
-        }
-      }
-    }
-    return released;
-  }
-
-  private static String groupOf(ClusterRecord record, String groupOrResource) {
-    return record.spec().groupOf(groupOrResource).map(GroupSpec::name).orElse(groupOrResource);
+    return record.spec().colocatedWith(released);
   }
 
   private static boolean isUnderWay(ClusterRecord record, OperatorConstraint constraint) {
@@ -178,7 +161,7 @@ public final class Moves {
           constraint.isOn(owner)
               ? constraint
               : new OperatorConstraint(constraint.group(), owner, Kind.PREFER, constraint.until());
-      case PREFER, BAN, DRAIN, START_FAILED, ADDRESS_REFUSED, NOT_REACHED -> constraint;
+      case PREFER, BAN, DRAIN, START_FAILED, ADDRESS_REFUSED, NOT_REACHED, KEPT -> constraint;
     };
   }
 

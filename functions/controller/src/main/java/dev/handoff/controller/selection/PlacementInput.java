@@ -6,6 +6,7 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FailureExpiry;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
@@ -47,10 +48,14 @@ public final class PlacementInput {
   /** Groups whose stickiness is ignored because of a manual move. */
   private final Set<String> released;
 
+  /** The node of each group that stays there since a planned move failed. */
+  private final Map<String, String> kept;
+
   private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
     this.record = record;
     this.verdicts = verdicts;
     this.released = record.constraints().isEmpty() ? Set.of() : Moves.released(record);
+    this.kept = KeptGroups.nodes(record);
   }
 
   public static PlacementProblem of(
@@ -69,7 +74,7 @@ public final class PlacementInput {
   private List<PlacementConstraint> constraints() {
     List<PlacementConstraint> all = new ArrayList<>();
     if (!record.spec().constraints().isEmpty() || !record.constraints().isEmpty()) {
-      all.addAll(new ConstraintsInForce(record, verdicts).all());
+      all.addAll(new ConstraintsInForce(record, verdicts, kept).all());
     }
     for (GroupSpec group : record.spec().groups()) {
       for (NodeSpec node : record.spec().nodes()) {
@@ -101,7 +106,9 @@ public final class PlacementInput {
   private Availability availability(String node) {
     return switch (verdicts.get(node)) {
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _, LivenessVerdict.Unreadable _ ->
-          record.node(node).standby() ? Availability.STANDBY : Availability.ONLINE;
+          record.node(node).standby() && !kept.containsValue(node)
+              ? Availability.STANDBY
+              : Availability.ONLINE;
       case LivenessVerdict.Silent _, LivenessVerdict.Left _, LivenessVerdict.NeverHeard _ ->
           Availability.OFFLINE;
       case null -> Availability.OFFLINE;
@@ -130,7 +137,7 @@ public final class PlacementInput {
   private Member.Settings settings(GroupSpec group, Assignment assignment, Resource resource) {
     ResourceOptions options = group.options(resource.name());
     Meta meta = options.meta();
-    Stay stay = stay(assignment);
+    Stay stay = kept.containsKey(group.name()) ? Stay.KEPT : stay(assignment);
     if (stay == Stay.FREE && released.contains(group.name())) {
       meta =
           new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
@@ -177,7 +184,7 @@ public final class PlacementInput {
         });
     boolean watched = resource instanceof Service && !group.options(resource.name()).managed();
     List<String> activeOn =
-        watched ? runningOn(assignment, resource.name()) : activeOn(assignment, resource);
+        watched ? runningOn(assignment, resource.name()) : activeOn(group, assignment, resource);
     return new Member.Observed(activeOn, counts, failures(assignment, resource.name()));
   }
 
@@ -227,8 +234,12 @@ public final class PlacementInput {
    * After a reboot nothing runs, whatever the record says. A parked group still must not move: it
    * restarts on the same node.
    */
-  private List<String> activeOn(Assignment assignment, Resource resource) {
+  private List<String> activeOn(GroupSpec group, Assignment assignment, Resource resource) {
     String owner = assignment.owner();
+    String former = kept.get(group.name());
+    if (former != null && !former.equals(owner) && availability(former) == Availability.ONLINE) {
+      return List.of(former);
+    }
     LivenessVerdict verdict = owner == null ? null : verdicts.get(owner);
     Beat beat = beat(verdict);
     boolean rebooted = beat != null && !beat.boot().equals(assignment.ownerBoot());
@@ -247,6 +258,12 @@ public final class PlacementInput {
 
   /** Returns why a node's beat keeps a group away. The record's obstacles have scores already. */
   private Optional<String> notReady(GroupSpec group, String node) {
+    // The node counts as online, but only for the groups that it keeps.
+    if (record.node(node).standby()
+        && kept.containsValue(node)
+        && !node.equals(kept.get(group.name()))) {
+      return Optional.of("it is on standby");
+    }
     LivenessVerdict verdict = verdicts.get(node);
     if (!node.equals(record.group(group.name()).owner())) {
       if (verdict instanceof LivenessVerdict.Unreadable) {

@@ -4,6 +4,7 @@ import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -73,8 +74,13 @@ public final class TargetSelection {
       @Nullable String best) {
     String owner = record.group(group.name()).owner();
     if (owner != null) {
+      boolean returns =
+          best != null
+              && !best.equals(owner)
+              && best.equals(KeptGroups.nodes(record).get(group.name()));
       Optional<Cause> against =
           gone(record.group(group.name()), owner, verdicts)
+              .or(() -> returns ? Optional.of(new Cause.MoveFailed(owner)) : Optional.empty())
               .or(() -> owner.equals(best) ? Optional.empty() : against(record, group, owner));
       if (against.isPresent()) {
         return against.get();
@@ -127,7 +133,7 @@ public final class TargetSelection {
     if (allUnwanted) {
       return Optional.of(new Cause.TargetRoleStopped());
     }
-    if (record.node(node).standby()) {
+    if (record.node(node).standby() && !node.equals(KeptGroups.nodes(record).get(group.name()))) {
       return Optional.of(new Cause.NodeStandby(node));
     }
     if (record.node(node).staysIsolated() && !group.controlledServices().isEmpty()) {
@@ -165,7 +171,7 @@ public final class TargetSelection {
 
   private static Optional<Cause> banned(ClusterRecord record, OperatorConstraint constraint) {
     return switch (constraint.kind()) {
-      case PREFER, MOVE -> Optional.empty();
+      case PREFER, MOVE, KEPT -> Optional.empty();
       case BAN ->
           Optional.of(
               new Cause.Operator(

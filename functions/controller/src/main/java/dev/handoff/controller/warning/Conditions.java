@@ -10,6 +10,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
@@ -115,6 +116,12 @@ public final class Conditions {
           && !mark.node().equals(now.owner())) {
         found.add(new Warning(Kind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
       }
+      if (mark.kind() == OperatorConstraint.Kind.KEPT
+          && mark.group().equals(group.name())
+          && mark.node().equals(now.owner())) {
+        String why = KeptGroups.describe(mark);
+        found.add(new Warning(Kind.MOVE_FAILED, group.name(), null, mark.node(), why));
+      }
     }
     for (Address address : now.owner() == null ? List.<Address>of() : now.addresses(group)) {
       Place place = places.get(address.name());
@@ -168,7 +175,9 @@ public final class Conditions {
                   String.join(", ", now.otherHolders())
                       + " may still run it; if that machine is off, remove it from the spec");
           case Phase.Moving moving
-              when now.isMovingAhead() || moving.handover().cause() instanceof Cause.CalledOff ->
+              when now.isMovingAhead()
+                  || moving.handover().cause() instanceof Cause.CalledOff
+                  || moving.handover().cause() instanceof Cause.MoveFailed ->
               List.of(
                   "%s still runs it, but the cloud has not confirmed that its addresses are at %s"
                       .formatted(owner, now.destination()));

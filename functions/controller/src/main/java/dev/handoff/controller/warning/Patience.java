@@ -60,6 +60,7 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
           DECISION_LOOP ->
           true;
       case ADDRESS_UNREADABLE, MOVE_REFUSED -> lasted.test(Duration.ofSeconds(90));
+      case MOVE_FAILED -> lasted.test(ONE_SCHEDULE);
       // Terraform may take a tag away and put it back, so two dry runs have to agree.
       case FAILOVER_DENIED -> lasted.test(Duration.ofSeconds(30));
       // By then an owner that has died is known to be silent, and its failover says more.

@@ -72,6 +72,7 @@ class GivenUpTest {
             Map.of(),
             Map.of(),
             Map.of(),
+            Map.of(),
             Duration.ofMinutes(1),
             null);
     PlacementDecision held =

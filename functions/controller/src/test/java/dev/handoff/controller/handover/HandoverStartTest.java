@@ -15,11 +15,9 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.spec.ClusterOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The first step of a handover from node-a to node-b. */
@@ -29,11 +27,6 @@ class HandoverStartTest {
   private static final Duration WINDOW = Duration.ofHours(1);
 
   private final Scene scenario = new Scene().chosen("node-b", BETTER);
-
-  @BeforeEach
-  void theHandoverBeginsAtOnce() {
-    scenario.options = List.of(ClusterOption.STOP_FIRST);
-  }
 
   @Test
   void suspectNodeGetsNoGroupBeforeASecondRead() {

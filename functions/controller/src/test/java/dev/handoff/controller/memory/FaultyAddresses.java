@@ -2,6 +2,7 @@ package dev.handoff.controller.memory;
 
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,11 +23,13 @@ public final class FaultyAddresses extends MemoryAddresses {
   private final Map<String, Deque<Fault>> faults = new HashMap<>();
   private final Set<String> missing = new HashSet<>();
   private final Set<String> refused = new HashSet<>();
+  private final Set<String> denied = new HashSet<>();
   private final Deque<Runnable> late = new ArrayDeque<>();
   private final List<Call> calls = new ArrayList<>();
   private final List<String> releases = new ArrayList<>();
   private @Nullable String outage;
   private boolean readsThrottled;
+  private int dryRuns;
   private Duration lateBound = Duration.ofSeconds(10);
 
   /** What one call for one address can do other than succeed. */
@@ -88,6 +91,25 @@ public final class FaultyAddresses extends MemoryAddresses {
   }
 
   @Override
+  public synchronized List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec to) {
+    dryRuns++;
+    return denied.contains(to.name())
+        ? addresses.stream().<Moved>map(a -> new Moved.Refused(a, "the dry run is denied")).toList()
+        : super.dryRun(spec, addresses, to);
+  }
+
+  /** Returns how often a dry run was asked for. */
+  public synchronized int dryRuns() {
+    return dryRuns;
+  }
+
+  /** Like {@link #refuse}, but a dry run shows it. */
+  public synchronized void deny(String node) {
+    denied.add(node);
+    refuse(node);
+  }
+
+  @Override
   public Duration lateBound() {
     return lateBound;
   }
@@ -123,7 +145,7 @@ public final class FaultyAddresses extends MemoryAddresses {
     missing.add(address);
   }
 
-  /** Refuses every move to this node, until the cloud is healed. */
+  /** Refuses every move to this node, until the cloud is healed. No dry run shows that. */
   public synchronized void refuse(String node) {
     refused.add(node);
   }
@@ -152,6 +174,7 @@ public final class FaultyAddresses extends MemoryAddresses {
   public synchronized void heal() {
     faults.clear();
     refused.clear();
+    denied.clear();
     outage = null;
   }
 

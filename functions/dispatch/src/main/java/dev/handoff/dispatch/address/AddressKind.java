@@ -50,6 +50,15 @@ public interface AddressKind<A extends Address> {
   ChangeResult move(ClusterSpec spec, A address, Destination to, BooleanSupplier current);
 
   /**
+   * Makes the dry run of {@link #move}, if the cloud has one.
+   *
+   * @param place where a read has just shown the address
+   */
+  default ChangeResult dryRun(ClusterSpec spec, A address, Place place, String networkInterface) {
+    return new ChangeResult.Done();
+  }
+
+  /**
    * Removes an address from the cluster's interfaces. Does nothing if it points elsewhere.
    *
    * @param current checked before each mutating call

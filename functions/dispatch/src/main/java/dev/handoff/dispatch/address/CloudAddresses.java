@@ -82,6 +82,27 @@ public final class CloudAddresses implements Addresses {
         .toList();
   }
 
+  /** The read comes first for every kind, because a move cannot be confirmed without one. */
+  @Override
+  public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
+    String networkInterface = target.networkInterface();
+    if (networkInterface == null) {
+      return withoutInterface(addresses, target);
+    }
+    return Parallel.map(
+        locate(spec, addresses),
+        located ->
+            located.place() instanceof Place.Unreadable
+                ? located.asDryRun()
+                : kindOf(located.address()).dryRun(spec, located, networkInterface));
+  }
+
+  private List<Moved> withoutInterface(List<Address> addresses, NodeSpec target) {
+    String why =
+        "node %s has no 'interface' (%s…) in the spec".formatted(target.name(), interfacePrefix);
+    return addresses.stream().<Moved>map(address -> new Moved.Refused(address, why)).toList();
+  }
+
   @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
@@ -102,9 +123,7 @@ public final class CloudAddresses implements Addresses {
       BooleanSupplier current) {
     String networkInterface = target.networkInterface();
     if (networkInterface == null) {
-      String why =
-          "node %s has no 'interface' (%s…) in the spec".formatted(target.name(), interfacePrefix);
-      return addresses.stream().<Moved>map(address -> new Moved.Refused(address, why)).toList();
+      return withoutInterface(addresses, target);
     }
     Destination to = new Destination(target, networkInterface, fromAnotherNode);
     // The kind asks before each mutating call anyway. To ask here too only saves its reads.
@@ -166,18 +185,27 @@ public final class CloudAddresses implements Addresses {
       return conclude(spec, typed, calls.move(spec, typed, to, current), wanted);
     }
 
+    Moved dryRun(ClusterSpec spec, Located located, String networkInterface) {
+      A typed = type.cast(located.address());
+      return moved(typed, calls.dryRun(spec, typed, located.place(), networkInterface));
+    }
+
     Moved release(ClusterSpec spec, Address address, BooleanSupplier current) {
       A typed = type.cast(address);
       return conclude(spec, typed, calls.release(spec, typed, current), new Place.Nowhere());
     }
 
     private Moved conclude(ClusterSpec spec, A address, ChangeResult result, Place wanted) {
+      // The first attempt takes effect, but its answer is lost. The retries then time out, or are
+      // refused because the work is done. Only a read can show that the change succeeded.
+      boolean mayBeDone = result.outcomeUnknown() && !(result instanceof ChangeResult.NotCurrent);
+      return mayBeDone && calls.locateOnce(spec, address).equals(wanted)
+          ? new Moved.Accepted(address)
+          : moved(address, result);
+    }
+
+    private static Moved moved(Address address, ChangeResult result) {
       return switch (result) {
-        // The first attempt takes effect, but its answer is lost. The retries then time out, or are
-        // refused because the work is done. Only a read can show that the change succeeded.
-        case ChangeResult.Refused _, ChangeResult.GivenUp _
-            when result.outcomeUnknown() && calls.locateOnce(spec, address).equals(wanted) ->
-            new Moved.Accepted(address);
         case ChangeResult.Done _ -> new Moved.Accepted(address);
         case ChangeResult.Refused _ -> new Moved.Refused(address, result.detail());
         case ChangeResult.Throttled _ -> new Moved.Throttled(address, result.detail());

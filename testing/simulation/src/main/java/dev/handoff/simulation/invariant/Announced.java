@@ -80,6 +80,7 @@ final class Announced {
   private final Map<String, Group> groups = new HashMap<>();
   private final List<Failure> failures = new ArrayList<>();
   private final Set<Attempt> refusals = new HashSet<>();
+  private final Map<String, String> lastServers = new HashMap<>();
   private final Set<String> fallenBack = new HashSet<>();
   private @Nullable Hold hold;
   private boolean destroyed;
@@ -111,6 +112,11 @@ final class Announced {
     return refusals.contains(new Attempt(group, node));
   }
 
+  /** Whether the group was last at rest on this node, and is still there or on its way back. */
+  boolean staysOrReturns(String group, String node) {
+    return node.equals(lastServers.get(group)) && node.equals(group(group).owner());
+  }
+
   Stream<Failure> failures(String node) {
     return failures.stream().filter(failure -> failure.node().equals(node));
   }
@@ -122,6 +128,7 @@ final class Announced {
     next.groups.putAll(groups);
     next.failures.addAll(failures);
     next.refusals.addAll(refusals);
+    next.lastServers.putAll(lastServers);
     next.fallenBack.addAll(fallenBack);
     next.hold = hold;
     next.destroyed = destroyed;
@@ -178,8 +185,10 @@ final class Announced {
       }
       case ClusterEvent.GroupPartiallyActive part ->
           rest(part.group(), Stage.PARTLY_SERVED, part.node(), view);
-      case ClusterEvent.GroupStopped stopped ->
-          groups.put(stopped.group(), new Group(Stage.STOPPED, null, "", Set.of(), null));
+      case ClusterEvent.GroupStopped stopped -> {
+        groups.put(stopped.group(), new Group(Stage.STOPPED, null, "", Set.of(), null));
+        lastServers.remove(stopped.group());
+      }
       case ClusterEvent.Held(String name, Hold begun) when name != null -> setHold(name, begun);
       case ClusterEvent.HoldEnded(String name, _) when name != null -> setHold(name, null);
       case ClusterEvent.AddressMoveRefused(String name, _, String to, _) when to != null ->
@@ -195,6 +204,7 @@ final class Announced {
   private void rest(String name, Stage stage, String owner, FunctionView view) {
     String boot = view.beat(owner).map(Beat::boot).orElse(group(name).boot());
     groups.put(name, new Group(stage, owner, boot, Set.of(owner), null));
+    lastServers.put(name, owner);
   }
 
   private void setHold(String name, @Nullable Hold next) {

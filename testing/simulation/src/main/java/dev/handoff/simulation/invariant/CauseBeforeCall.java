@@ -2,7 +2,6 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Hold;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -64,9 +63,6 @@ final class CauseBeforeCall implements Invariant {
           replacedNanos.put(new Destination(begun.group(), begun.to()), Long.MAX_VALUE);
         }
       }
-      // Addresses return to an old owner that cannot stop, and its hold says so.
-      case ClusterEvent.Held(String group, Hold.StopFailed(String node)) when group != null ->
-          replacedNanos.put(new Destination(group, node), Long.MAX_VALUE);
       case ClusterEvent.FallbackBegun begun ->
           replacedNanos.put(new Destination(begun.group(), null), Long.MAX_VALUE);
       case ClusterEvent.FallbackEnded ended ->

@@ -2,7 +2,6 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Constraint;
@@ -17,6 +16,8 @@ import java.util.Optional;
  * up to the commit that permitted the call, and by the beats that the function had read.
  */
 final class EligibleTargetOnly implements Invariant {
+  private final CloudTrouble trouble = new CloudTrouble();
+
   @Override
   public String name() {
     return "eligible-target-only";
@@ -24,6 +25,7 @@ final class EligibleTargetOnly implements Invariant {
 
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    trouble.observe(fact, violations.nowNanos());
     if (!(fact instanceof Fact.MoveRequested asked)) {
       return;
     }
@@ -37,8 +39,8 @@ final class EligibleTargetOnly implements Invariant {
     Optional<String> unfit = call.obstacle(asked.address());
     if (unfit.isPresent() && call.isPinned()) {
       violations.excuse(Excuse.BLOCKED_GROUP);
-    } else if (unfit.isPresent() && call.cannotStop()) {
-      violations.excuse(Excuse.CANNOT_STOP);
+    } else if (unfit.isPresent() && trouble.untilNanos() > 0 && call.isKept(asked.address())) {
+      violations.excuse(Excuse.FAILED_MOVE);
     } else if (unfit.isPresent()) {
       violations.report(asked.line() + ", but " + unfit.get());
       return;
@@ -62,11 +64,19 @@ final class EligibleTargetOnly implements Invariant {
       long nowNanos) {
     /** Returns why the target may not have this address; empty: it may. */
     Optional<String> obstacle(String address) {
-      return ledger
-          .bar(group.name(), target, truth, nowNanos)
-          .or(() ->
-              Optional.of("the spec forbids it")
-                  .filter(_ -> ledger.intent().forbids(group.name(), target)))
+      return ledger.bar(group.name(), target, truth, nowNanos).or(() -> unfitness(address));
+    }
+
+    /** After a failed move, a group stays with its former owner, even on standby or under a ban. */
+    boolean isKept(String address) {
+      return ledger.announced().staysOrReturns(group.name(), target)
+          && ledger.announced().presence(target) == Announced.Presence.ONLINE
+          && unfitness(address).isEmpty();
+    }
+
+    private Optional<String> unfitness(String address) {
+      return Optional.of("the spec forbids it")
+          .filter(_ -> ledger.intent().forbids(group.name(), target))
           .or(() -> failure(address).filter(_ -> !isLastResort()))
           .or(this::refusal);
     }
@@ -171,12 +181,6 @@ final class EligibleTargetOnly implements Invariant {
     boolean isPinned() {
       return target.equals(ledger.announced().group(group.name()).owner())
           && truth.node(target).isBlocked(group, recentNanos());
-    }
-
-    /** An address that has gone ahead returns to an old owner whose service still runs. */
-    boolean cannotStop() {
-      return new Hold.StopFailed(target).equals(ledger.announced().group(group.name()).hold())
-          && truth.node(target).hasRun(group, recentNanos());
     }
 
     /** An address may return to a node that runs its group, and that a peer hears in failsafe. */

@@ -9,7 +9,7 @@ import java.util.Locale;
  */
 public enum Excuse {
   BLOCKED_GROUP("eligible-target-only"),
-  CANNOT_STOP("eligible-target-only"),
+  FAILED_MOVE("eligible-target-only"),
   WRONG_CLOCK("eligible-target-only"),
   PAUSED_MACHINE("never-twice"),
   UNKILLABLE("never-twice"),

@@ -7,7 +7,6 @@ import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
@@ -24,9 +23,10 @@ import java.util.stream.Stream;
 
 /**
  * Checks that a group which serves, and may stay where it is, moves only with evidence: its target
- * has been up for the failback delay, has not just failed to start it, and gets the addresses
- * before the owner is told to stop. It goes by the real boots, the journal, the cloud and the
- * stored orders.
+ * has been up for the failback delay, and has not just failed to start it. In every planned move,
+ * an exclusive program has stopped before its addresses leave. An owner without one keeps the
+ * address on its interface until the cloud has moved it. It goes by the real boots, the journal,
+ * the cloud and the stored orders.
  */
 final class ProofBeforeMove implements Invariant {
   private record Boot(String node, String id) {}
@@ -48,6 +48,9 @@ final class ProofBeforeMove implements Invariant {
   private final Map<Attempt, Long> failedNanos = new HashMap<>();
   private final Map<String, Move> moves = new HashMap<>();
 
+  /** The planned moves of groups with an exclusive program, by group. */
+  private final Map<String, Move> stops = new HashMap<>();
+
   /** Until when the cloud may show an address at a node that it has just left. */
   private long staleUntilNanos = -1;
 
@@ -67,6 +70,7 @@ final class ProofBeforeMove implements Invariant {
         for (ClusterEvent event : commit.events()) {
           if (event instanceof ClusterEvent.HandoverBegun begun) {
             moves.remove(begun.group());
+            noteStop(begun, ledger.spec(), violations.nowNanos());
             check(begun, commit.view(), ledger, truth, violations);
           }
           note(event, commit.view(), ledger.spec(), violations.nowNanos());
@@ -75,7 +79,9 @@ final class ProofBeforeMove implements Invariant {
       case Fact.Stored _ -> {
         failedNanos.clear(); // Another record does not know these failures.
         moves.clear();
+        stops.clear();
       }
+      case Fact.MoveRequested call -> check(call, truth, violations);
       case Fact.FaultBegan began when began.fault().kind() == FaultKind.CLOUD_STALE ->
           staleUntilNanos = Math.max(staleUntilNanos, began.fault().untilNanos());
       case Fact.Led _ ->
@@ -83,6 +89,45 @@ final class ProofBeforeMove implements Invariant {
       case Fact.Ordered ordered ->
           ordered.orders().orders().forEach(order -> check(order, ordered.node(), violations));
       default -> {}
+    }
+  }
+
+  private void noteStop(ClusterEvent.HandoverBegun begun, ClusterSpec spec, long nowNanos) {
+    stops.remove(begun.group());
+    String from = begun.from();
+    String to = begun.to();
+    if (from != null
+        && to != null
+        && !begun.cause().isUnplanned()
+        && !begun.cause().movesOnlyAddresses()
+        && !(begun.cause() instanceof Cause.FirstStart)
+        && spec.group(begun.group()).filter(GroupSpec::hasExclusiveProgram).isPresent()) {
+      stops.put(begun.group(), new Move(begun, nowNanos, from, to, List.of()));
+    }
+  }
+
+  /** Without its address, a program can neither finish its requests nor close its connections. */
+  private void check(Fact.MoveRequested call, GroundTruth truth, Violations violations) {
+    Move move = stops.get(call.group());
+    Ledger ledger = truth.ledger();
+    if (move == null || ledger == null || !move.to().equals(call.node())) {
+      return;
+    }
+    NodeGroundTruth owner = truth.node(move.from());
+    long sinceNanos = move.begunNanos() - PAUSE_NANOS;
+    boolean runs =
+        ledger.spec().group(call.group()).stream()
+            .flatMap(group -> group.controlledServices().stream())
+            .map(NodeGroundTruth::instance)
+            .anyMatch(service -> owner.runs(service) && !owner.wasFaulted(service));
+    // A holder that is lost or does not stop in time is judged by the rules of a failover.
+    if (runs
+        && !owner.wasImpairedSince(sinceNanos)
+        && !owner.wasAccusedSince(sinceNanos)
+        && !owner.anyFault().heldSince(sinceNanos)
+        && !truth.wereClocksWrongSince(sinceNanos)
+        && !truth.specChangedBetween(sinceNanos, violations.nowNanos())) {
+      violations.report(call.line() + ", but " + move.from() + " has not stopped the group yet");
     }
   }
 
@@ -110,8 +155,10 @@ final class ProofBeforeMove implements Invariant {
       case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.ServiceFailed failed)
           when failed.failCount() >= ResourceReport.FATAL && isExclusive(spec, group, failed) ->
           failedNanos.putIfAbsent(new Attempt(group, boot(view, failed.node())), nowNanos);
-      case ClusterEvent.OwnerChanged served ->
-          failedNanos.remove(new Attempt(served.group(), boot(view, served.to())));
+      case ClusterEvent.OwnerChanged served -> {
+        failedNanos.remove(new Attempt(served.group(), boot(view, served.to())));
+        stops.remove(served.group());
+      }
       case ClusterEvent.OperatorActed(OperatorCommand.Cleanup _, _) -> failedNanos.clear();
       case ClusterEvent.SpecApplied _ -> {
         failedNanos.clear();
@@ -155,8 +202,7 @@ final class ProofBeforeMove implements Invariant {
     }
     lack(new Attempt(group.name(), boot(view, to)), spec.limits(), violations.nowNanos())
         .ifPresent(why -> violations.report(begun + ", but " + why));
-    if (!group.controlledServices().isEmpty()
-        && !spec.options().contains(ClusterOption.STOP_FIRST)) {
+    if (!group.controlledServices().isEmpty() && !group.hasExclusiveProgram()) {
       List<Address> behind = new ArrayList<>(group.addresses());
       behind.removeIf(address ->
           truth.pointsTo(address, to)

@@ -64,6 +64,21 @@ final class SimulatedAddresses implements Addresses {
     return located;
   }
 
+  /** Like our adapters: all addresses are read, and EC2 has a dry run except for private IPs. */
+  @Override
+  public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
+    List<Moved> answers = new ArrayList<>();
+    for (Located located : locate(spec, addresses)) {
+      Address address = located.address();
+      boolean refused =
+          !isOci()
+              && !(address instanceof Address.PrivateIp)
+              && function.strikes(FaultKind.CLOUD_REFUSES);
+      answers.add(refused ? new Moved.Refused(address, "simulated: refused") : located.asDryRun());
+    }
+    return answers;
+  }
+
   private long maxLatencyNanos() {
     return function.strikes(FaultKind.CLOUD_SLOW) ? SLOW_NANOS : USUAL_NANOS;
   }

@@ -1,0 +1,126 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.port.Addresses.Moved;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks the groups whose planned move has failed. Placement then chooses the former owner (see
+ * {@link KeptGroups}), and an ordinary handover brings back whatever has left it.
+ */
+public final class FailedMoves {
+
+  /** A dry run costs clients nothing, so the schedule repeats it. This is just under its minute. */
+  private static final Duration NEXT_DRY_RUN = Duration.ofSeconds(50);
+
+  private FailedMoves() {}
+
+  /**
+   * Returns the record with what the cloud has answered to the planned moves and their dry runs.
+   */
+  public static ClusterRecord noted(Snapshot snapshot, ClusterRecord record) {
+    ClusterRecord next = record;
+    for (Map.Entry<Snapshot.Target, List<Moved>> run : snapshot.dryRuns().entrySet()) {
+      String group = run.getKey().group();
+      String to = run.getKey().node();
+      if (record.spec().group(group).isEmpty() || record.spec().node(to).isEmpty()) {
+        continue; // A spec was applied meanwhile.
+      }
+      if (run.getValue().stream().anyMatch(Moved.Refused.class::isInstance)) {
+        next = with(next, new OperatorConstraint(group, to, Kind.ADDRESS_REFUSED, null));
+      }
+      if (!run.getValue().stream().allMatch(Moved.Accepted.class::isInstance)) {
+        next = withdrawn(next, group, to);
+      }
+    }
+    for (GroupSpec group : record.spec().groups()) {
+      Assignment now = record.group(group.name());
+      if (now.phase() instanceof Phase.Moving moving && hasFailed(snapshot, group, now, moving)) {
+        String from = moving.handover().from();
+        next = withdrawn(next, group.name(), Objects.requireNonNull(now.destination()));
+        if (from != null && record.spec().node(from).isPresent()) {
+          next = with(next, new OperatorConstraint(group.name(), from, Kind.KEPT, null));
+        }
+      }
+    }
+    return next;
+  }
+
+  /** Whether this is a planned move, and the cloud has refused it or has let its time pass. */
+  private static boolean hasFailed(
+      Snapshot snapshot, GroupSpec group, Assignment assignment, Phase.Moving moving) {
+    Instant due = moving.handover().due();
+    if (due == null || moving.retryAt() == null) {
+      return false;
+    }
+    Place target = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
+    List<Place> missing =
+        assignment.addresses(group).stream()
+            .map(a -> snapshot.places().getOrDefault(a.name(), new Place.Unreadable("not asked")))
+            .filter(place -> !place.equals(target))
+            .toList();
+    if (missing.isEmpty() || (moving.refusal() == null && snapshot.now().isBefore(due))) {
+      return false;
+    }
+    // A call that the cloud has accepted has probably moved the address, although no read shows it.
+    return !moving.accepted()
+        || (!snapshot.now().isBefore(moving.retryAt())
+            && !missing.stream().allMatch(Place.Unreadable.class::isInstance));
+  }
+
+  /** Returns the record in which a group stays with its owner until the next dry run. */
+  static ClusterRecord postponed(ClusterRecord record, String group, Instant now) {
+    String owner = Objects.requireNonNull(record.group(group).owner());
+    return owner.equals(KeptGroups.nodes(record).get(group))
+        ? record
+        : with(record, new OperatorConstraint(group, owner, Kind.KEPT, now.plus(NEXT_DRY_RUN)));
+  }
+
+  /** Returns the record without the mark of a group that has left its node after all. */
+  static ClusterRecord after(ClusterEvent event, ClusterRecord record) {
+    return switch (event) {
+      case ClusterEvent.HandoverBegun begun -> keptOnlyOn(record, begun.group(), begun.to());
+      case ClusterEvent.OwnerChanged served -> keptOnlyOn(record, served.group(), served.to());
+      default -> record;
+    };
+  }
+
+  private static ClusterRecord keptOnlyOn(
+      ClusterRecord record, String group, @Nullable String node) {
+    return without(
+        record, c -> c.kind() == Kind.KEPT && c.group().equals(group) && !c.node().equals(node));
+  }
+
+  /** An operator's move that has failed is withdrawn, or it would be tried again at some time. */
+  static ClusterRecord withdrawn(ClusterRecord record, String group, String node) {
+    Set<String> tied = record.spec().colocatedWith(Set.of(group));
+    return without(
+        record,
+        c -> tied.contains(c.group()) && c.kind() == (c.isOn(node) ? Kind.MOVE : Kind.AWAY));
+  }
+
+  private static ClusterRecord with(ClusterRecord record, OperatorConstraint mark) {
+    return record.withConstraints(
+        Stream.concat(record.constraints().stream(), Stream.of(mark)).distinct().toList());
+  }
+
+  private static ClusterRecord without(ClusterRecord record, Predicate<OperatorConstraint> gone) {
+    return record.withConstraints(record.constraints().stream().filter(gone.negate()).toList());
+  }
+}

@@ -1,0 +1,84 @@
+package dev.handoff.controller.record;
+
+import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.GroupSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The groups that stay on a node because a planned move away from it has failed. Placement takes
+ * such a group to be on that node, and overlooks standby, bans and drains there. Failures and the
+ * spec count as ever, so the group still fails over.
+ */
+public final class KeptGroups {
+
+  private KeptGroups() {}
+
+  /** Returns the node of each kept group, and of each group that has to run beside one. */
+  public static Map<String, String> nodes(ClusterRecord record) {
+    Map<String, String> nodes = new TreeMap<>();
+    for (OperatorConstraint mark : record.constraints()) {
+      if (mark.kind() == Kind.KEPT) {
+        record.spec().colocatedWith(Set.of(mark.group())).forEach(g -> nodes.put(g, mark.node()));
+      }
+    }
+    return nodes;
+  }
+
+  /** Returns the record without the marks that a command ends. It asks for another attempt. */
+  public static ClusterRecord releasedBy(ClusterRecord record, OperatorCommand command) {
+    List<OperatorConstraint> left =
+        record.constraints().stream().filter(mark -> !concerns(record, command, mark)).toList();
+    return record.withConstraints(left);
+  }
+
+  /**
+   * Returns why a command has not had its effect, given a record after it; empty: it has so far.
+   */
+  public static Optional<String> failureOf(ClusterRecord record, OperatorCommand command) {
+    return record.constraints().stream()
+        .filter(mark -> movesGroups(command) && concerns(record, command, mark))
+        .findFirst()
+        .map(mark -> "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(mark)));
+  }
+
+  /** Whether a command asks groups to leave a node. */
+  public static boolean movesGroups(OperatorCommand command) {
+    return command instanceof OperatorCommand.Move
+        || command instanceof OperatorCommand.Ban
+        || command instanceof OperatorCommand.Standby;
+  }
+
+  /** Says why the group of a mark stays, and what follows. */
+  public static String describe(OperatorConstraint mark) {
+    return mark.until() == null
+        ? "the cloud did not complete its move, and Handoff does not try again until you repeat your command or run '%s'"
+            .formatted(mark.lift())
+        : "the cloud refused the dry run of its move or did not answer, so nothing was stopped; Handoff asks again each minute";
+  }
+
+  private static boolean concerns(
+      ClusterRecord record, OperatorCommand command, OperatorConstraint mark) {
+    return mark.kind() == Kind.KEPT
+        && switch (command) {
+          case OperatorCommand.Move move -> isTied(record, move.group(), mark);
+          case OperatorCommand.Ban ban -> isTied(record, ban.group(), mark);
+          case OperatorCommand.Clear clear -> isTied(record, clear.group(), mark);
+          case OperatorCommand.Cleanup cleanup -> isTied(record, cleanup.target(), mark);
+          case OperatorCommand.Standby standby -> mark.isOn(standby.node());
+          case OperatorCommand.Online online -> mark.isOn(online.node());
+          case OperatorCommand.Destroy _ -> true;
+          // A pipeline applies the same spec again and again. Only a change ends the marks.
+          case OperatorCommand.Apply _, OperatorCommand.Maintenance _ -> false;
+        };
+  }
+
+  private static boolean isTied(ClusterRecord record, String named, OperatorConstraint mark) {
+    String group = record.spec().groupOf(named).map(GroupSpec::name).orElse(named);
+    return record.spec().colocatedWith(Set.of(group)).contains(mark.group());
+  }
+}
