@@ -69,7 +69,6 @@ nav:
       - Set up on AWS: get-started/init.md
       - Set up on AWS by hand: get-started/aws.md
       - Set up on Oracle Cloud: get-started/oci.md
-      - NAT, VPN and proxy gateways: guides/gateways.md
       - Fall back to a NAT gateway: guides/fallback-gateway.md
       - Auto Scaling groups: guides/auto-scaling.md
       - Docker Compose: guides/docker-compose.md
@@ -78,6 +77,15 @@ nav:
       - Prevent split brain: explanation/split-brain.md
       - Acceptance test: guides/acceptance.md
       - Production checklist: guides/production-checklist.md
+  - Recipes:
+      - All recipes: recipes/README.md
+      - HAProxy: recipes/haproxy.md
+      - HAProxy, active-active: recipes/haproxy-active-active.md
+      - nginx: recipes/nginx.md
+      - Unbound: recipes/unbound.md
+      - NAT gateway: recipes/nat.md
+      - WireGuard: recipes/wireguard.md
+      - strongSwan: recipes/strongswan.md
   - Operate:
       - Connect, move and patch: guides/operate.md
       - Why did it not fail over?: guides/troubleshoot.md

@@ -13,6 +13,8 @@ CLOUD = re.compile(r"(?:On )?(AWS|Oracle Cloud)$")
 ALERT = re.compile(r"^( *)> \[!(\w+)\]\n((?:\1>.*\n)+)", re.MULTILINE)
 ENTRY = re.compile(r'<a id="([a-z-]+)"></a>\n\n(### .*)\n\n`\1` · (\w+)\n')
 LINK = re.compile(r"\[([^\]\n]+)\]\((\.\./[^)#]*)(#[^)]*)?\)")
+RECIPE_FILE = re.compile(r"^\[`[^`]+`\]\(\.\./\.\./(infra/examples/[^)]+)\)$", re.MULTILINE)
+LANGUAGES = {".yaml": "yaml", ".sh": "sh"}
 
 boosts = {}
 
@@ -27,10 +29,17 @@ def on_nav(nav, **_):
 
 def on_page_markdown(markdown, page, config, **_):
     page.meta["search"] = {"boost": boosts.get(page.file.src_uri, 0.1)}
+    markdown = RECIPE_FILE.sub(lambda link: recipe_file(link, config), markdown)
     markdown = LINK.sub(lambda link: link_to_sources(link, page, config), markdown)
     markdown = ENTRY.sub(entry, markdown)
     markdown = ALERT.sub(admonition, markdown)
     return "\n".join(cloud_tabs(markdown.splitlines())) + "\n"
+
+
+def recipe_file(link, config):
+    """A line that is only a link to a file of a recipe shows that file, so the manual has no copy."""
+    path = Path(config.docs_dir).parent / link.group(1)
+    return f"**`{path.name}`**\n\n```{LANGUAGES.get(path.suffix, 'text')}\n{path.read_text()}```"
 
 
 def link_to_sources(link, page, config):

@@ -22,9 +22,14 @@ groups:
       haproxy:
         type: systemd
         unit: haproxy
-        # Check the service itself. A check that passes through to its backends fails on all nodes at once.
-        monitor: {tcp: 80}
+        # HAProxy's worker must answer 'show info' on its stats socket. A hang fails that; dead backends, TLS and a full maxconn do not.
+        monitor: {haproxy: {}, interval: 1s}
+        # A server that hangs is killed after this time.
+        stop-timeout: 2s
         # With this line it runs on all nodes. Without it, it is stopped on the standby.
         runs: everywhere
+        # The first failure moves the address. The server is restarted, and after a minute its node is a standby again.
+        migration-threshold: 1
+        failure-timeout: 1m
     # The other nodes connect to this port as a client would. It counts once it has passed.
     outside-check: {tcp: 80}

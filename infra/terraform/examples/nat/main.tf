@@ -1,5 +1,5 @@
 # Two NAT instances in two zones, whose connections survive a failover, and private subnets behind them.
-# See docs/guides/gateways.md.
+# See docs/recipes/nat.md.
 
 module "handoff" {
   source = "../../aws"

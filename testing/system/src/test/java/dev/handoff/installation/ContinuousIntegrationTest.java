@@ -68,6 +68,7 @@ final class ContinuousIntegrationTest {
             ".ci/install-tools",
             ".ci/build-image",
             ".ci/sign-release",
+            "testing/system/benchmarks/recipes",
             "node-beacon/src/main/resources/dev/handoff/beacon/host/kill-timer.sh",
             "cli/commands/src/main/resources/dev/handoff/commands/enroll/node.sh");
 

@@ -6,7 +6,7 @@ import dev.handoff.ui.CloudName;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What {@code --address nat-gateway} adds to a public address; see docs/guides/gateways.md. */
+/** What {@code --address nat-gateway} adds to a public address; see docs/recipes/nat.md. */
 final class NatGateway {
 
   static final String KIND = "nat-gateway";

@@ -126,6 +126,16 @@ final class InitCommandTest {
   }
 
   @Test
+  void haproxyGetsTheGroupOfItsRecipe() throws Exception {
+    init(
+        "--node a,b --address elastic-ip --ip eipalloc-0ccc --service haproxy --port 80 --cloud aws");
+
+    String recipe = Files.readString(Path.of("../../infra/examples/haproxy/cluster.yaml"));
+    var measured = ((SpecResult.Valid) SpecReader.read("cluster.yaml", recipe)).spec();
+    assertEquals(measured.groups(), spec().groups());
+  }
+
+  @Test
   void aNatGatewayGetsBothAddressesAndTheHookOfTheTestedSample() throws Exception {
     init("--node a,b --address nat-gateway --cloud aws");
 

@@ -185,7 +185,7 @@ class NatNeighboursTest extends NatCase {
 
   private static String commandsOfTheGuide(String firewall) throws Exception {
     String commands =
-        Files.readAllLines(Path.of("../../docs/guides/gateways.md")).stream()
+        Files.readAllLines(Path.of("../../docs/recipes/nat.md")).stream()
             .dropWhile(line -> !line.startsWith("# " + firewall))
             .takeWhile(line -> !line.isEmpty() && !line.startsWith("```"))
             .map(line -> line.replaceFirst("^sudo ", ""))

@@ -222,7 +222,7 @@ public final class OciTestbed implements Testbed {
         AcceptanceCheck.FIRST_ANSWER,
         "run 'handoff status' on an installation that was idle for a night",
         AcceptanceCheck.OPEN_CONNECTION,
-        "if you run a NAT gateway, move it during a download: see docs/guides/gateways.md",
+        "if you run a NAT gateway, move it during a download: see docs/recipes/nat.md",
         AcceptanceCheck.HOURLY_SCHEDULE,
         "check the function's log on the hour",
         AcceptanceCheck.ABSENT_BEATS_ALARM,
