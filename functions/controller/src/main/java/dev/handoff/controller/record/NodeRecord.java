@@ -4,6 +4,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.SortedCopy;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -228,13 +230,16 @@ public record NodeRecord(
    *     when there was none
    * @param detail the node's description of the newest failure; null: none
    * @param aftermath the on-fail action, other than a restart, in the node's last beat; null: none
+   * @param passingSince when an evaluation first saw the service pass its monitors after the newest
+   *     failure, without a break since; null: it does not pass, or no failure counts
    */
   public record Failures(
       long reported,
       long forgiven,
       @Nullable Instant last,
       @Nullable String detail,
-      @Nullable OnFailAction aftermath) {
+      @Nullable OnFailAction aftermath,
+      @Nullable Instant passingSince) {
 
     public static final Failures NONE = new Failures(0, 0, null);
 
@@ -246,7 +251,7 @@ public record NodeRecord(
 
     /** Creates failures whose on-fail action is a restart. */
     public Failures(long reported, long forgiven, @Nullable Instant last) {
-      this(reported, forgiven, last, null, null);
+      this(reported, forgiven, last, null, null, null);
     }
 
     /**
@@ -271,14 +276,21 @@ public record NodeRecord(
               ? null
               : description.substring(0, Math.min(description.length(), MAX_DETAIL));
       return counter > reported
-          ? new Failures(counter, forgiven, now, kept, aftermath)
-          : new Failures(counter, 0, counter > 0 ? now : null, counter > 0 ? kept : null, null);
+          ? new Failures(counter, forgiven, now, kept, aftermath, null)
+          : new Failures(
+              counter, 0, counter > 0 ? now : null, counter > 0 ? kept : null, null, null);
     }
 
     /** Applies the counter of a beat, but forgives the new failures because they were expected. */
     public Failures disregarding(long counter) {
       return counter >= reported
-          ? new Failures(counter, forgiven + counter - reported, last, detail, aftermath)
+          ? new Failures(
+              counter,
+              forgiven + counter - reported,
+              last,
+              detail,
+              aftermath,
+              counter == reported ? passingSince : null)
           : new Failures(counter, counter, null);
     }
 
@@ -296,14 +308,29 @@ public record NodeRecord(
       return last != null && !now.isAfter(last.plus(STABLE));
     }
 
+    /** Applies whether a beat shows that the service runs and passes its monitors. */
+    public Failures passing(boolean passes, Instant now) {
+      Instant since = passes && count() > 0 ? Objects.requireNonNullElse(passingSince, now) : null;
+      return new Failures(reported, forgiven, last, detail, aftermath, since);
+    }
+
+    /**
+     * Returns whether a service passes now, although its failures still count. One that Handoff
+     * restarts must have passed for a minute, because it may fail again soon after each start.
+     */
+    public boolean areOutweighed(Service service, Instant now) {
+      return passingSince != null
+          && (service.kind() instanceof Kind.External || !now.isBefore(passingSince.plus(STABLE)));
+    }
+
     /** Applies the on-fail action that a beat reports. */
     public Failures withOnFailAction(@Nullable OnFailAction newest) {
-      return new Failures(reported, forgiven, last, detail, newest);
+      return new Failures(reported, forgiven, last, detail, newest, passingSince);
     }
 
     /** Resets the fail-count. The detail stays, because the node repeats it for a moment. */
     public Failures forgive() {
-      return new Failures(reported, reported, null, detail, null);
+      return new Failures(reported, reported, null, detail, null, null);
     }
   }
 }

@@ -1,13 +1,21 @@
 package dev.handoff.controller.selection;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Hold;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
@@ -22,8 +30,13 @@ import java.util.stream.Stream;
 
 /**
  * Implements {@code when-all-fail: retry}. Failures ban a node only if the group can go elsewhere.
- * Otherwise placement overlooks them: on the owner if that helps, so that the group does not go
- * back and forth, and else on all nodes. The record keeps them.
+ * Otherwise placement overlooks them, on the first of these that helps. The record keeps them.
+ *
+ * <ol>
+ *   <li>The nodes on which the failed services pass now, unless the owner's are up too.
+ *   <li>The owner, so that the group does not go back and forth.
+ *   <li>All nodes.
+ * </ol>
  *
  * <p>The target of a probe may fail too, and then a rule bans all nodes alike. So the owner keeps
  * its group against such {@link ProbeBans} if no other node may have it.
@@ -42,7 +55,7 @@ final class LastResort {
       // The backends are back, and the last node serves again. The failures of the other node are
       // older, so they expire first. That is no reason to interrupt the group once more.
       if (hasRecovered(record, group, verdicts, now)) {
-        current = overlooking(current, group, ownerOf(record, group));
+        current = overlooking(current, group, owners(record, group, verdicts));
       }
     }
     for (Optional<ClusterRecord> better = better(current, verdicts, now);
@@ -57,8 +70,7 @@ final class LastResort {
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
     String owner = record.group(group.name()).owner();
     return owner != null
-        && Optional.ofNullable(verdicts.get(owner))
-            .flatMap(LivenessVerdict::heard)
+        && heard(verdicts, owner)
             .filter(beat -> new ReportedState(beat, group).progress() == Progress.ACTIVE)
             .isPresent()
         && group.services().stream()
@@ -68,16 +80,23 @@ final class LastResort {
   /** Returns a record that overlooks the failures of one more group, if more can run then. */
   private static Optional<ClusterRecord> better(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+    List<GroupSpec> groups = record.spec().groups();
+    // All groups look for a pass first, because groups that share a service share its failures.
+    Stream<ClusterRecord> passing =
+        groups.stream()
+            .filter(group -> looksForAPass(record, group, verdicts))
+            .map(group -> overlooking(record, group, node -> passes(record, group, node, now)));
+    Stream<ClusterRecord> failing =
+        groups.stream()
+            .flatMap(group -> {
+              ClusterRecord staying = overlooking(record, group, owners(record, group, verdicts));
+              return Stream.of(
+                  staying,
+                  overlooking(record, group, _ -> true),
+                  sparingOwner(staying, group, verdicts));
+            });
     List<ClusterRecord> others =
-        record.spec().groups().stream()
-            .flatMap(group ->
-                Stream.of(
-                    overlooking(record, group, ownerOf(record, group)),
-                    overlooking(record, group, _ -> true),
-                    sparingOwner(
-                        overlooking(record, group, ownerOf(record, group)), group, verdicts)))
-            .filter(other -> !other.equals(record))
-            .toList();
+        Stream.concat(passing, failing).filter(other -> !other.equals(record)).toList();
     if (others.isEmpty()) {
       return Optional.empty();
     }
@@ -96,8 +115,82 @@ final class LastResort {
         .orElse(record);
   }
 
-  private static Predicate<String> ownerOf(ClusterRecord record, GroupSpec group) {
-    return node -> node.equals(record.group(group.name()).owner());
+  /**
+   * Returns whether a group may leave its owner for a node that passes.
+   *
+   * <p>A proxy fails under load, and so passes on whichever node is idle. It gets one such move
+   * while it fails everywhere. An external service may be a primary that is elected anew at any
+   * time, so only the move limit stops it.
+   */
+  private static boolean looksForAPass(
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    Assignment assignment = record.group(group.name());
+    String owner = assignment.owner();
+    if (owner == null || heard(verdicts, owner).isEmpty()) {
+      return true;
+    }
+    if (isUp(record, group, owner, verdicts)
+        || assignment.hold() instanceof Hold.MoveLimitReached) {
+      return false;
+    }
+    boolean hasTried =
+        ActiveWarning.raised(record, Warning.Kind.FAILS_EVERYWHERE, group.name())
+            .filter(trouble -> assignment.moves().stream().anyMatch(trouble.since()::isBefore))
+            .isPresent();
+    return !hasTried
+        || givenUp(record, group, owner).allMatch(s -> s.kind() instanceof Kind.External);
+  }
+
+  /** A stopped service passes nothing, whatever its {@code standby-check} says. */
+  private static boolean passes(ClusterRecord record, GroupSpec group, String node, Instant now) {
+    List<Service> failed = givenUp(record, group, node).toList();
+    return !failed.isEmpty()
+        && failed.stream()
+            .allMatch(s -> record.node(node).failures(s.name()).areOutweighed(s, now));
+  }
+
+  /**
+   * Returns the group's owner, and those of the groups that share a service with it, if it is up
+   * there. Both nodes of an active-active pair recover from one outage. If only one of them were
+   * overlooked, it would get both addresses.
+   */
+  private static Predicate<String> owners(
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    return node ->
+        node.equals(record.group(group.name()).owner())
+            || givenUp(record, group, node)
+                .flatMap(service -> record.spec().groupsOf(service.name()).stream())
+                .anyMatch(other ->
+                    node.equals(record.group(other.name()).owner())
+                        && isUp(record, other, node, verdicts));
+  }
+
+  /** Returns whether a node runs all that a group requires. */
+  private static boolean isUp(
+      ClusterRecord record, GroupSpec group, String node, Map<String, LivenessVerdict> verdicts) {
+    return heard(verdicts, node)
+        .map(beat -> new Eligibility(record, group, beat))
+        .filter(there ->
+            group.services().stream().filter(s -> group.requires(s.name())).allMatch(there::isUp))
+        .isPresent();
+  }
+
+  private static Optional<Beat> heard(Map<String, LivenessVerdict> verdicts, String node) {
+    return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard);
+  }
+
+  /**
+   * Returns the services whose failures on a node may be overlooked. With {@code critical: false}
+   * or an {@code on-fail} action, the spec has asked for the stop.
+   */
+  private static Stream<Service> givenUp(ClusterRecord record, GroupSpec group, String node) {
+    return group.services().stream()
+        .filter(service -> {
+          Failures failures = record.node(node).failures(service.name());
+          return group.requires(service.name())
+              && failures.onFail() == null
+              && group.options(service.name()).meta().isAtThreshold(failures.count());
+        });
   }
 
   /** Returns how many resources placement lets run. */
@@ -110,17 +203,12 @@ final class LastResort {
         .count();
   }
 
-  /** With {@code critical: false} or an {@code on-fail} action, the spec has asked for the stop. */
   private static ClusterRecord overlooking(
       ClusterRecord record, GroupSpec group, Predicate<String> where) {
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((name, node) -> {
       Map<String, Failures> left = new TreeMap<>(node.failures());
-      left.keySet()
-          .removeIf(service ->
-              group.requires(service)
-                  && node.failures(service).onFail() == null
-                  && group.options(service).meta().isAtThreshold(node.failures(service).count()));
+      givenUp(record, group, name).map(Service::name).forEach(left::remove);
       return where.test(name) ? node.withFailures(left) : node;
     });
     List<OperatorConstraint> constraints = new ArrayList<>(record.constraints());

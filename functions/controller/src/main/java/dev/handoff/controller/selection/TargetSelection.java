@@ -23,7 +23,24 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Runs placement, and finds for each group its best node and why it would leave its owner. */
+/**
+ * Runs placement, and finds for each group its best node and why it would leave its owner.
+ *
+ * <p>Four layers adjust what the scores ask for. Each runs placement, with all layers below it, on
+ * an altered copy of the record. An earlier one takes precedence:
+ *
+ * <ol>
+ *   <li>{@link MoveLimit}: a group that has used up its moves stays, unless its owner may not run
+ *       it even as a last resort, or an operator moves it.
+ *   <li>{@link ProvenMoves}: a group that serves stays until its target has given a proof, and
+ *       while its move would stop another group, unless it may not stay.
+ *   <li>{@link Moves#inForce}: a manual move, a drain or a refusal by the cloud counts only while
+ *       the group can run elsewhere.
+ *   <li>{@link LastResort}: failures count only while the group can run elsewhere.
+ * </ol>
+ *
+ * <p>A new rule belongs into one of these. docs/explanation/moves.md has the same list for users.
+ */
 public final class TargetSelection {
 
   private TargetSelection() {}

@@ -235,7 +235,7 @@ public final class Conditions {
           && !assignment.inactive().contains(name)
           && failures.onFail() == null
           && group.options(name).meta().isAtThreshold(failures.count())
-          && (!runs || failures.isRecent(now))) {
+          && (!runs || (failures.isRecent(now) && !failures.areOutweighed(service, now)))) {
         String detail =
             "on " + owner + ": " + Objects.requireNonNullElse(failures.detail(), "no reason given");
         found.add(new Warning(Kind.FAILS_EVERYWHERE, group.name(), name, null, detail));

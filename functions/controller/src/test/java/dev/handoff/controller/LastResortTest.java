@@ -1,0 +1,97 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Warning;
+import dev.handoff.events.spec.ClusterOption;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A service that runs everywhere is at its threshold on all nodes. */
+class LastResortTest {
+  private static final Service PROXY = Specs.service("httpd", Service.Runs.EVERYWHERE);
+  private static final Service PRIMARY =
+      new Service(
+          "httpd",
+          new Kind.External(),
+          PROXY.monitors(),
+          PROXY.startTimeout(),
+          PROXY.stopTimeout(),
+          PROXY.runs(),
+          null);
+
+  /** Its address follows an external check that only the elected primary passes. */
+  private final TestCluster cluster =
+      TestCluster.serving(
+          Specs.twoNodes()
+              .meta(Specs.failing(2, Duration.ofMinutes(10)))
+              .resources(Specs.EIP, PRIMARY)
+              .with(ClusterOption.KEEP_TRYING));
+
+  private long failures = 5;
+
+  /** Returns the owner a few seconds after each election. */
+  private List<String> elect(String... primaries) {
+    List<String> owners = new ArrayList<>();
+    for (String primary : primaries) {
+      failures += 5;
+      cluster.actors.forEach((name, node) ->
+          node.reports(
+              new ResourceReport(
+                  "httpd", name.equals(primary) ? State.RUNNING : State.FAILED, failures, null)));
+      cluster.advance(3);
+      cluster.evaluate();
+      owners.add(cluster.owner());
+    }
+    return owners;
+  }
+
+  @Test
+  void anExternalServiceThatPassesGetsTheGroupAtOnce() {
+    assertEquals(List.of("node-b", "node-a", "node-b"), elect("node-b", "node-a", "node-b"));
+  }
+
+  @Test
+  void aTimeWithoutAPrimaryDoesNotBarTheNextSwitchover() {
+    assertEquals(List.of("node-a", "node-b", "node-a"), elect("none", "node-b", "node-a"));
+  }
+
+  @Test
+  void groupsThatShareAServiceStayApartIfItIsUpAgainOnBothNodes() {
+    ClusterSpec one = Specs.twoNodes().resources(Specs.EIP, PROXY).with(ClusterOption.KEEP_TRYING);
+    GroupSpec web = one.groups().getFirst();
+    GroupSpec other =
+        new GroupSpec("www", List.of(PROXY), web.meta(), web.targetRole(), true, false);
+    TestCluster pair = TestCluster.serving(one.with(one.nodes(), List.of(web, other)));
+
+    pair.actors
+        .values()
+        .forEach(node -> {
+          node.reports(new ResourceReport("httpd", State.RUNNING, 2, null));
+          node.beat();
+        });
+    pair.advance(3);
+
+    assertEquals("node-a", pair.owner());
+    assertEquals("node-b", pair.record().group("www").owner());
+  }
+
+  @Test
+  void aPrimaryThatPassesIsNotSaidToFailEverywhere() {
+    elect("node-b");
+
+    assertEquals(
+        List.of(),
+        cluster.record().warnings().stream()
+            .filter(w -> w.warning().kind() == Warning.Kind.FAILS_EVERYWHERE)
+            .toList());
+  }
+}
