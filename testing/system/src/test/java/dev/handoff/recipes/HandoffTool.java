@@ -3,6 +3,7 @@ package dev.handoff.recipes;
 import com.google.gson.JsonObject;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.testbed.Build;
+import dev.handoff.testbed.LambdaService.Start;
 import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import java.io.IOException;
@@ -22,11 +23,13 @@ final class HandoffTool implements FailoverTool {
 
   private final TestBed bed;
   private final Build build;
+  private final Start start;
   private final RecipeFiles files;
   private final ClusterSpec spec;
   private final String group;
 
-  HandoffTool(TestBed bed, Build build, RecipeFiles files) throws IOException {
+  HandoffTool(TestBed bed, Build build, Start start, RecipeFiles files) throws IOException {
+    this.start = start;
     this.bed = bed;
     this.build = build;
     this.files = files;
@@ -36,7 +39,7 @@ final class HandoffTool implements FailoverTool {
 
   @Override
   public void install() throws Exception {
-    bed.deploy(build);
+    bed.deploy(build, start);
     bed.enroll(spec.cluster(), files.beaconSettings());
   }
 

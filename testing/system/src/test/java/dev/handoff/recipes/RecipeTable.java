@@ -2,6 +2,7 @@ package dev.handoff.recipes;
 
 import dev.handoff.testbed.Build;
 import dev.handoff.testbed.Delays;
+import dev.handoff.testbed.LambdaService.Start;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,9 +99,10 @@ public final class RecipeTable implements Callable<Integer> {
         recipe.events().stream().filter(events::contains).map(e -> new Row(recipe, e)).toList();
     Map<Row.Column, Trial> trials = new LinkedHashMap<>();
     try {
-      trials.put(Row.Column.OWN, Trial.withHandoff(recipe, Build.OWN));
+      trials.put(Row.Column.OWN, Trial.withHandoff(recipe, Build.OWN, Start.FROM_SNAPSHOT));
       if (other != null) {
-        trials.put(Row.Column.OTHER, Trial.withHandoff(recipe, new Build(other)));
+        trials.put(
+            Row.Column.OTHER, Trial.withHandoff(recipe, new Build(other), Start.FROM_SNAPSHOT));
       }
       if (!withoutKeepalived && (recipe == Recipe.HAPROXY || recipe == Recipe.HAPROXY_PRIVATE_IP)) {
         trials.put(Row.Column.KEEPALIVED, Trial.withKeepalived(recipe));

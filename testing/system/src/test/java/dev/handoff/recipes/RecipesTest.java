@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.recipes.LongConnection.Fate;
 import dev.handoff.testbed.Build;
 import dev.handoff.testbed.Delays;
+import dev.handoff.testbed.LambdaService.Start;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -49,7 +50,7 @@ final class RecipesTest {
 
     @BeforeAll
     void boots() throws Exception {
-      trial = Trial.withHandoff(recipe, Build.OWN);
+      trial = Trial.withHandoff(recipe, Build.OWN, Start.COLD);
     }
 
     @AfterAll

@@ -6,6 +6,7 @@ import dev.handoff.recipes.LongConnection.Fate;
 import dev.handoff.testbed.Build;
 import dev.handoff.testbed.Delays;
 import dev.handoff.testbed.Host;
+import dev.handoff.testbed.LambdaService.Start;
 import dev.handoff.testbed.Mail;
 import dev.handoff.testbed.Namespace;
 import dev.handoff.testbed.TestBed;
@@ -62,8 +63,8 @@ final class Trial {
     }
   }
 
-  static Trial withHandoff(Recipe recipe, Build build) throws Exception {
-    return new Trial(recipe, "", (bed, files) -> new HandoffTool(bed, build, files));
+  static Trial withHandoff(Recipe recipe, Build build, Start start) throws Exception {
+    return new Trial(recipe, "", (bed, files) -> new HandoffTool(bed, build, start, files));
   }
 
   static Trial withKeepalived(Recipe recipe) throws Exception {

@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.LocalFunction;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.testing.aws.LambdaProcess;
 import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.net.URI;
@@ -36,6 +37,7 @@ public final class LambdaService implements AutoCloseable {
   private static final int PROCESSES = 3;
 
   private static final long POLL_MILLIS = 250;
+  private static final String SCHEDULE = "{\"source\":\"aws.scheduler\"}";
 
   private final List<LocalFunction> processes = new ArrayList<>();
   private final BlockingDeque<LocalFunction> idle = new LinkedBlockingDeque<>();
@@ -44,12 +46,25 @@ public final class LambdaService implements AutoCloseable {
   private final List<Future<?>> running;
   private final LoopbackServer api;
 
-  /** Starts the processes from their snapshots, as SnapStart does, and the triggers. */
-  LambdaService(Path zip, String installation, URI ec2AndSns) throws IOException {
+  /** How a process of the function starts. */
+  public enum Start {
+    /** Its first failover is slow, which matters to no test. */
+    COLD,
+
+    /** As under SnapStart. That takes ten seconds of a processor, and a measurement needs it. */
+    FROM_SNAPSHOT
+  }
+
+  /** Starts the processes and the triggers. */
+  LambdaService(Path zip, String installation, URI ec2AndSns, Start start) throws IOException {
     URI store = DynamoDbLocalServer.shared().endpoint();
     for (int i = 0; i < PROCESSES; i++) {
-      processes.add(LocalFunction.fromSnapshot(zip, store, ec2AndSns, installation));
+      processes.add(
+          start == Start.COLD
+              ? LocalFunction.start(zip, ec2AndSns, installation, LambdaProcess.LAMBDA_FLAGS)
+              : LocalFunction.fromSnapshot(zip, store, ec2AndSns, installation));
     }
+    processes.forEach(process -> process.invoke(SCHEDULE));
     idle.addAll(processes);
     api =
         LoopbackServer.start(exchange -> {
@@ -68,7 +83,7 @@ public final class LambdaService implements AutoCloseable {
 
   /** Does now what the schedule does every minute. */
   public void runSchedule() {
-    invoke("{\"source\":\"aws.scheduler\"}");
+    invoke(SCHEDULE);
   }
 
   private void poll() {

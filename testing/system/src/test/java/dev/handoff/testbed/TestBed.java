@@ -133,8 +133,13 @@ public final class TestBed {
 
   /** Installs the command and deploys the function, as {@code terraform apply} would. */
   public void deploy(Build build) throws IOException {
+    deploy(build, LambdaService.Start.COLD);
+  }
+
+  /** Deploys a build whose function starts in this way. */
+  public void deploy(Build build, LambdaService.Start start) throws IOException {
     build.unpack(folder.resolve("handoff"));
-    lambda = own(new LambdaService(artifact("*-lambda.zip"), installation, api.endpoint()));
+    lambda = own(new LambdaService(artifact("*-lambda.zip"), installation, api.endpoint(), start));
     String account = DynamoDbLocalServer.ACCOUNT;
     Map<String, String> deployment =
         Map.of(

@@ -88,8 +88,14 @@ public final class LocalFunction implements AutoCloseable {
 
   /** Starts it with these flags of the JVM. */
   public static LocalFunction start(URI aws, String tables, List<String> flags) throws IOException {
+    return start(artifact(), aws, tables, flags);
+  }
+
+  /** Starts any zip. */
+  public static LocalFunction start(Path zip, URI aws, String tables, List<String> flags)
+      throws IOException {
     return new LocalFunction(
-        artifact(), DynamoDbLocalServer.shared().endpoint(), aws, tables, flags, false);
+        zip, DynamoDbLocalServer.shared().endpoint(), aws, tables, flags, false);
   }
 
   /**
