@@ -3,14 +3,17 @@ package dev.handoff.beacon.loop;
 import static dev.handoff.beacon.Plans.everywhere;
 import static dev.handoff.beacon.Plans.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +58,40 @@ class ThresholdTest {
     assertEquals("start web", world.steps());
     assertEquals("ACTIVE 1", world.progress());
     assertEquals(new ResourceReport("web", State.RUNNING, 1, null), world.report("web"));
+  }
+
+  @Test
+  void aProxyThatRunsEverywhereIsRestartedWithoutAWaitForTheMove() {
+    LoopHarness world = crashAtTheThreshold(Plans.everywhere(BARE));
+
+    assertEquals("stop web, start web", world.steps());
+  }
+
+  @Test
+  void aRestartWaitsForTheMoveIfItWouldStartAnExclusiveService() {
+    LoopHarness world = crashAtTheThreshold(Plans.everywhere(BARE), DB);
+
+    assertFalse(world.steps().contains("start"), world::steps);
+  }
+
+  private static LoopHarness crashAtTheThreshold(Service... services) {
+    Plan plan = Plans.of("1", 1, services);
+    LoopHarness world =
+        LoopHarness.active(
+            new Plan(
+                plan.version(),
+                plan.cluster(),
+                plan.node(),
+                plan.beat(),
+                plan.isolation(),
+                plan.groups(),
+                plan.probes(),
+                List.of(ClusterOption.KEEP_TRYING),
+                plan.watch()));
+    world.done.clear();
+    world.crash("web");
+    world.run(Duration.ofSeconds(1));
+    return world;
   }
 
   @Test

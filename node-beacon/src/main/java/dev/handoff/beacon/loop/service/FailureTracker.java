@@ -8,6 +8,7 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ public final class FailureTracker {
   private Meta meta = Meta.DEFAULT;
   private boolean keepsTrying;
   private long forgiven;
+
+  /** Whether a restart of the service starts nothing that a move would have to stop. */
+  private boolean restartsBesideAMove;
 
   /** Weight of a failed start. */
   private long failedStart = ResourceReport.FATAL;
@@ -96,6 +100,10 @@ public final class FailureTracker {
         meta = group.options(service).meta();
       }
     }
+    restartsBesideAMove =
+        plan.groups().stream()
+            .flatMap(group -> group.services().stream().dropWhile(s -> !s.name().equals(service)))
+            .allMatch(member -> member.runs() == Service.Runs.EVERYWHERE);
   }
 
   /** Whether the fail-count has reached the migration-threshold. */
@@ -144,8 +152,9 @@ public final class FailureTracker {
   private void backOff(String detail, boolean wasAtThreshold, long ranForNanos, long nowNanos) {
     problem = detail;
     backoff.failed(nowNanos, ranForNanos);
-    // The group is about to move. A restart here would only have to be stopped again.
-    if (keepsTrying && isAtThreshold() && !wasAtThreshold) {
+    // The group is about to move. A restart here would only have to be stopped again. But a proxy
+    // that runs everywhere may be back before the address has left, or no node may take over.
+    if (keepsTrying && isAtThreshold() && !wasAtThreshold && !restartsBesideAMove) {
       backoff.delay(nowNanos, HANDOVER_WAIT);
     }
   }

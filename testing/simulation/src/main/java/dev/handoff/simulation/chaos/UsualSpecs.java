@@ -17,6 +17,10 @@ import java.util.List;
  */
 final class UsualSpecs {
 
+  /** The times and the threshold that init writes for a proxy on both nodes. */
+  private static final String PROXY =
+      ", monitor: {tcp: 80, interval: 1s}, stop-timeout: 2s, migration-threshold: 1, failure-timeout: 1m";
+
   private UsualSpecs() {}
 
   /**
@@ -78,6 +82,8 @@ final class UsualSpecs {
         settings == SettingsKind.ISOLATION
             ? ", stop-timeout: 5s"
             : random.chance(settings == SettingsKind.INIT ? 0.5 : 0.2) ? ", runs: everywhere" : "";
-    return kind + ", monitor: {tcp: 80}" + more;
+    return settings == SettingsKind.INIT && !more.isEmpty()
+        ? kind + PROXY + more
+        : kind + ", monitor: {tcp: 80}" + more;
   }
 }
