@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.text.PlainText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param isolation null: the node is not isolated
  * @param notice the cloud's announcement that it will take this member of a pool away; null: none
  * @param pending the first results that the beacon still waits for
+ * @param shuttingDown whether the node asks to be relieved of its groups, and serves meanwhile. Its
+ *     {@linkplain Beat#leaving last beat} follows
  */
 public record BeaconReport(
     @Nullable String version,
@@ -27,11 +30,12 @@ public record BeaconReport(
     @Nullable String planRefusal,
     @Nullable IsolationState isolation,
     @Nullable Notice notice,
-    List<Pending> pending) {
+    List<Pending> pending,
+    @OmittedIfFalse boolean shuttingDown) {
 
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
-      new BeaconReport(null, null, null, null, null, null, List.of());
+      new BeaconReport(null, null, null, null, null, null, List.of(), false);
 
   /** Something that has no first result yet. */
   public enum Pending {
@@ -75,33 +79,41 @@ public record BeaconReport(
 
   BeaconReport withVersion(String other) {
     return new BeaconReport(
-        other, previousBoot, incarnation, planRefusal, isolation, notice, pending);
+        other, previousBoot, incarnation, planRefusal, isolation, notice, pending, shuttingDown);
   }
 
   BeaconReport withPreviousBoot(String other) {
-    return new BeaconReport(version, other, incarnation, planRefusal, isolation, notice, pending);
+    return new BeaconReport(
+        version, other, incarnation, planRefusal, isolation, notice, pending, shuttingDown);
   }
 
   public BeaconReport withIncarnation(@Nullable String other) {
-    return new BeaconReport(version, previousBoot, other, planRefusal, isolation, notice, pending);
+    return new BeaconReport(
+        version, previousBoot, other, planRefusal, isolation, notice, pending, shuttingDown);
   }
 
   public BeaconReport withPlanRefusal(@Nullable String other) {
-    return new BeaconReport(version, previousBoot, incarnation, other, isolation, notice, pending);
+    return new BeaconReport(
+        version, previousBoot, incarnation, other, isolation, notice, pending, shuttingDown);
   }
 
   public BeaconReport withIsolation(@Nullable IsolationState other) {
     return new BeaconReport(
-        version, previousBoot, incarnation, planRefusal, other, notice, pending);
+        version, previousBoot, incarnation, planRefusal, other, notice, pending, shuttingDown);
   }
 
   public BeaconReport withNotice(@Nullable Notice other) {
     return new BeaconReport(
-        version, previousBoot, incarnation, planRefusal, isolation, other, pending);
+        version, previousBoot, incarnation, planRefusal, isolation, other, pending, shuttingDown);
   }
 
   public BeaconReport withPending(List<Pending> other) {
     return new BeaconReport(
-        version, previousBoot, incarnation, planRefusal, isolation, notice, other);
+        version, previousBoot, incarnation, planRefusal, isolation, notice, other, shuttingDown);
+  }
+
+  public BeaconReport withShuttingDown(boolean other) {
+    return new BeaconReport(
+        version, previousBoot, incarnation, planRefusal, isolation, notice, pending, other);
   }
 }

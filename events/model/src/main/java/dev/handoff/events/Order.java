@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +15,25 @@ import java.util.TreeMap;
  *     counter} up to which failures no longer count; absent means zero
  * @param stopped resources of the group that do not run although the node is active, because they
  *     may or should not; empty: all run
+ * @param unowned whether no node may run the group, so that one which shuts down waits for nobody
  */
 public record Order(
-    String group, long epoch, Role role, Map<String, Long> forgiven, List<String> stopped) {
+    String group,
+    long epoch,
+    Role role,
+    Map<String, Long> forgiven,
+    List<String> stopped,
+    @OmittedIfFalse boolean unowned) {
 
   public Order {
     forgiven = SortedCopy.of(forgiven);
     stopped = List.copyOf(stopped);
+  }
+
+  /** An order for a group that has an owner. */
+  public Order(
+      String group, long epoch, Role role, Map<String, Long> forgiven, List<String> stopped) {
+    this(group, epoch, role, forgiven, stopped, false);
   }
 
   /** An order for the whole group. */
@@ -32,6 +45,6 @@ public record Order(
   public Order forgiving(Map<String, Long> more) {
     Map<String, Long> both = new TreeMap<>(forgiven);
     more.forEach((resource, upTo) -> both.merge(resource, upTo, Math::max));
-    return new Order(group, epoch, role, both, stopped);
+    return new Order(group, epoch, role, both, stopped, unowned);
   }
 }

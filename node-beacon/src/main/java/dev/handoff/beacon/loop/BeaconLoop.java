@@ -209,7 +209,7 @@ public final class BeaconLoop {
         if (e.keepServices()) {
           shutdown.atOnce();
         } else {
-          shutdown.begin();
+          shutdown.begin(registry.groups(), orders);
         }
       }
     }
@@ -332,6 +332,7 @@ public final class BeaconLoop {
       shutdown.failed();
       unsureSinceNanos = Nanos.NEVER;
     }
+    shutdown.awaitHandover(orders, scheduler.hasFailedForAnInterval(nowNanos), nowNanos);
     renewByPromises();
     isolation.advance(nowNanos, out);
     registry.advance(this::desiredState, nowNanos, out);
@@ -346,9 +347,9 @@ public final class BeaconLoop {
     }
     registry.saveFailureCounts(out);
     if (shutdown.isUnderWay() && registry.isQuiet()) {
-      shutdown.quiet();
+      shutdown.quiet(nowNanos);
     }
-    status.refresh(orders, isolation, peers.missed(), link.report());
+    status.refresh(orders, isolation, shutdown.asksForRelief(), peers.missed(), link.report());
     hasUrgentChange = scheduler.isUrgent(status.significance());
     LinkMessage.Mode mode = mode(nowNanos);
     link.mode(mode);
@@ -392,7 +393,7 @@ public final class BeaconLoop {
   }
 
   private TargetState targetState(String group) {
-    if (shutdown.isUnderWay() || isolation.holdsDown(group)) {
+    if (shutdown.forcesDown(group) || isolation.holdsDown(group)) {
       return TargetState.FORCED_DOWN;
     }
     Order order = orders.of(group);
@@ -408,7 +409,7 @@ public final class BeaconLoop {
 
   private void beat(long nowNanos) {
     switch (shutdown.stage()) {
-      case RUNNING, STOPPING -> {
+      case RUNNING, HANDING_OVER, STOPPING -> {
         if (nowNanos >= firstBeatNanos(nowNanos)) {
           publishIfDue(nowNanos);
         }
@@ -451,7 +452,7 @@ public final class BeaconLoop {
 
   private long nextBeatNanos(long nowNanos) {
     return switch (shutdown.stage()) {
-      case RUNNING, STOPPING ->
+      case RUNNING, HANDING_OVER, STOPPING ->
           Math.max(scheduler.nextWakeNanos(hasUrgentChange), firstBeatNanos(nowNanos));
       case ANNOUNCING -> scheduler.nextWakeNanos(true);
       case CLEARING, GONE -> Nanos.NEVER;
@@ -462,7 +463,9 @@ public final class BeaconLoop {
     if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
       return Nanos.NEVER;
     }
-    long beatNanos = Math.min(nextBeatNanos(nowNanos), poller.nextWakeNanos());
+    long beatNanos =
+        Math.min(
+            Math.min(nextBeatNanos(nowNanos), poller.nextWakeNanos()), shutdown.nextWakeNanos());
 
     long watchingNanos =
         Math.min(Math.min(peers.nextWakeNanos(), probes.nextWakeNanos()), plans.nextWakeNanos());

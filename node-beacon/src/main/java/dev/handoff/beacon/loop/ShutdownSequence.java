@@ -1,21 +1,47 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.beacon.loop.orders.AcceptedOrders;
+import dev.handoff.beacon.loop.service.Group;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.Order;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
 /**
- * Shutdown stages: stop the active groups in reverse order, send the last beat, stop services that
- * run everywhere, exit. This order lets addresses move away while those services still answer.
+ * The stages of a shutdown: hand over the addresses, stop what is left of the active groups, send
+ * the last beat, stop the services that run everywhere, exit.
+ *
+ * <p>In the first stage the node beats and obeys as ever, and only asks to be relieved. So if it
+ * loses the store or its power there, it is an unreachable node like any other.
  */
 final class ShutdownSequence {
 
   /** Maximum attempts to send the last beat. */
   static final int LAST_BEAT_ATTEMPTS = 3;
 
+  /** How long a node waits for its addresses to leave, once its exclusive programs are down. */
+  static final Duration HANDOVER_LIMIT = Duration.ofSeconds(15);
+
+  /** How long packets may still arrive after the cloud has shown an address at another node. */
+  static final Duration PACKET_LAG = Duration.ofSeconds(3);
+
   private Stage stage = Stage.RUNNING;
+
+  /** The groups whose addresses this node had when the shutdown began, and can still serve. */
+  private List<GroupSpec> served = List.of();
+
+  private long handoverEndNanos = Nanos.NEVER;
   private int attempts;
   private long firstAttempt;
 
   enum Stage {
     RUNNING,
-    /** Exclusive services go down. */
+    /** Exclusive programs go down. The others serve until the addresses have left. */
+    HANDING_OVER,
+    /** All exclusive services go down. */
     STOPPING,
     /** The last beat is sent. */
     ANNOUNCING,
@@ -32,10 +58,69 @@ final class ShutdownSequence {
     return stage != Stage.RUNNING;
   }
 
-  void begin() {
+  /** Returns whether beats must ask the controller to move this node's groups. */
+  boolean asksForRelief() {
+    return !served.isEmpty();
+  }
+
+  /** Returns whether a group must stop, whatever its order says. */
+  boolean forcesDown(String group) {
+    return stage == Stage.HANDING_OVER
+        ? served.stream().noneMatch(g -> g.name().equals(group) && !g.hasExclusiveProgram())
+        : isUnderWay();
+  }
+
+  void begin(List<Group> groups, AcceptedOrders orders) {
     if (stage == Stage.RUNNING) {
-      stage = Stage.STOPPING;
+      served =
+          groups.stream()
+              .map(Group::spec)
+              .filter(group -> isActive(group, orders) && answersWithoutItsPrograms(group))
+              .toList();
+      stage = served.isEmpty() ? Stage.STOPPING : Stage.HANDING_OVER;
     }
+  }
+
+  private static boolean isActive(GroupSpec group, AcceptedOrders orders) {
+    Order order = orders.of(group.name());
+    return order != null && order.role() == Role.ACTIVE && group.isManaged();
+  }
+
+  /** A group without a program is a gateway, or its server is not in the spec. */
+  private static boolean answersWithoutItsPrograms(GroupSpec group) {
+    return !group.addresses().isEmpty()
+        && (!group.hasExclusiveProgram()
+            || group.controlledServices().size() < group.services().size());
+  }
+
+  /**
+   * Ends the first stage once the addresses have left, or waiting for that is of no use.
+   *
+   * @param storeIsAway whether beats have been failing, so that no answer will come
+   */
+  void awaitHandover(AcceptedOrders orders, boolean storeIsAway, long nowNanos) {
+    if (stage != Stage.HANDING_OVER) {
+      return;
+    }
+    List<Order> wanted =
+        served.stream()
+            .map(group -> orders.of(group.name()))
+            .filter(Objects::nonNull)
+            .filter(order -> !order.unowned())
+            .toList();
+    if (storeIsAway || wanted.isEmpty() || nowNanos >= handoverEndNanos) {
+      stage = Stage.STOPPING;
+    } else if (!orders.areBusy() && wanted.stream().noneMatch(o -> o.role() == Role.ACTIVE)) {
+      endHandoverWithin(PACKET_LAG, nowNanos);
+    }
+  }
+
+  private void endHandoverWithin(Duration time, long nowNanos) {
+    handoverEndNanos = Math.min(handoverEndNanos, Nanos.after(nowNanos, time));
+  }
+
+  long nextWakeNanos() {
+    return stage == Stage.HANDING_OVER ? handoverEndNanos : Nanos.NEVER;
   }
 
   /** Exits without stopping anything. */
@@ -44,8 +129,9 @@ final class ShutdownSequence {
   }
 
   /** Advances once this stage has nothing left to stop. */
-  void quiet() {
+  void quiet(long nowNanos) {
     switch (stage) {
+      case HANDING_OVER -> endHandoverWithin(HANDOVER_LIMIT, nowNanos);
       case STOPPING -> stage = Stage.ANNOUNCING;
       case CLEARING -> stage = Stage.GONE;
       case RUNNING, ANNOUNCING, GONE -> {}

@@ -92,6 +92,7 @@ class InterfaceAddressTest {
       long sequence = cloud.beats().getLast().sequence();
       Beat after = cloud.await("later", beat -> beat.sequence() > sequence + 1 && isActive(beat));
       assertEquals(0, after.resource("vip").orElseThrow().failures(), this::output);
+      cloud.refuse(true); // No controller would answer the request for a handover.
       beacon.shutdown();
       running.join();
       assertFalse(isThere());

@@ -42,6 +42,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     if (record.node(node()).standby()) {
       found.add(new Obstacle(Kind.INTENDED, "it is on standby"));
     }
+    if (beat.beacon().shuttingDown()) {
+      found.add(new Obstacle(Kind.INTENDED, "it is shutting down"));
+    }
     if (has(OperatorConstraint.Kind.BAN)) {
       found.add(new Obstacle(Kind.INTENDED, "it is banned"));
     }

@@ -129,4 +129,9 @@ public sealed interface LivenessVerdict {
   default boolean isOnlyAccused() {
     return false;
   }
+
+  /** Whether the node still beats and obeys, but has asked to be relieved of its groups. */
+  default boolean isShuttingDown() {
+    return heard().filter(beat -> beat.beacon().shuttingDown()).isPresent();
+  }
 }

@@ -59,7 +59,8 @@ public final class NodeOrders {
             && !record.node(node).isKnownToBeGone()
             && Sequencing.stopsFirst(record, group.name()).isPresent()
         ? new Order(group.name(), holder.epoch(), Role.LEAVE, forgiven)
-        : new Order(group.name(), now.epoch(), Role.STANDBY, forgiven);
+        : new Order(
+            group.name(), now.epoch(), Role.STANDBY, forgiven, List.of(), now.owner() == null);
   }
 
   /**

@@ -180,6 +180,7 @@ public final class IneligibilityReasons {
       case LivenessVerdict.NeverHeard _ -> Optional.of("has never sent a beat");
       case LivenessVerdict.Silent _ -> Optional.of("unreachable");
       case LivenessVerdict.Left _ -> Optional.of("shut down");
+      case LivenessVerdict heard when heard.isShuttingDown() -> Optional.of("is shutting down");
       case LivenessVerdict.Unreadable unreadable ->
           Optional.of("its beat is unreadable (" + unreadable.detail() + ")");
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ -> Optional.empty();

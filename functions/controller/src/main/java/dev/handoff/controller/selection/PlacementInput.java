@@ -105,6 +105,7 @@ public final class PlacementInput {
 
   private Availability availability(String node) {
     return switch (verdicts.get(node)) {
+      case LivenessVerdict verdict when verdict.isShuttingDown() -> Availability.STANDBY;
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _, LivenessVerdict.Unreadable _ ->
           record.node(node).standby() && !kept.containsValue(node)
               ? Availability.STANDBY

@@ -125,6 +125,8 @@ public final class TargetSelection {
       Assignment assignment, String owner, Map<String, LivenessVerdict> verdicts) {
     return switch (verdicts.get(owner)) {
       case LivenessVerdict.Silent _ -> Optional.of(new Cause.NodeSilent(owner));
+      case LivenessVerdict verdict when verdict.isShuttingDown() ->
+          Optional.of(new Cause.NodeLeft(owner));
       case LivenessVerdict.Left _ -> Optional.of(new Cause.NodeLeft(owner));
       case LivenessVerdict.Alive alive -> rebooted(assignment, owner, alive.beat());
       case LivenessVerdict.Suspect suspect -> rebooted(assignment, owner, suspect.beat());

@@ -46,13 +46,14 @@ public final class StatusTracker {
   public void refresh(
       AcceptedOrders orders,
       IsolationGuard isolation,
+      boolean shuttingDown,
       List<MissedBeat> missed,
       @Nullable LinkReport link) {
     List<String> inherited = isolation.inherited();
     Status next =
         new Status(
             plans.version(),
-            beacon(orders, isolation),
+            beacon(orders, isolation).withShuttingDown(shuttingDown),
             registry.groupReports(orders, plans.refusal() != null),
             // The disk has lost the plan, and this beacon refuses the stored one or shuts down. If
             // it reported nothing, the controller would start the services on another node.

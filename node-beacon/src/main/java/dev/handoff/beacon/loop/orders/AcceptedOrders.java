@@ -152,6 +152,11 @@ public final class AcceptedOrders {
     return inForce.get(group);
   }
 
+  /** Returns whether the controller has unfinished work, such as an address that is moving. */
+  public boolean areBusy() {
+    return newest != null && newest.busy();
+  }
+
   public Stream<Order> all() {
     return inForce.values().stream();
   }

@@ -136,6 +136,9 @@ public final class NodeGroundTruth {
   /** Notes what the stored beat says, whoever has written it. */
   public void reports(Beat newest, long atNanos) {
     beat = newest;
+    if (newest.beacon().shuttingDown()) {
+      leftNanos = atNanos;
+    }
     failCounts.update(beat, orders, atNanos);
   }
 

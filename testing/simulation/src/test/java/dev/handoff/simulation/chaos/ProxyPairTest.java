@@ -1,0 +1,141 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A proxy that runs on both nodes, with the settings that {@code init} writes. */
+class ProxyPairTest extends ScriptedCluster {
+
+  private static final String ELASTIC = "type: elastic-ip, allocation: eipalloc-1";
+  private static final String PRIVATE = "type: private-ip, address: 10.0.0.50, prefix: 24";
+  private static final Place AT_B = new Place.AtNode("b");
+
+  private static final String SPEC =
+      """
+      cluster: c
+      link: {}
+      nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
+      groups:
+        web:
+          resources:
+            ip: {%s}
+            httpd:
+              type: systemd
+              unit: httpd
+              monitor: {tcp: 80, interval: 1s}
+              stop-timeout: 2s
+              runs: everywhere
+              migration-threshold: 1
+              failure-timeout: 1m
+      """;
+
+  /** Where the address was whenever a began to stop something. */
+  private final List<Place> addressAtStop = new ArrayList<>();
+
+  @Override
+  void observe(Fact fact) {
+    if (fact instanceof Fact.StopBegun(_, String node, _) && node.equals("a")) {
+      addressAtStop.add(place());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ELASTIC, PRIVATE})
+  void anOwnerThatShutsDownStopsNothingBeforeItsAddressHasLeft(String address) {
+    serve(address);
+
+    fault("a", FaultKind.NODE_LEAVE);
+
+    assertEquals(List.of(AT_B), addressAtStop.stream().distinct().toList());
+    assertEquals(
+        new Cause.NodeLeft("a"), events(ClusterEvent.OwnerChanged.class).getLast().cause());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ELASTIC, PRIVATE})
+  void aShutdownDoesNotWaitIfNoNodeMayTakeOver(String address) {
+    serve(address);
+    operate(new OperatorCommand.Standby("b"));
+
+    Duration untilTheStop = timeOf(() -> begin("a", FaultKind.NODE_LEAVE), () -> !runsOn("a"));
+
+    assertTrue(untilTheStop.compareTo(Duration.ofSeconds(5)) < 0, untilTheStop::toString);
+  }
+
+  @Test
+  void theGroupReturnsToANodeThatShutDownWithoutASuccessor() {
+    serve(PRIVATE);
+    operate(new OperatorCommand.Standby("b"));
+
+    fault("a", FaultKind.NODE_LEAVE).run();
+
+    assertEquals(List.of("a"), running("ip"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ELASTIC, PRIVATE})
+  void aFrozenProxyLosesTheAddressWithoutAWaitForItsStop(String address) {
+    serve(address);
+    begin("a", FaultKind.STOP_HANGS, address.equals(PRIVATE) ? 1 : 0);
+
+    Duration untilTheHandover =
+        timeOf(
+            () -> begin("a", FaultKind.SERVICE_HANGS, address.equals(PRIVATE) ? 1 : 0),
+            () -> "b".equals(record().group("web").owner()));
+
+    // Three checks of a second each, the first of which begins within a second.
+    assertTrue(untilTheHandover.compareTo(Duration.ofSeconds(5)) < 0, untilTheHandover::toString);
+  }
+
+  @Test
+  void afterACrashTheAddressStaysAndTheRepairedNodeIsAStandbyAgain() {
+    serve(ELASTIC);
+
+    fault("a", FaultKind.SERVICE_CRASH).run();
+    pass(Duration.ofSeconds(10));
+
+    assertEquals(AT_B, place());
+    assertTrue(runsOn("a"));
+    assertEquals(0, record().node("a").failures("httpd").count());
+  }
+
+  private void serve(String address) {
+    apply(boot(SPEC.formatted(address)));
+    assertEquals(List.of("a", "b"), running("httpd"));
+    assertEquals(new Place.AtNode("a"), place());
+  }
+
+  private boolean runsOn(String node) {
+    return Objects.requireNonNull(machines.get(node)).runs("httpd");
+  }
+
+  private Duration timeOf(Runnable cause, BooleanSupplier effect) {
+    long beganNanos = queue.nowNanos();
+    cause.run();
+    for (int i = 0; i < 600 && !effect.getAsBoolean(); i++) {
+      pass(Duration.ofMillis(100));
+    }
+    return Duration.ofNanos(queue.nowNanos() - beganNanos);
+  }
+
+  private Place place() {
+    ClusterSpec spec = record().spec();
+    return cloud.addresses().place(spec, spec.addresses().findFirst().orElseThrow());
+  }
+}
