@@ -48,7 +48,7 @@ class HaproxyTest extends SingleNodeCase {
       """
       global
         maxconn 2
-        %s
+        SOCKET
       defaults
         mode http
         timeout connect 1s
@@ -124,7 +124,7 @@ class HaproxyTest extends SingleNodeCase {
   }
 
   private void serveWith(String socket) throws Exception {
-    node.write("/etc/haproxy/haproxy.cfg", CONFIGURATION.formatted(socket));
+    node.write("/etc/haproxy/haproxy.cfg", CONFIGURATION.replace("SOCKET", socket));
     node.sh("systemctl restart haproxy");
     serve(HAPROXY);
   }

@@ -34,7 +34,7 @@ class ProxyPairTest extends ScriptedCluster {
       groups:
         web:
           resources:
-            ip: {%s}
+            ip: {ADDRESS}
             httpd:
               type: systemd
               unit: httpd
@@ -116,7 +116,7 @@ class ProxyPairTest extends ScriptedCluster {
   }
 
   private void serve(String address) {
-    apply(boot(SPEC.formatted(address)));
+    apply(boot(SPEC.replace("ADDRESS", address)));
     assertEquals(List.of("a", "b"), running("httpd"));
     assertEquals(new Place.AtNode("a"), place());
   }
