@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one rule: <em>a group that serves is taken from its owner only after the cloud has answered
- * a dry run for each of its addresses</em>. A failover never waits for that. {@link FailedMoves}
- * deals with a move that the cloud does not allow, or does not complete.
+ * a dry run for each of its addresses</em>. A failover or a shutdown never waits for that. {@link
+ * FailedMoves} deals with a move that the cloud does not allow, or does not complete.
  *
  * @param record with a mark on each group whose dry run has failed
  * @param choices those of placement, except that such a group stays with its owner
@@ -52,7 +52,9 @@ record PlannedMoves(
       }
       choices.put(name, choice.asPlanned());
       String to = choice.node();
-      if (to == null || now.addresses(group).isEmpty()) {
+      if (to == null
+          || now.addresses(group).isEmpty()
+          || choice.cause() instanceof Cause.NodeLeft) {
         continue;
       }
       List<Moved> answers = snapshot.dryRuns().get(new Snapshot.Target(name, to));
@@ -111,11 +113,13 @@ record PlannedMoves(
     if (handover != null && handover.cause() instanceof Cause.MoveFailed) {
       return !cause.isUnplanned();
     }
-    // A service may be at its threshold and up again. A group may only follow one that stops.
+    // A service may be at its threshold and up again. A group may only follow one that stops. A
+    // proxy serves on while its node shuts down.
     boolean mayServe =
         !cause.isUnplanned()
             || cause instanceof Cause.ServiceFailed
-            || cause instanceof Cause.NoEligibleNode;
+            || cause instanceof Cause.NoEligibleNode
+            || cause instanceof Cause.NodeLeft;
     boolean hasAddresses =
         !(now.phase() instanceof Phase.Moving moving)
             || now.isMovingAhead()

@@ -135,9 +135,14 @@ public sealed interface Phase {
       return new Handover(from, cause, begun, detect, null, time, null);
     }
 
-    /** Returns a planned move whose addresses have to arrive by this time. */
+    /**
+     * Returns a planned move whose addresses have to arrive by this time. A node that shuts down
+     * cannot take them back, so its moves get no such time.
+     */
     public Handover dueAt(Instant time) {
-      return new Handover(from, cause, begun, detect, addressesTo, arrived, time);
+      return cause instanceof Cause.NodeLeft
+          ? this
+          : new Handover(from, cause, begun, detect, addressesTo, arrived, time);
     }
   }
 
