@@ -127,7 +127,7 @@ public final class Handoff implements CommandIndex {
       try (ClusterClient controller = connection.openToChange()) {
         leaf.commandLine().getOut().println(controller.operate(wanted));
         leaf.commandLine().getOut().flush();
-        MoveOutcome.await(controller, wanted, new SystemTime());
+        MoveOutcome.await(controller::record, wanted, new SystemTime());
       }
       return ExitCode.DONE;
     } catch (InvalidInputException

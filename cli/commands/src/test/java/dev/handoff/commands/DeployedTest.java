@@ -314,6 +314,7 @@ final class DeployedTest {
 
   @Test
   void retriesThrottledCall() {
+    world.addCluster(WEB);
     world.front.function(call ->
         world.front.invoked().size() < 3
             ? call.answers(429, Map.of("x-amzn-ErrorType", "TooManyRequestsException"), "{}")

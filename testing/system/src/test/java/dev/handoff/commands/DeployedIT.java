@@ -90,7 +90,9 @@ final class DeployedIT {
 
     assertDoctor();
 
-    done("standby n1");
+    try (var _ = new BackgroundNodes(new CopyOnWriteArrayList<>())) {
+      done("standby n1");
+    }
     settle();
     done("status");
     assertTrue(world.out().contains("active on n2"), world.out());
@@ -98,7 +100,9 @@ final class DeployedIT {
     done("explain front");
     assertTrue(world.out().contains("not on n1"), world.out());
     done("online n1");
-    done("move front n1");
+    try (var _ = new BackgroundNodes(new CopyOnWriteArrayList<>())) {
+      done("move front n1");
+    }
     settle();
     assertEquals(interfaceOf("n1"), cloud.interfaceOfElasticIp());
 

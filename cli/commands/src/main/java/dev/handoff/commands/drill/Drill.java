@@ -2,6 +2,7 @@ package dev.handoff.commands.drill;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -231,12 +232,17 @@ public final class Drill {
   private ClusterEvent.OwnerChanged move(
       String group, String to, Lifetime manualMove, long previousEpoch, Duration timeout)
       throws ClusterClientException {
-    client.operate(new OperatorCommand.Move(group, to, manualMove, true));
+    var move = new OperatorCommand.Move(group, to, manualMove, true);
+    client.operate(move);
     long end = time.nanos() + timeout.toNanos();
     while (true) {
       Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, previousEpoch);
       if (arrived.isPresent()) {
         return arrived.get();
+      }
+      Optional<String> failure = KeptGroups.failureOf(client.record(), move);
+      if (failure.isPresent()) {
+        throw new ClusterClientException(failure.get(), true);
       }
       if (time.nanos() >= end) {
         throw new ClusterClientException(

@@ -25,6 +25,17 @@ public final class MoveOutcome {
   /** What the cloud and the controller may take, beyond the timeouts of the services. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
+  /** Reads the cluster's record, as {@link ClusterClient#record} does. */
+  @FunctionalInterface
+  public interface RecordReader {
+    /**
+     * Returns the present record.
+     *
+     * @throws ClusterClientException if it cannot be read
+     */
+    ClusterRecord record() throws ClusterClientException;
+  }
+
   private MoveOutcome() {}
 
   /**
@@ -33,7 +44,7 @@ public final class MoveOutcome {
    * @throws ClusterClientException if a group stays where it was, or its move is stuck, or the
    *     cluster's state cannot be read
    */
-  public static void await(ClusterClient client, OperatorCommand command, Time time)
+  public static void await(RecordReader client, OperatorCommand command, Time time)
       throws ClusterClientException {
     if (!KeptGroups.movesGroups(command)) {
       return;

@@ -1,7 +1,9 @@
 package dev.handoff.ui.status;
 
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Takeover;
+import dev.handoff.events.Warning;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.NodeView;
@@ -58,6 +60,10 @@ public record ClusterHealth(Level level, List<Problem> problems) {
         problems.add(new Problem(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
       }
     }
+    view.manualPreferences().stream()
+        .filter(mark -> mark.kind() == OperatorConstraint.Kind.KEPT)
+        .map(mark -> new Warning(Warning.Kind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
+        .forEach(warning -> problems.add(new Problem(Level.DEGRADED, warning.title())));
     for (NodeView node : view.nodes()) {
       of(node).ifPresent(problems::add);
     }

@@ -46,6 +46,21 @@ public abstract class AddressesContract {
   }
 
   @Test
+  void aDryRunPassesAndMovesNothing() {
+    bringTo("n1");
+
+    assertEquals(accepted(), addresses().dryRun(spec(), all(), node("n2")));
+    assertEquals(places(new Place.AtNode("n1")), locate());
+  }
+
+  @Test
+  void theDryRunOfAnUnknownAddressFails() {
+    List<Moved> results = addresses().dryRun(spec(), missing(), node("n2"));
+
+    assertEquals(List.of(), results.stream().filter(Moved.Accepted.class::isInstance).toList());
+  }
+
+  @Test
   void everyAddressMovesOnAndBack() {
     bringTo("n1");
     bringTo("n2");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
@@ -12,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * An owner that serves is stopped only when its address has left, whatever sends the group away.
+ * An owner that serves is stopped only once the cloud has answered, and before its address moves.
  */
 class ServingOwnerTest extends ScriptedCluster {
 
@@ -40,24 +41,32 @@ class ServingOwnerTest extends ScriptedCluster {
   }
 
   @Test
-  void theAddressGoesFirstRightAfterMaintenance() {
+  void theCloudIsAskedRightAfterMaintenance() {
     start(SPEC);
     maintenance(true);
     pass(Duration.ofMinutes(1));
     operate(new OperatorCommand.Standby("a"));
+    loseTheCloud();
 
     maintenance(false);
 
-    assertHandedOverAfterTheAddress();
+    assertStoppedOnlyOnceTheCloudIsBack();
   }
 
-  private void assertHandedOverAfterTheAddress() {
+  private void loseTheCloud() {
+    cloud.faults().begin(new Fault(FaultKind.CLOUD_DOWN, queue.nowNanos(), 0, 0, 0, 1, 0));
+  }
+
+  private void assertStoppedOnlyOnceTheCloudIsBack() {
+    pass(Duration.ofSeconds(30));
+    assertEquals(List.of(), addressAtStop);
+    cloud.faults().clear();
     assertEquals(List.of("b"), running("httpd"));
-    assertEquals(List.of(new Place.AtNode("b")), addressAtStop);
+    assertEquals(List.of(new Place.AtNode("a")), addressAtStop);
   }
 
   @Test
-  void theAddressGoesFirstWhenAnOwnerAtItsThresholdServesAgain() {
+  void theCloudIsAskedWhenAnOwnerAtItsThresholdServesAgain() {
     start(SPEC);
     operate(new OperatorCommand.Standby("b"));
     begin("a", FaultKind.SERVICE_CRASH);
@@ -67,9 +76,10 @@ class ServingOwnerTest extends ScriptedCluster {
     }
     pass(Duration.ofSeconds(3));
     addressAtStop.clear();
+    loseTheCloud();
 
     operate(new OperatorCommand.Online("b"));
 
-    assertHandedOverAfterTheAddress();
+    assertStoppedOnlyOnceTheCloudIsBack();
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ProofBeforeMoveTest {
   private static final Cause BETTER = new Cause.BetterNode("node-b");
 
-  private final CheckedCluster cluster = CheckedCluster.serving(new ProofBeforeMove(), "");
+  private CheckedCluster cluster = CheckedCluster.serving(new ProofBeforeMove(), "");
 
   @BeforeEach
   void boot() {
@@ -66,7 +66,27 @@ class ProofBeforeMoveTest {
   }
 
   @Test
+  void anAddressThatLeavesARunningProgramIsReported() {
+    begin(new Cause.NodeStandby("node-a"));
+
+    cluster.asksFor("node-b");
+
+    assertReported("node-a has not stopped the group yet");
+  }
+
+  @Test
+  void anAddressThatLeavesAStoppedProgramIsAccepted() {
+    begin(new Cause.NodeStandby("node-a"));
+    cluster.truth.node("node-a").runs("httpd", false);
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
   void aStopBeforeTheAddressHasMovedIsReported() {
+    useOnlyAnAddressOnTheInterface();
     cluster.pass(Duration.ofMinutes(2));
     begin(BETTER);
 
@@ -77,6 +97,7 @@ class ProofBeforeMoveTest {
 
   @Test
   void aStopAfterTheAddressHasReallyMovedIsAccepted() {
+    useOnlyAnAddressOnTheInterface();
     cluster.pass(Duration.ofMinutes(2));
     begin(BETTER);
     Address address = cluster.truth.spec().addresses().findFirst().orElseThrow();
@@ -85,6 +106,22 @@ class ProofBeforeMoveTest {
     cluster.orders("node-a", Role.STANDBY, 3);
 
     assertEquals(List.of(), cluster.broken());
+  }
+
+  private void useOnlyAnAddressOnTheInterface() {
+    cluster =
+        new CheckedCluster(
+            new ProofBeforeMove(),
+            yaml ->
+                yaml.replace("unit: httpd", "unit: httpd, runs: everywhere")
+                    .replaceFirst(
+                        "type: elastic-ip.*}",
+                        "type: private-ip, address: 10.0.0.50, prefix: 24}"));
+    cluster.settles("node-a");
+    boot();
+    cluster.truth.spec().groups().getFirst().services().stream()
+        .map(NodeGroundTruth::instance)
+        .forEach(service -> cluster.truth.node("node-a").runs(service, true));
   }
 
   private void begin(Cause cause) {

@@ -1,0 +1,76 @@
+package dev.handoff.ui.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.memory.VirtualTime;
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Cause;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.dashboard.SampleViews;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The controller has granted {@code standby a}, and has ordered that node to stop the group. */
+class MoveOutcomeTest {
+  private static final Instant NOON = SampleViews.NOON;
+  private static final String GROUP = SampleViews.SPEC.groups().getFirst().name();
+  private static final Phase.Handover PLANNED =
+      new Phase.Handover("a", new Cause.NodeStandby("a"), NOON, Duration.ZERO).dueAt(NOON);
+  private static final ClusterRecord STOPPING = record("b", new Phase.Releasing(PLANNED, NOON));
+
+  private final Deque<ClusterRecord> records = new ArrayDeque<>(List.of(STOPPING));
+
+  @Test
+  void returnsOnceTheAddressesHaveArrived() throws ClusterClientException {
+    records.add(record("b", new Phase.Moving(PLANNED, null, false)));
+    records.add(record("b", new Phase.Starting(PLANNED, NOON, NOON)));
+    records.add(record("b", new Phase.Settled()));
+
+    await();
+
+    assertEquals(1, records.size());
+  }
+
+  @Test
+  void failsIfTheGroupReturns() {
+    var kept = new OperatorConstraint(GROUP, "a", OperatorConstraint.Kind.KEPT, null);
+    records.add(record("a", new Phase.Settled()).withConstraints(List.of(kept)));
+
+    String why =
+        String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
+
+    assertTrue(why.startsWith("a still serves " + GROUP), why);
+  }
+
+  @Test
+  void failsIfTheMoveDoesNotFinish() {
+    String why =
+        String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
+
+    assertTrue(why.contains("has not finished"), why);
+  }
+
+  private void await() throws ClusterClientException {
+    MoveOutcome.await(
+        () -> records.size() > 1 ? records.removeFirst() : records.getFirst(),
+        new OperatorCommand.Standby("a"),
+        new VirtualTime(NOON));
+  }
+
+  private static ClusterRecord record(String owner, Phase phase) {
+    var group = new Assignment(2, owner, "boot", phase, null, List.of(), null);
+    return Operations.create(SampleViews.SPEC, 1, NOON, null).withGroups(Map.of(GROUP, group));
+  }
+}
