@@ -167,7 +167,9 @@ public final class OutboxFlush {
         }
         case Commit.Conflict _ -> overtaken = true;
       }
-      if (!(ports.store().read(cluster) instanceof Reading.Found newer)) {
+      // The record was restored from a backup meanwhile. A commit would hide that it is behind.
+      if (!(ports.store().read(cluster) instanceof Reading.Found newer)
+          || newer.version() < stored.version()) {
         return stored;
       }
       stored = newer;
