@@ -149,6 +149,10 @@ public final class Explain {
                   + (assignment().isMovingAhead() ? assignment().destination() : owner);
       return name + to + " (" + underWay.cause().describe() + ").";
     }
+    if (preview.isSpared(name)) {
+      return "%s stays on %s. The move of another group would stop it, so that move waits."
+          .formatted(name, owner);
+    }
     if (belongs == null) {
       String state = owner == null ? "is stopped" : "is placed only in part on " + owner;
       return "%s %s: no node may run the whole group (%s)."

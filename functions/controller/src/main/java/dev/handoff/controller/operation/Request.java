@@ -98,7 +98,7 @@ final class Request {
               ? Optional.ofNullable(record().group(name).owner())
               : preview().node(name);
       Optional<String> node = after.node(name);
-      if (group.managed() && !node.equals(before)) {
+      if (group.managed() && !node.equals(before) && !after.isSpared(name)) {
         text.append("; ").append(consequence(next, after, name));
         after.awaitedProof(name).ifPresent(wait -> text.append(" later: ").append(wait));
       }

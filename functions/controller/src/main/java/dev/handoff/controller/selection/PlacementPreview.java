@@ -98,11 +98,21 @@ public final class PlacementPreview {
 
   /** Returns the node of a group's resource, which may be all that runs of it; empty: none. */
   public Optional<String> nodeOfResource(String group, String resource) {
-    return placed.unit(group).stream()
+    return spared().result().unit(group).stream()
         .flatMap(unit -> unit.members().stream())
         .filter(member -> member.member().equals(resource))
         .flatMap(member -> Stream.ofNullable(member.node()))
         .findFirst();
+  }
+
+  /** Returns whether a group keeps running only because the move of another one is held back. */
+  public boolean isSpared(String group) {
+    return node(group).isEmpty()
+        && spared().result().unit(group).filter(UnitPlacement::complete).isPresent();
+  }
+
+  private Placed spared() {
+    return new ProvenMoves(wanted.asked(), verdicts, now).sparingOthers(wanted);
   }
 
   /** Explains the placement of a group. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps one rule: <em>whatever interrupts a group that serves needs evidence first</em>. Such a
  * group moves only to a node that has given its {@link Proof}, and never to make room for the drain
- * of another node.
+ * of another node. It is not stopped so that another group can move.
  *
  * <p>Placement runs again with the doubtful moves forbidden. That result counts only if nothing has
  * to stop for it. So a group that may not stay where it is still goes to any node that may have it.
@@ -34,7 +34,39 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
 
   /** Returns what may be done now of the placement that the scores ask for. */
   Placed restrict(Placed wanted) {
-    return withEvidence(preferringPassedChecks(wanted));
+    return withEvidence(sparingOthers(preferringPassedChecks(wanted)));
+  }
+
+  /**
+   * Returns a placement without the voluntary moves that would stop another group. A relay must run
+   * with a proxy, and only in one zone. A drain or a failback of the proxy would leave it nowhere
+   * to run.
+   */
+  Placed sparingOthers(Placed wanted) {
+    long stopped = stopped(wanted);
+    if (stopped == 0) {
+      return wanted;
+    }
+    List<GroupSpec> leaving =
+        interrupted(wanted).stream().filter(g -> wanted.node(g) != null && !isAsked(g)).toList();
+    return Stream.concat(leaving.stream().map(List::of), Stream.of(leaving))
+        .filter(groups -> !groups.isEmpty())
+        .distinct()
+        .map(groups -> banning(wanted, groups.stream().flatMap(group -> bans(group, _ -> true))))
+        .filter(other -> stopped(other) < stopped && stopsNothing(wanted, other))
+        .findFirst()
+        .map(this::sparingOthers)
+        .orElse(wanted);
+  }
+
+  /** Returns how many groups that serve lose a resource that they require. */
+  private long stopped(Placed placed) {
+    return record.spec().groups().stream()
+        .filter(group ->
+            placed.unit(group).members().stream()
+                .anyMatch(m -> m.node() == null && group.requires(m.member())))
+        .filter(this::serves)
+        .count();
   }
 
   /**
@@ -199,17 +231,19 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
   }
 
   private Proof demanded(GroupSpec group) {
-    // The groups that are colocated with the one that an operator has named move with it.
-    boolean asked =
-        record.deletion() != null
-            || Moves.released(record).contains(group.name())
-            || record.constraints().stream()
-                .anyMatch(c -> c.kind() == Kind.AWAY && c.isOn(owner(group)));
     Notice notice = notice(group);
-    if (asked) {
+    if (isAsked(group)) {
       return Proof.INSPECTED;
     }
     return notice != null && notice.isFinal() ? Proof.NOT_FAILED : Proof.STEADY;
+  }
+
+  /** Returns whether an operator moves the group, or one with which it is colocated. */
+  private boolean isAsked(GroupSpec group) {
+    return record.deletion() != null
+        || Moves.released(record).contains(group.name())
+        || record.constraints().stream()
+            .anyMatch(c -> c.kind() == Kind.AWAY && c.isOn(owner(group)));
   }
 
   private @Nullable Notice notice(GroupSpec group) {
