@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link ProvenMoves}: a group that serves stays until its target has given a proof, and
  *       while its move would stop another group, unless it may not stay.
  *   <li>{@link Moves#inForce}: a manual move, a drain or a refusal by the cloud counts only while
- *       the group can run elsewhere.
+ *       the group can run elsewhere. Standby, bans and drains do not count on the node that keeps a
+ *       group after a failed move; see {@link KeptGroups}.
  *   <li>{@link LastResort}: failures count only while the group can run elsewhere.
  * </ol>
  *
