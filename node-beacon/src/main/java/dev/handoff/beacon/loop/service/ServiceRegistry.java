@@ -84,9 +84,11 @@ public final class ServiceRegistry {
 
   private void retire(List<Group> remaining) {
     retired = remaining;
+    retired.forEach(group -> group.findSharers(retired));
     all.clear();
     machines.values().stream().filter(machine -> !awaitsFormerSelf(machine)).forEach(all::add);
-    retired.forEach(group -> all.addAll(group.members()));
+    // A service that several groups shared is retired with each of them.
+    retired.stream().flatMap(group -> group.members().stream()).distinct().forEach(all::add);
     exclusive.clear();
     Stream.concat(groups.stream(), retired.stream())
         .forEach(group -> exclusive.addAll(group.controlled()));

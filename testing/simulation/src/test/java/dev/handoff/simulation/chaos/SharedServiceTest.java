@@ -46,11 +46,15 @@ final class SharedServiceTest extends ScriptedCluster {
       """;
 
   private final List<String> changes = new ArrayList<>();
+  private final List<String> stoppedOnA = new ArrayList<>();
 
   @Override
   void observe(Fact fact) {
     if (fact instanceof Fact.ServiceChanged changed) {
       changes.add(changed.service() + (changed.running() ? " starts" : " stops"));
+      if (!changed.running() && changed.node().equals("a")) {
+        stoppedOnA.add(changed.service());
+      }
     }
   }
 
@@ -124,6 +128,29 @@ final class SharedServiceTest extends ScriptedCluster {
     assertEquals(List.of(remaining), List.copyOf(record().groups().keySet()));
     assertEquals(List.of(), changes);
     assertFalse(preview.interrupts(), preview.effects()::toString);
+  }
+
+  @Test
+  void theServiceStopsOnceWhenBothGroupsDropIt() {
+    serve(HEAD + LEFT + RIGHT);
+
+    apply((HEAD + LEFT + RIGHT).replaceAll(" +httpd: .*\n", ""));
+    pass(Duration.ofMinutes(1));
+
+    assertEquals(List.of("httpd stops", "httpd stops"), changes);
+    assertEquals(List.of("a", "b"), owners());
+  }
+
+  @Test
+  void aDroppedServiceStopsAfterItsDependentsInBothGroups() {
+    String apps =
+        "      app1: {type: systemd, unit: app1}\n      app2: {type: systemd, unit: app2}\n";
+    serve(HEAD + LEFT + RIGHT + apps + BOTH_ON_A);
+
+    apply((HEAD + LEFT + RIGHT).replaceAll(" +httpd: .*\n", "") + BOTH_ON_A);
+    pass(Duration.ofMinutes(1));
+
+    assertEquals(List.of("app2", "app1", "httpd"), stoppedOnA);
   }
 
   @Test
