@@ -99,8 +99,8 @@ final class SharedServiceTest extends ScriptedCluster {
   @Test
   void aRestartWaitsForTheDependentsInBothGroups() {
     String apps =
-        "      %1$s1: {type: systemd, unit: %1$s1}\n      %1$s2: {type: systemd, unit: %1$s2}\n";
-    serve(HEAD + LEFT + RIGHT + apps.formatted("app") + BOTH_ON_A);
+        "      app1: {type: systemd, unit: app1}\n      app2: {type: systemd, unit: app2}\n";
+    serve(HEAD + LEFT + RIGHT + apps + BOTH_ON_A);
 
     fault("a", FaultKind.SERVICE_FAILS).run();
 
