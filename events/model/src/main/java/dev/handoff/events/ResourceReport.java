@@ -2,6 +2,7 @@ package dev.handoff.events;
 
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.text.PlainText;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     there is none
  * @param neverPassed the last error of a monitor that was added while the service ran. It does not
  *     count as a failure until the monitor has passed once; null: there is no such error
+ * @param failingFor how long its checks had been failing when the latest failure counted, at most a
+ *     day; null: it counted at once. It only shows when an outage began
  */
 public record ResourceReport(
     String resource,
@@ -29,7 +32,8 @@ public record ResourceReport(
     @Nullable OnFailAction aftermath,
     @Nullable String obstacle,
     @Nullable String unchecked,
-    @Nullable String neverPassed) {
+    @Nullable String neverPassed,
+    @Nullable Duration failingFor) {
   /** Creates the report of a service whose checks were all made, and all count. */
   public ResourceReport(
       String resource,
@@ -38,7 +42,7 @@ public record ResourceReport(
       @Nullable String detail,
       @Nullable OnFailAction aftermath,
       @Nullable String obstacle) {
-    this(resource, state, failures, detail, aftermath, obstacle, null, null);
+    this(resource, state, failures, detail, aftermath, obstacle, null, null, null);
   }
 
   /** Creates the report of a service without a known obstacle. */
@@ -61,6 +65,9 @@ public record ResourceReport(
 
   public ResourceReport {
     failures = Math.max(0, failures);
+    if (failingFor != null && !(failingFor.isPositive() && failingFor.toDays() == 0)) {
+      failingFor = null;
+    }
     obstacle = obstacle == null ? null : PlainText.line(obstacle, MAX_DETAIL_LENGTH);
     unchecked = unchecked == null ? null : PlainText.line(unchecked, MAX_DETAIL_LENGTH);
     neverPassed = neverPassed == null ? null : PlainText.line(neverPassed, MAX_DETAIL_LENGTH);
@@ -70,6 +77,11 @@ public record ResourceReport(
   /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */
   public @Nullable OnFail onFail(long forgiven) {
     return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;
+  }
+
+  /** Returns by how long the fault came before the latest failure counted; zero if unknown. */
+  public Duration timeToNotice() {
+    return failingFor == null ? Duration.ZERO : failingFor;
   }
 
   /** What a failed start adds to the counter: Pacemaker's INFINITY. */

@@ -47,7 +47,15 @@ public final class SimulatedCluster {
         .node("node-b")
         .reports(
             new ResourceReport(
-                "httpd", ResourceReport.State.STOPPED, 0, null, null, obstacle, unchecked, null));
+                "httpd",
+                ResourceReport.State.STOPPED,
+                0,
+                null,
+                null,
+                obstacle,
+                unchecked,
+                null,
+                null));
     cluster.advance(2);
     return cluster;
   }

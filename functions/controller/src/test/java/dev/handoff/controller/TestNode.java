@@ -141,7 +141,8 @@ final class TestNode {
             r.aftermath(),
             r.obstacle(),
             r.unchecked(),
-            neverPassed.get(r.resource())));
+            neverPassed.get(r.resource()),
+            null));
     return reports;
   }
 

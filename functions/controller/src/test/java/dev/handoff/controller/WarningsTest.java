@@ -316,7 +316,15 @@ class WarningsTest {
         .node("node-b")
         .reports(
             new ResourceReport(
-                "httpd", ResourceReport.State.STOPPED, 0, null, null, null, "not allowed", null));
+                "httpd",
+                ResourceReport.State.STOPPED,
+                0,
+                null,
+                null,
+                null,
+                "not allowed",
+                null,
+                null));
     cluster.schedule();
     cluster.schedule();
 

@@ -11,6 +11,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.IsolationState;
 import dev.handoff.events.MissedBeat;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Isolation;
@@ -164,7 +165,8 @@ final class HandoverStart {
       moves.add(c.now());
       moves = moves.subList(Math.max(0, moves.size() - limits.maxMoves()), moves.size());
     }
-    Handover fresh = new Handover(from(c, now, former), cause, c.now(), detectionTime(c, now));
+    Duration detect = detectionTime(c, now).plus(timeToNotice(c, cause));
+    Handover fresh = new Handover(from(c, now, former), cause, c.now(), detect);
     boolean announced = ahead != null && ahead.cause().equals(cause);
     Handover handover = c.placement().planned() ? fresh.dueAt(c.moveDeadline(now)) : fresh;
     if (ahead != null) {
@@ -238,6 +240,17 @@ final class HandoverStart {
         .filter(node -> !node.equals(c.placement().node()))
         .findFirst()
         .orElse(null);
+  }
+
+  /** A proxy hangs, and its third check in a row times out. Clients have waited since the first. */
+  private static Duration timeToNotice(HandoverContext c, Cause cause) {
+    return cause instanceof Cause.ServiceFailed failed
+        ? c.verdict(failed.node())
+            .lastBeat()
+            .flatMap(beat -> beat.resource(failed.resource()))
+            .map(ResourceReport::timeToNotice)
+            .orElse(Duration.ZERO)
+        : Duration.ZERO;
   }
 
   /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */

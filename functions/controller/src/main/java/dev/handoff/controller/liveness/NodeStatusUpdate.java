@@ -224,7 +224,11 @@ public final class NodeStatusUpdate {
             .or(() -> hasJustFailed(report, beat) ? Optional.of(Duration.ZERO) : Optional.empty());
     return lasted.map(time ->
         new ClusterEvent.ResourceRecovered(
-            report.resource(), beat.node(), after.count(), threshold, time));
+            report.resource(),
+            beat.node(),
+            after.count(),
+            threshold,
+            time.plus(report.timeToNotice())));
   }
 
   /** Whether one beat reports both the failure and the recovery. */

@@ -7,6 +7,7 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ final class Health {
   /** If the first inspection finds the service running, its checks have to prove themselves. */
   private boolean unproven;
 
+  /** How long the checks had been failing when the latest failure counted. */
+  private Duration failingFor = Duration.ZERO;
+
   Health(FailureRecord record) {
     failures = new FailureTracker(record);
     unproven = record.unproven();
@@ -33,6 +37,10 @@ final class Health {
 
   FailureTracker failures() {
     return failures;
+  }
+
+  Duration failingFor() {
+    return failingFor;
   }
 
   @Nullable String exit() {
@@ -72,6 +80,7 @@ final class Health {
    * @return whether it must be stopped
    */
   boolean failed(Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
+    failingFor = monitors.failingFor(nowNanos);
     if (isExternal(spec)) {
       // An external service cannot be stopped or started, whatever on-fail says.
       if (onFail != OnFail.IGNORE) {

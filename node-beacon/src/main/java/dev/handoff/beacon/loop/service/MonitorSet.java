@@ -9,6 +9,7 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -233,6 +234,17 @@ public final class MonitorSet {
     return null;
   }
 
+  /** Returns the time since the start of the first of the checks that have now failed in a row. */
+  Duration failingFor(long nowNanos) {
+    long sinceNanos = nowNanos;
+    for (Round round : rounds) {
+      if (round.failures > 0) {
+        sinceNanos = Math.min(sinceNanos, round.failingSinceNanos);
+      }
+    }
+    return Duration.ofNanos(nowNanos - sinceNanos).truncatedTo(ChronoUnit.MILLIS);
+  }
+
   TaskResult.@Nullable Unknown unknown() {
     for (Round round : rounds) {
       if (round.last instanceof TaskResult.Unknown unknown) {
@@ -268,6 +280,9 @@ public final class MonitorSet {
       return null;
     }
     round.repeated = false;
+    if (round.failures == 0) {
+      round.failingSinceNanos = round.beganNanos;
+    }
     round.failures =
         outcome instanceof TaskResult.Failed && polling == null ? round.failures + 1 : 0;
     Monitor.Retry retry = round.monitor.retry();
@@ -333,6 +348,9 @@ public final class MonitorSet {
 
     /** Failed checks in a row since the service came up. */
     long failures;
+
+    /** The start of the first of them. */
+    long failingSinceNanos;
 
     @Nullable TaskResult last;
 

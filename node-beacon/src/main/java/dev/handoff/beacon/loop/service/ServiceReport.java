@@ -28,7 +28,8 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
         health.failures().onFailAction(),
         phase instanceof Phase.Stopped ? recheck.obstacle() : null,
         phase instanceof Phase.Stopped ? recheck.unchecked() : null,
-        neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH));
+        neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH),
+        health.failingFor());
   }
 
   private State state() {

@@ -187,7 +187,8 @@ final class PlantedBugs {
                     r.aftermath(),
                     null,
                     null,
-                    r.neverPassed()))
+                    r.neverPassed(),
+                    r.failingFor()))
             .toList();
     return with(beat, beat.sequence(), beat.groups().stream().map(stopped).toList(), resources);
   }

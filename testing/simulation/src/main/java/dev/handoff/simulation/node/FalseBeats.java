@@ -35,7 +35,15 @@ final class FalseBeats {
             : real.resources().stream()
                 .map(r ->
                     new ResourceReport(
-                        r.resource(), r.state(), number, null, null, null, null, r.neverPassed()))
+                        r.resource(),
+                        r.state(),
+                        number,
+                        null,
+                        null,
+                        null,
+                        null,
+                        r.neverPassed(),
+                        r.failingFor()))
                 .toList();
     return real.toBuilder()
         .sequence(random.chance(0.5) ? real.sequence() : random.pick(EXTREMES))

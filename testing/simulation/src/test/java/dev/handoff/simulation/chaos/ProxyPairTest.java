@@ -104,6 +104,27 @@ class ProxyPairTest extends ScriptedCluster {
   }
 
   @Test
+  void theReportedOutageOfAFrozenProxyIncludesItsThreeFailedChecks() {
+    serve(ELASTIC);
+
+    fault("a", FaultKind.SERVICE_HANGS);
+
+    Duration detect = events(ClusterEvent.OwnerChanged.class).getLast().detect();
+    assertEquals(3, detect.toSeconds(), detect::toString);
+  }
+
+  @Test
+  void theReportedOutageOfAHangThatIsRepairedInPlaceIncludesThemToo() {
+    apply(boot(SPEC.replace("ADDRESS", ELASTIC).replace("threshold: 1", "threshold: 3")));
+    pass(Duration.ofMinutes(1));
+
+    fault("a", FaultKind.SERVICE_HANGS);
+
+    Duration lasted = events(ClusterEvent.ResourceRecovered.class).getLast().lasted();
+    assertTrue(lasted.toSeconds() >= 3, lasted::toString);
+  }
+
+  @Test
   void afterACrashTheAddressStaysAndTheRepairedNodeIsAStandbyAgain() {
     serve(ELASTIC);
 
