@@ -100,6 +100,16 @@ class OneMailTest {
     assertEquals(owed, sent());
   }
 
+  @Test
+  void aRecordThatIsRestoredWhileAnAlertIsSentKeepsItsOldVersion() {
+    owe(1);
+    Reading.Found backup = (Reading.Found) cluster.store.read("cluster-1");
+
+    evaluateWhileSending(() -> cluster.store.restore(backup));
+
+    assertEquals(backup, cluster.store.read("cluster-1"));
+  }
+
   /** Those that get as far as the journal have all read the same outbox before any sends. */
   private Outcome race(Phaser together, Trigger trigger) {
     Journal meeting =

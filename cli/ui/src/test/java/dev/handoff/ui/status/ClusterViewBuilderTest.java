@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -103,6 +105,17 @@ class ClusterViewBuilderTest {
     ClusterView view = view(Presence.PRESENT, beat());
 
     assertEquals(view.nodes(), Json.read(Json.write(view), ClusterView.class).nodes());
+  }
+
+  @Test
+  void saysThatANodeStillServesAfterAFailedMove() {
+    var kept = new OperatorConstraint("front", "node-a", OperatorConstraint.Kind.KEPT, null);
+    ClusterRecord record = Operations.create(SPEC, 1, NOW, null).withConstraints(List.of(kept));
+
+    ClusterView view = ClusterView.of(record, Map.of(), List.of(), Map.of(), NOW);
+
+    assertTrue(StatusText.lines(view).toString().contains("node-a still serves it"));
+    assertTrue(ClusterHealth.of(view).problems().toString().contains("node-a still serves front"));
   }
 
   @Test

@@ -16,6 +16,8 @@ public final class FaultyClusterStore extends MemoryClusterStore {
   private @Nullable String outage;
   private @Nullable String specTextOutage;
   private long commits;
+  private long backupVersion = -1;
+  private long restoredAs = -1;
 
   private int limit = Integer.MAX_VALUE;
 
@@ -32,7 +34,18 @@ public final class FaultyClusterStore extends MemoryClusterStore {
     if (outage != null) {
       return new Reading.Unreadable(outage);
     }
-    return super.read(cluster);
+    Reading stored = super.read(cluster);
+    return stored instanceof Reading.Found found && found.version() == restoredAs
+        ? new Reading.Found(backupVersion, found.record())
+        : stored;
+  }
+
+  /** Replaces a record with a backup, whose version goes back too. */
+  public synchronized void restore(Reading.Found backup) {
+    String cluster = backup.record().spec().cluster();
+    long present = ((Reading.Found) super.read(cluster)).version();
+    restoredAs = ((Commit.Committed) super.commit(cluster, present, backup.record())).version();
+    backupVersion = backup.version();
   }
 
   @Override
@@ -40,7 +53,8 @@ public final class FaultyClusterStore extends MemoryClusterStore {
     int length = Json.write(next).length();
     return length > limit
         ? new Commit.TooLarge(cluster + " has " + length + " characters")
-        : write(() -> super.commit(cluster, expected, next));
+        : write(
+            () -> super.commit(cluster, expected == backupVersion ? restoredAs : expected, next));
   }
 
   @Override
