@@ -11,4 +11,10 @@ groups:
     resources:
       public: {type: elastic-ip, allocation: eipalloc-0ccc}
       site: {type: route, destination: 192.168.50.0/24, tables: [rtb-0aaa]}
-      ipsec: {type: systemd, unit: strongswan}
+      ipsec:
+        type: systemd
+        unit: strongswan
+        # The unit stays active when the daemon hangs or the tunnel is dead, so ask a host behind it.
+        monitor: {tcp: "192.168.50.1:443", interval: 2s}
+        # A frozen daemon is killed after this time.
+        stop-timeout: 3s

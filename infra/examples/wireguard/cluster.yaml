@@ -15,4 +15,5 @@ groups:
         type: systemd
         unit: wg-quick@wg0
         # The unit has no process, so ask a host behind the tunnel.
-        monitor: {tcp: "192.168.50.1:443", interval: 5s, timeout: 2s}
+        monitor: {tcp: "192.168.50.1:443", interval: 2s}
+        stop-timeout: 3s
