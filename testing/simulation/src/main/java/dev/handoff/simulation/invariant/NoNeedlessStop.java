@@ -186,7 +186,12 @@ final class NoNeedlessStop implements Invariant {
     if (to == null || begun.cause().movesOnlyAddresses()) {
       return;
     }
-    if (begun.from() != null) {
+    // After a failed move, the group returns even to a node that is on standby or banned.
+    boolean returns =
+        begun.cause() instanceof Cause.MoveFailed
+            && ledger.announced().staysOrReturns(group.name(), to)
+            && ledger.announced().presence(to) == Announced.Presence.ONLINE;
+    if (begun.from() != null && !returns) {
       ledger
           .bar(group.name(), to, truth, violations.nowNanos())
           .ifPresent(why -> violations.report(begun + ", but " + why));
