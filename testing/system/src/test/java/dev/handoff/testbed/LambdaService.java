@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Collectors;
 
@@ -41,7 +43,7 @@ public final class LambdaService implements AutoCloseable {
 
   private final List<LocalFunction> processes = new ArrayList<>();
   private final BlockingDeque<LocalFunction> idle = new LinkedBlockingDeque<>();
-  private final ConcurrentMap<JsonElement, ExecutorService> laneByNode = new ConcurrentHashMap<>();
+  private final ConcurrentMap<JsonElement, Lane> laneByNode = new ConcurrentHashMap<>();
   private final ScheduledExecutorService triggers = Executors.newScheduledThreadPool(2);
   private final List<Future<?>> running;
   private final LoopbackServer api;
@@ -92,10 +94,26 @@ public final class LambdaService implements AutoCloseable {
           .collect(
               Collectors.groupingBy(
                   record -> record.getAsJsonObject().getAsJsonObject("dynamodb").get("Keys")))
-          .forEach((node, records) ->
-              laneByNode
-                  .computeIfAbsent(node, _ -> Executors.newSingleThreadExecutor())
-                  .execute(() -> invoke("{\"Records\":" + records + "}")));
+          .forEach(
+              (node, records) -> laneByNode.computeIfAbsent(node, _ -> new Lane()).add(records));
+    }
+  }
+
+  /** One node's beats. Those that arrive during an invocation make up the next batch. */
+  private final class Lane {
+    private final BlockingQueue<JsonElement> waiting = new LinkedBlockingQueue<>();
+    private final ExecutorService caller = Executors.newSingleThreadExecutor();
+
+    void add(List<JsonElement> records) {
+      waiting.addAll(records);
+      caller.execute(this::deliver);
+    }
+
+    private void deliver() {
+      List<JsonElement> batch = new ArrayList<>();
+      if (waiting.drainTo(batch) > 0) {
+        invoke("{\"Records\":" + batch + "}");
+      }
     }
   }
 
@@ -127,7 +145,8 @@ public final class LambdaService implements AutoCloseable {
   public void close() throws IOException {
     running.forEach(trigger -> trigger.cancel(false));
     triggers.close();
-    laneByNode.values().forEach(ExecutorService::close);
+    laneByNode.values().forEach(lane -> lane.waiting.clear());
+    laneByNode.values().forEach(lane -> lane.caller.close());
     api.close();
     for (LocalFunction process : processes) {
       process.close();
