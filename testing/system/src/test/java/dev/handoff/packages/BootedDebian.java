@@ -108,8 +108,13 @@ public final class BootedDebian implements Machine {
   }
 
   /** A file as the running machine sees it, also below {@code /run} and {@code /sys}. */
-  Path mounted(String path) {
+  public Path mounted(String path) {
     return Path.of("/proc/" + outside.pid() + "/root" + path);
+  }
+
+  /** Returns the kernel's list of the machine's addresses and routes. */
+  public Path routingTable() {
+    return Path.of("/proc/" + outside.pid() + "/net/fib_trie");
   }
 
   DebianTree tree() {

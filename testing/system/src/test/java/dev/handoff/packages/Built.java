@@ -21,7 +21,7 @@ public final class Built {
   }
 
   /** The one package of a kind, for example {@code deb}. */
-  static Path only(String extension) throws IOException {
+  public static Path only(String extension) throws IOException {
     return only(TARGET, extension);
   }
 

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 
 /**
  * The endpoint of EC2 and SNS. moto answers the calls. This class adds their {@link Delays}, makes
- * the {@link Vpc} follow each change, and keeps the mails.
+ * the {@link Vpc} follow each change, stops machines, and keeps the mails.
  *
  * <p>It also corrects moto where EC2's reference says otherwise: a dry run changes nothing, a
  * reassigned private IP leaves its former interface, and an Elastic IP keeps the private IP that it
@@ -39,6 +39,7 @@ public final class AwsApi implements AutoCloseable {
 
   private final AwsAccount account;
   private final Vpc vpc;
+  private final Power power;
   private final AwsRecordingFront front;
   private final ScheduledExecutorService network = Executors.newSingleThreadScheduledExecutor();
   private final List<Future<?>> changes = new CopyOnWriteArrayList<>();
@@ -49,7 +50,13 @@ public final class AwsApi implements AutoCloseable {
   private volatile Delays delays = Delays.USUAL;
   private volatile boolean isEc2Down;
 
-  AwsApi(AwsAccount account, Vpc vpc) {
+  /** What StopInstances does to a machine. */
+  interface Power {
+    void cut(Host node) throws IOException, InterruptedException;
+  }
+
+  AwsApi(AwsAccount account, Vpc vpc, Power power) {
+    this.power = power;
     this.account = account;
     this.vpc = vpc;
     front = AwsRecordingFront.before(account.moto, this::handle);
@@ -95,6 +102,10 @@ public final class AwsApi implements AutoCloseable {
       refuse(exchange, 412, "DryRunOperation");
     } else if (call.action().startsWith("Describe")) {
       read(call, moto, exchange, body);
+    } else if (call.action().equals("StopInstances")) {
+      // moto shows the instance as stopped at once, so the machine must be off by then.
+      power.cut(account.nodeWith(call.get("InstanceId.1")));
+      AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
     } else {
       change(call, moto, exchange, body);
     }

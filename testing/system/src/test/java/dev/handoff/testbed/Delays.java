@@ -13,4 +13,7 @@ public record Delays(Duration answer, Duration packets) {
 
   /** A move of 2 s. With a faster one, mistakes in the order of steps stay hidden. */
   public static final Delays USUAL = new Delays(Duration.ofSeconds(1), Duration.ofSeconds(1));
+
+  /** For a test whose subject is not the cloud's time. */
+  public static final Delays SHORT = new Delays(Duration.ofMillis(200), Duration.ofMillis(100));
 }

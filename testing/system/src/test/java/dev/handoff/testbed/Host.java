@@ -43,7 +43,8 @@ public record Host(String name, List<String> addresses) {
     return network() + ".0/24";
   }
 
-  String router() {
+  /** Returns the address of its default gateway. */
+  public String router() {
     return network() + ".1";
   }
 

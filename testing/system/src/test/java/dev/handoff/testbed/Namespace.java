@@ -24,6 +24,12 @@ public final class Namespace {
   private static final Pattern OURS = Pattern.compile("ho([0-9]+)-\\S+");
   private static final AtomicInteger CREATED = new AtomicInteger();
 
+  private static final MethodHandle OPEN =
+      libc("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+  private static final MethodHandle SETNS =
+      libc("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+  private static final MethodHandle CLOSE = libc("close", FunctionDescriptor.ofVoid(JAVA_INT));
+
   private final String name;
 
   private Namespace(String name) {
@@ -87,11 +93,9 @@ public final class Namespace {
   private void enter() throws IOException {
     int result;
     try (Arena arena = Arena.ofConfined()) {
-      MethodHandle open = libc("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
-      int file = (int) open.invoke(arena.allocateFrom(path()), 0);
-      result =
-          (int) libc("setns", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT)).invoke(file, 0);
-      libc("close", FunctionDescriptor.ofVoid(JAVA_INT)).invoke(file);
+      int file = (int) OPEN.invoke(arena.allocateFrom(path()), 0);
+      result = (int) SETNS.invoke(file, 0);
+      CLOSE.invoke(file);
     } catch (Throwable e) {
       throw new IOException(e);
     }

@@ -4,6 +4,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.aws.Ec2Metadata;
@@ -78,7 +80,7 @@ public final class TestBed {
 
   private TestBed(List<Host> hosts) throws IOException {
     account = own(new AwsAccount(installation, hosts));
-    api = own(new AwsApi(account, vpc));
+    api = own(new AwsApi(account, vpc, host -> node(host).cutPower()));
   }
 
   /**
@@ -222,6 +224,15 @@ public final class TestBed {
     }
   }
 
+  /** Points all addresses of a spec to a node, and waits until the packets follow. */
+  public void assignAll(String spec, VirtualMachine node) throws Exception {
+    switch (SpecReader.read("cluster.yaml", spec)) {
+      case SpecResult.Valid valid -> valid.spec().addresses().forEach(each -> assign(each, node));
+      case SpecResult.Invalid invalid -> throw new AssertionError(invalid.toString());
+    }
+    await("the packets", () -> !api.isMoving());
+  }
+
   /** Waits for a condition, and fails with {@link #diagnosis}. */
   public void await(String what, Callable<Boolean> condition) throws Exception {
     try {
@@ -258,8 +269,31 @@ public final class TestBed {
           case Address.Route route -> route.destination();
           case Address.PublicIp _ -> throw new IllegalArgumentException("AWS has no " + address);
         };
-    Host holder = vpc.holderOf(destination).orElseThrow();
-    return nodes.stream().filter(node -> node.host().equals(holder)).findFirst().orElseThrow();
+    return node(vpc.holderOf(destination).orElseThrow());
+  }
+
+  public VirtualMachine node(Host host) {
+    return nodes.stream().filter(node -> node.host().equals(host)).findFirst().orElseThrow();
+  }
+
+  /** Returns the node that is not this one. */
+  public VirtualMachine peerOf(VirtualMachine node) {
+    return nodes.get(1 - nodes.indexOf(node));
+  }
+
+  /** Boots the nodes that are off, also those that EC2 has stopped. */
+  public void startAll() throws IOException, InterruptedException {
+    for (VirtualMachine node : nodes) {
+      if (!node.isOn()) {
+        account.ec2.startInstances(r -> r.instanceIds(account.instanceOf(node.host())));
+        node.boot();
+      }
+    }
+  }
+
+  /** Returns a view of a cluster in the store. */
+  public StoredCluster stored(String cluster) {
+    return own(new StoredCluster(installation, cluster));
   }
 
   public Vpc vpc() {

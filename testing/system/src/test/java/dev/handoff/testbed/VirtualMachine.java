@@ -6,7 +6,12 @@ import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +31,8 @@ public final class VirtualMachine {
       echo "nameserver $1" >/etc/resolv.conf
       systemctl mask apt-daily.timer apt-daily-upgrade.timer fstrim.timer e2scrub_reap.service
       """;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private final Vpc vpc;
   private final Host host;
@@ -72,7 +79,7 @@ public final class VirtualMachine {
   }
 
   /** Ends all processes at once, and no peer gets a reset. */
-  public void cutPower() throws InterruptedException {
+  public synchronized void cutPower() throws InterruptedException {
     BootedDebian system = running;
     if (system != null) {
       running = null;
@@ -89,6 +96,40 @@ public final class VirtualMachine {
   /** Runs a script that must succeed, and returns its output. */
   public String sh(String script) throws IOException, InterruptedException {
     return run(script).orFail().output().strip();
+  }
+
+  /** Returns a property of a unit. */
+  public String show(String unit, String property) throws IOException, InterruptedException {
+    return sh("systemctl show --value -p " + property + " " + unit);
+  }
+
+  /** Returns whether an interface has an address. It starts no process, so it can be sampled. */
+  public boolean hasAddress(String address) {
+    return kernelSays(BootedDebian::routingTable, "|-- " + address + "\n");
+  }
+
+  /** Returns whether a control group below {@code system.slice} has a process. */
+  public boolean isPopulated(String group) {
+    String events = "/sys/fs/cgroup/system.slice/" + group + "/cgroup.events";
+    return kernelSays(system -> system.mounted(events), "populated 1");
+  }
+
+  private boolean kernelSays(Function<BootedDebian, Path> file, String text) {
+    BootedDebian system = running;
+    try {
+      return system != null && Files.readString(file.apply(system)).contains(text);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Waits for a condition, and fails with the end of the journal. */
+  public void await(String what, Callable<Boolean> condition) throws Exception {
+    try {
+      Awaitility.await(what).atMost(PATIENCE).pollInterval(Duration.ofMillis(100)).until(condition);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(e.getMessage() + "\n" + run("journalctl --lines=40").output(), e);
+    }
   }
 
   /**

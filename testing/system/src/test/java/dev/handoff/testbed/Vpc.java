@@ -94,6 +94,9 @@ public final class Vpc implements AutoCloseable {
   /** The target of each destination in the clients' route table. */
   private final Map<String, Host> routes = new HashMap<>();
 
+  /** The destination that a host cannot reach. */
+  private final Map<Host, String> cuts = new HashMap<>();
+
   /** Creates the router, with the servers, the clients and the internet. */
   public Vpc() {
     Namespace.removeAbandoned();
@@ -141,6 +144,20 @@ public final class Vpc implements AutoCloseable {
     program();
   }
 
+  /**
+   * Drops a host's packets to one address, such as {@link #ENDPOINTS}, until {@link #reconnect}.
+   */
+  public synchronized void cut(Host host, String destination) {
+    cuts.put(host, destination);
+    program();
+  }
+
+  /** Ends all cuts. */
+  public synchronized void reconnect() {
+    cuts.clear();
+    program();
+  }
+
   /** Assigns a secondary private IP, and takes it from its former holder. */
   public synchronized void assign(String privateIp, Host host) {
     privateIps.put(privateIp, host);
@@ -175,6 +192,8 @@ public final class Vpc implements AutoCloseable {
   private void program() {
     List<String> arrive = new ArrayList<>();
     List<String> leave = new ArrayList<>();
+    cuts.forEach(
+        (host, to) -> arrive.add("iifname %s ip daddr %s drop".formatted(host.name(), to)));
     for (Host host : plugged.keySet()) {
       if (!unchecked.contains(host)) {
         String own = String.join(", ", privateIpsOf(host));

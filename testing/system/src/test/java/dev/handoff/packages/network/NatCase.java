@@ -1,21 +1,22 @@
 package dev.handoff.packages.network;
 
-import static dev.handoff.packages.network.GatewayPair.A;
-import static dev.handoff.packages.network.GatewayPair.B;
-import static dev.handoff.packages.network.GatewayPair.NODES;
-import static dev.handoff.packages.network.GatewayPair.SITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.InstalledNode;
+import dev.handoff.packages.Built;
+import dev.handoff.testbed.AwsAccount;
+import dev.handoff.testbed.Host;
+import dev.handoff.testbed.VirtualMachine;
+import dev.handoff.testbed.Vpc;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,36 +31,38 @@ import org.junit.jupiter.api.TestInstance;
 @Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.IPROUTE2, Tool.NFTABLES, Tool.PYTHON})
 abstract class NatCase {
 
+  static final Host A = Host.NODE_A;
+  static final Host B = Host.NODE_B;
+  static final List<Host> NODES = List.of(A, B);
+
   static final String FLOWS = "/usr/lib/handoff-beacon/nat/flows ";
   static final String SETUP = "/usr/lib/handoff-beacon/nat/setup ";
   static final String PAIR = "10.0.0.0/16 10.0.1.10 10.0.2.10";
   static final String CONNTRACKD = "conntrackd -C /etc/handoff-nat/conntrackd.conf ";
-  static final String SERVER = "198.51.100.7";
-  static final String ELASTIC_IP = "203.0.113.1";
+  static final String SERVER = Host.INTERNET.primary();
+  static final String ELASTIC_IP = AwsAccount.ELASTIC_IP;
 
-  private static final String PACKAGES =
-      "systemd-sysv dbus iproute2 procps nftables conntrack conntrackd iptables ufw firewalld";
+  private static final String PACKAGES = "nftables conntrack conntrackd iptables ufw firewalld";
 
   /** A test that needs a firewall of its own names the table "site". */
   private static final String RESET =
       SETUP + "--remove; nft 'add table inet site; delete table inet site'; conntrack -F";
 
-  final Vpc vpc = new Vpc();
-
-  private final Map<String, InstalledNode> machines = new TreeMap<>();
-  private final List<Traffic> servers = new ArrayList<>();
+  private final Vpc vpc = new Vpc();
+  private final Map<Host, VirtualMachine> machines = new HashMap<>();
   private final List<Traffic> ofTheTest = new ArrayList<>();
+  private @Nullable Traffic servers;
 
   @BeforeAll
   void boots() throws Exception {
-    vpc.create();
-    for (String node : NODES) {
-      vpc.plugIn(node);
-      String name = getClass().getSimpleName() + "-" + node;
-      machines.put(node, new InstalledNode(name, PACKAGES, vpc.enter(node)));
+    for (Host node : NODES) {
+      vpc.turnOffSourceCheck(node);
+      machines.put(node, new VirtualMachine(vpc, node, PACKAGES));
+      machine(node).boot();
+      machine(node).install(Built.only("deb"));
       on(node, "systemctl disable --now --quiet conntrackd firewalld");
     }
-    servers.add(Traffic.serve(vpc.enter(SITE), SERVER, "198.51.100.8"));
+    servers = Traffic.serve(vpc, Host.INTERNET);
   }
 
   @AfterEach
@@ -71,24 +74,26 @@ abstract class NatCase {
 
   @AfterAll
   void leavesNothingBehind() throws Exception {
-    servers.forEach(Traffic::close);
-    for (InstalledNode machine : machines.values()) {
-      machine.close();
+    if (servers != null) {
+      servers.close();
+    }
+    for (VirtualMachine machine : machines.values()) {
+      machine.delete();
     }
     vpc.close();
   }
 
-  InstalledNode machine(String node) {
+  VirtualMachine machine(Host node) {
     return Objects.requireNonNull(machines.get(node));
   }
 
   /** Runs a script that must succeed, and returns what it prints. */
-  String on(String node, String script) throws Exception {
+  String on(Host node, String script) throws Exception {
     return machine(node).sh(script);
   }
 
   void onBoth(String script) throws Exception {
-    for (String node : NODES) {
+    for (Host node : NODES) {
       on(node, script);
     }
   }
@@ -101,12 +106,12 @@ abstract class NatCase {
   }
 
   Traffic open(String server) throws IOException {
-    return untilTheEnd(Traffic.open(vpc.enter("clients"), server));
+    return untilTheEnd(Traffic.open(vpc, server));
   }
 
   /** See {@link Traffic#packets}. */
-  Traffic packets(String host, String kind, String peer) throws IOException {
-    return untilTheEnd(Traffic.packets(vpc.enter(host), kind, peer));
+  Traffic packets(Host host, String kind, String peer) throws IOException {
+    return untilTheEnd(Traffic.packets(vpc.of(host), kind, peer));
   }
 
   Traffic untilTheEnd(Traffic traffic) {
@@ -114,32 +119,38 @@ abstract class NatCase {
     return traffic;
   }
 
+  /** Gives the Elastic IP and the clients' default route to a node. */
+  void pointTo(Host node) {
+    vpc.associate(ELASTIC_IP, node.primary());
+    vpc.route("0.0.0.0/0", node);
+  }
+
   /** Does what the controller and the beacons do in a move, and returns what the start prints. */
-  String moveTo(String node) throws Exception {
-    vpc.pointTo(node);
+  String moveTo(Host node) throws Exception {
+    pointTo(node);
     on(node.equals(A) ? B : A, FLOWS + "stop");
     return on(node, FLOWS + "start");
   }
 
   /** Moves the gateway, and demands that no connection is lost or reported as lost. */
-  void assertSurvivesAMoveTo(String node, Traffic flows) throws Exception {
+  void assertSurvivesAMoveTo(Host node, Traffic flows) throws Exception {
     awaitCopiesOn(node);
     assertEquals("", moveTo(node));
-    flows.assertAlive("after a move to " + node);
+    flows.assertAlive("after a move to " + node.name());
   }
 
   /** Waits until a standby knows each open connection of its peer, apart from the lookups. */
-  void awaitCopiesOn(String standby) throws Exception {
-    String owner = standby.equals(A) ? B : A;
+  void awaitCopiesOn(Host standby) throws Exception {
+    Host owner = standby.equals(A) ? B : A;
     machine(standby)
         .await(
-            "the copies on " + standby,
+            "the copies on " + standby.name(),
             () ->
                 connections(standby, CONNTRACKD + "-e")
                     .containsAll(connections(owner, "conntrack -L --src-nat 2>/dev/null")));
   }
 
-  private List<String> connections(String node, String list) throws Exception {
+  private List<String> connections(Host node, String list) throws Exception {
     String filter =
         " | grep -E '^udp|ESTABLISHED' | grep -vF -e UNREPLIED -e 198.51.100.8"
             + " | grep -oE 'src=10.0.9.[0-9]+ [^ ]+ sport=[0-9]+' || :";
@@ -147,17 +158,17 @@ abstract class NatCase {
   }
 
   /** Returns what the node's check prints, followed by its exit code unless that is 0. */
-  String check(String node) throws Exception {
+  String check(Host node) throws Exception {
     return on(node, FLOWS + "check 2>&1 || echo exit code $?");
   }
 
-  void awaitCheck(String node, String text) throws Exception {
-    machine(node).await("'" + text + "' from " + node, () -> check(node).contains(text));
+  void awaitCheck(Host node, String text) throws Exception {
+    machine(node).await("'" + text + "' from " + node.name(), () -> check(node).contains(text));
   }
 
   void awaitNoWarning() throws Exception {
-    for (String node : NODES) {
-      machine(node).await("no warning on " + node, () -> check(node).isEmpty());
+    for (Host node : NODES) {
+      machine(node).await("no warning on " + node.name(), () -> check(node).isEmpty());
     }
   }
 

@@ -1,11 +1,9 @@
 package dev.handoff.packages.network;
 
-import static dev.handoff.packages.network.GatewayPair.A;
-import static dev.handoff.packages.network.GatewayPair.B;
-import static dev.handoff.packages.network.GatewayPair.SITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.handoff.testbed.Host;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +21,7 @@ class NatNeighboursTest extends NatCase {
 
   @Test
   void setupKeepsTheOpenConnectionsOfTheNodeItself() throws Exception {
-    vpc.pointTo(A);
+    pointTo(A);
     // On the first connection the node speaks next, and on the second the server.
     machine(A)
         .write(
@@ -232,7 +230,7 @@ class NatNeighboursTest extends NatCase {
   }
 
   private void assertOnlyOurPortsAreClosed() throws Exception {
-    vpc.pointTo(A);
+    pointTo(A);
     on(A, "systemctl stop conntrackd");
     knock("udp:7448").assertAlive("on another port");
     for (String port : List.of("udp:3780", "udp:7447")) {
@@ -242,7 +240,7 @@ class NatNeighboursTest extends NatCase {
 
   /** Sends from the internet to the Elastic IP, and returns the listener on the first node. */
   private Traffic knock(String port) throws Exception {
-    packets(SITE, port, ELASTIC_IP);
+    packets(Host.INTERNET, port, ELASTIC_IP);
     return packets(A, port, "nobody");
   }
 
@@ -253,8 +251,8 @@ class NatNeighboursTest extends NatCase {
     on(
         A,
         "nft 'table inet site { chain ports { type nat hook prerouting priority dstnat; udp dport 500 dnat ip to 10.0.9.10; }; }'");
-    packets(SITE, "udp:500", ELASTIC_IP);
-    Traffic inside = packets("clients", "udp:500", "nobody");
+    packets(Host.INTERNET, "udp:500", ELASTIC_IP);
+    Traffic inside = packets(Host.CLIENTS, "udp:500", "nobody");
 
     assertEquals(List.of("packets"), inside.dead("with our rules", Duration.ofSeconds(1)));
 
@@ -263,10 +261,8 @@ class NatNeighboursTest extends NatCase {
   }
 
   /** The kernel's state is lost with the node's network namespace. */
-  private void reboot(String node) throws Exception {
-    vpc.unplug(node);
+  private void reboot(Host node) throws Exception {
     machine(node).cutPower();
-    vpc.plugIn(node);
     machine(node).boot();
   }
 }

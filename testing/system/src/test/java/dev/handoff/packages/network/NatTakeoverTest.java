@@ -1,11 +1,9 @@
 package dev.handoff.packages.network;
 
-import static dev.handoff.packages.network.GatewayPair.A;
-import static dev.handoff.packages.network.GatewayPair.B;
-import static dev.handoff.packages.network.GatewayPair.SITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testbed.Host;
 import dev.handoff.testing.OnDemand;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,13 +52,13 @@ class NatTakeoverTest extends NatCase {
     machine(A).await("the load", () -> entriesOf(A) > entries);
 
     for (int move = 1; move <= moves; move++) {
-      String to = move % 2 == 1 ? B : A;
+      Host to = move % 2 == 1 ? B : A;
       assertSurvivesAMoveTo(to, flows);
       System.out.printf("move %d: no connection lost, %d entries%n", move, entriesOf(to));
     }
   }
 
-  private int entriesOf(String node) throws Exception {
+  private int entriesOf(Host node) throws Exception {
     return Integer.parseInt(on(node, "conntrack -C"));
   }
 
@@ -135,15 +133,15 @@ class NatTakeoverTest extends NatCase {
   void tunnelReturnsAlthoughItsFarEndSendsFirst(String name, String protocol) throws Exception {
     onBoth(SETUP + PAIR);
     moveTo(A);
-    Traffic far = packets(SITE, protocol, ELASTIC_IP);
-    try (Traffic near = packets("clients", protocol, SERVER)) {
+    Traffic far = packets(Host.INTERNET, protocol, ELASTIC_IP);
+    try (Traffic near = packets(Host.CLIENTS, protocol, SERVER)) {
       near.assertAlive(name + " before the move");
     }
 
     moveTo(B);
     assertEquals(List.of("packets"), far.dead("while the client pauses", Duration.ofSeconds(1)));
 
-    packets("clients", protocol, SERVER).assertAlive(name + " after the move");
+    packets(Host.CLIENTS, protocol, SERVER).assertAlive(name + " after the move");
     far.assertAlive(name + " after the move");
   }
 
@@ -154,7 +152,7 @@ class NatTakeoverTest extends NatCase {
     moveTo(A);
     Traffic flows = open(SERVER);
 
-    for (String node : ownerFirst ? List.of(A, B) : List.of(B, A)) {
+    for (Host node : ownerFirst ? List.of(A, B) : List.of(B, A)) {
       on(node, SETUP + PAIR);
     }
 

@@ -2,13 +2,15 @@ package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.testbed.Host;
+import dev.handoff.testbed.Namespace;
+import dev.handoff.testbed.Vpc;
 import dev.handoff.testing.Tool;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,9 +23,9 @@ final class Traffic implements AutoCloseable {
   private final BufferedReader answers;
   private final Writer commands;
 
-  private Traffic(List<String> network, String ready, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(network);
-    command.addAll(List.of(Tool.PYTHON.path().toString(), "-c", Node.resource("traffic.py")));
+  private Traffic(Namespace network, String ready, String... arguments) throws IOException {
+    List<String> command =
+        network.command(Tool.PYTHON.path().toString(), "-c", Fixtures.read("traffic.py"));
     command.addAll(List.of(arguments));
     process = new ProcessBuilder(command).redirectErrorStream(true).start();
     answers = process.inputReader(StandardCharsets.UTF_8);
@@ -31,12 +33,17 @@ final class Traffic implements AutoCloseable {
     assertEquals(ready, answers.readLine(), () -> String.join("\n", answers.lines().toList()));
   }
 
-  static Traffic serve(List<String> network, String first, String second) throws IOException {
-    return new Traffic(network, "serving", "serve", first, second);
+  /** Starts the servers on both addresses of a host. They end with its namespace at the latest. */
+  static Traffic serve(Vpc vpc, Host at) throws IOException {
+    return new Traffic(vpc.of(at), "serving", "serve", at.primary(), at.addresses().getLast());
   }
 
-  static Traffic open(List<String> network, String server) throws IOException {
-    return new Traffic(network, "open", "open", server);
+  /**
+   * Opens the seven flows from the clients' subnet. Its low rate keeps a download's data in flight.
+   */
+  static Traffic open(Vpc vpc, String server) throws IOException {
+    vpc.router().sh("tc qdisc replace dev clients root tbf rate 6mbit burst 16k latency 50ms");
+    return new Traffic(vpc.of(Host.CLIENTS), "open", "open", server);
   }
 
   /**
@@ -45,7 +52,7 @@ final class Traffic implements AutoCloseable {
    * @param kind the number of an IP protocol, or {@code udp:PORT}
    * @param peer where ten packets a second go; "nobody" only listens
    */
-  static Traffic packets(List<String> network, String kind, String peer) throws IOException {
+  static Traffic packets(Namespace network, String kind, String peer) throws IOException {
     return new Traffic(network, "open", "packets", kind, peer);
   }
 
