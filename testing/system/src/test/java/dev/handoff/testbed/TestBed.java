@@ -89,11 +89,16 @@ public final class TestBed {
    * @param packages Debian's, separated by blanks
    */
   public static TestBed boot(List<Host> hosts, String packages) throws Exception {
+    return boot(hosts, packages, "");
+  }
+
+  /** Boots the nodes, after a script has run on their disks. */
+  public static TestBed boot(List<Host> hosts, String packages, String script) throws Exception {
     TestBed bed = new TestBed(hosts);
     try {
       bed.offerServices();
       for (Host host : hosts) {
-        bed.launch(host, packages);
+        bed.launch(host, packages, script);
       }
       return bed;
     } catch (Exception | AssertionError e) {
@@ -113,7 +118,8 @@ public final class TestBed {
     return Objects.requireNonNull(metadata.get(vpc.holderOf(source).orElseThrow())).endpoint();
   }
 
-  private void launch(Host host, String packages) throws IOException, InterruptedException {
+  private void launch(Host host, String packages, String script)
+      throws IOException, InterruptedException {
     String instance = account.instanceOf(host);
     Ec2Metadata service =
         own(new Ec2Metadata(DynamoDbLocalServer.ACCOUNT, instance, AwsRequestRecorder.TEST));
@@ -124,6 +130,7 @@ public final class TestBed {
     VirtualMachine node = new VirtualMachine(vpc, host, packages);
     parts.push(node::delete);
     nodes.add(node);
+    node.prepare(script);
     node.boot();
   }
 

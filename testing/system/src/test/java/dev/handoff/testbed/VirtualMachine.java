@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,13 @@ public final class VirtualMachine {
     this.host = host;
     disk =
         DebianTree.with((IMAGE + " " + packages).strip(), vpc.router().name() + "-" + host.name());
-    disk.run("sh", "-ec", PREPARE, host.name(), Vpc.RESOLVER).orFail();
+    prepare(PREPARE, host.name(), Vpc.RESOLVER);
+  }
+
+  /** Runs a script on the disk before the first boot. The first argument is {@code $0}. */
+  public void prepare(String script, String... arguments) throws IOException, InterruptedException {
+    Stream<String> command = Stream.concat(Stream.of("sh", "-ec", script), Stream.of(arguments));
+    disk.run(command.toArray(String[]::new)).orFail();
   }
 
   public Host host() {

@@ -1,84 +1,87 @@
 package dev.handoff.packages.network;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import dev.handoff.testbed.Namespace;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 
-/** Requests {@code http://VIP/} every 10 ms on a new connection, regardless of earlier requests. */
+/**
+ * Requests a page every 10 ms on a new connection, regardless of earlier requests. The page is the
+ * name of the node that serves it.
+ */
 final class Clients implements AutoCloseable {
 
-  private static final int POLL_MILLIS = 10;
   private static final int TIMEOUT_MILLIS = 1_000;
   private static final String REQUEST = "GET / HTTP/1.0\r\nHost: vip\r\n\r\n";
 
-  /**
-   * A successful response.
-   *
-   * @param asked monotonic time of the request
-   * @param answered monotonic time of completion; may include retransmissions while no node had the
-   *     address
-   * @param node the responding node
-   */
-  record Answer(long asked, long answered, String node) {}
+  /** The node that has answered, by the {@link System#nanoTime} of the request. */
+  private final NavigableMap<Long, String> answers = new ConcurrentSkipListMap<>();
 
+  private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-  private final List<Answer> answers = new ArrayList<>();
-  private final List<String> failures = new ArrayList<>();
+  private final Future<?> asking;
 
-  private final ScheduledFuture<?> asking =
-      clock.scheduleAtFixedRate(
-          () -> Thread.startVirtualThread(this::ask), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  Clients(Namespace from, String server) {
+    asking =
+        clock.scheduleWithFixedDelay(
+            () -> Thread.startVirtualThread(() -> ask(from, server)), 0, 10, MILLISECONDS);
+  }
 
-  private void ask() {
+  private void ask(Namespace from, String server) {
     long asked = System.nanoTime();
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(Namespaces.VIP, 80), TIMEOUT_MILLIS);
+    // A plain Socket would be created only when it connects, outside the namespace.
+    try (Socket socket = from.open(SocketChannel::open).socket()) {
+      socket.connect(new InetSocketAddress(server, 80), TIMEOUT_MILLIS);
       socket.setSoTimeout(TIMEOUT_MILLIS);
-      OutputStream out = socket.getOutputStream();
-      out.write(REQUEST.getBytes(StandardCharsets.US_ASCII));
-      InputStream in = socket.getInputStream();
-      String answer = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+      socket.getOutputStream().write(REQUEST.getBytes(US_ASCII));
+      String answer = new String(socket.getInputStream().readAllBytes(), US_ASCII);
       if (answer.startsWith("HTTP/1.1 200 ")) {
-        add(
-            new Answer(
-                asked, System.nanoTime(), answer.substring(answer.lastIndexOf("\r\n")).strip()));
+        answers.put(asked, answer.substring(answer.lastIndexOf("\r\n")).strip());
       } else {
-        fail(answer.lines().findFirst().orElse("no answer"));
+        failures.add(answer.lines().findFirst().orElse("no answer"));
       }
-    } catch (IOException e) {
-      fail(e.toString());
+    } catch (IOException | InterruptedException e) {
+      failures.add(e.toString());
     }
   }
 
   /** Returns why requests have failed so far, one entry each. */
-  synchronized List<String> failures() {
+  List<String> failures() {
     return List.copyOf(failures);
   }
 
-  private synchronized void fail(String why) {
-    failures.add(why);
+  /** Returns the nodes that have answered, in order, without consecutive duplicates. */
+  List<String> servedBy() {
+    return servedBy(answers);
   }
 
-  private synchronized void add(Answer answer) {
-    answers.add(answer);
+  /** Like {@link #servedBy()}, for the requests since a {@link System#nanoTime}. */
+  List<String> servedSince(long moment) {
+    return servedBy(answers.tailMap(moment));
   }
 
-  /** Returns the successful responses to requests since a time, in request order. */
-  synchronized List<Answer> since(long moment) {
-    return answers.stream()
-        .filter(answer -> answer.asked >= moment)
-        .sorted(Comparator.comparingLong(Answer::asked))
-        .toList();
+  private static List<String> servedBy(Map<Long, String> answers) {
+    List<String> nodes = new ArrayList<>();
+    for (String node : answers.values()) {
+      if (nodes.isEmpty() || !nodes.getLast().equals(node)) {
+        nodes.add(node);
+      }
+    }
+    return nodes;
   }
 
   @Override

@@ -6,64 +6,39 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.warning.Reachability;
-import dev.handoff.events.Alert;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.testing.HostNetwork;
-import dev.handoff.testing.Requires;
-import dev.handoff.testing.Tool;
+import dev.handoff.testbed.Mail;
+import dev.handoff.testbed.VirtualMachine;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
 /**
  * A firewall keeps clients from an owner whose own monitors pass. The packaged beacons run the
  * group's outside-check against nginx.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("NullAway.Init") // set before the first test
-@Requires({Tool.ROOT, Tool.IPROUTE2, Tool.NGINX, Tool.NFTABLES, Tool.UTIL_LINUX})
-@HostNetwork
-class FirewallTest {
+class FirewallTest extends WebPairCase {
 
-  private Stage stage;
-  private Scene scene;
-
-  @BeforeAll
-  void opens() throws Exception {
-    stage = Stage.open();
-  }
-
-  @AfterAll
-  void leavesNothingBehind() throws Exception {
-    if (stage != null) {
-      stage.close();
-    }
-  }
+  private static final String CHAIN =
+      "add table inet firewall; add chain inet firewall in { type filter hook input priority 0; }";
 
   @AfterEach
   void removesTheRulesAndTheCheck() throws Exception {
-    scene.holder().openFirewall();
-    scene.other().openFirewall();
-    stage.control().apply("none");
-    stage.await(
+    bed.vpc().of(holder.host()).sh("nft flush ruleset");
+    bed.apply(spec());
+    bed.await(
         "no alert",
-        () ->
-            ActiveWarning.raised(stage.control().record(), Warning.Kind.NOT_REACHED, Control.GROUP)
-                .isEmpty());
+        () -> ActiveWarning.raised(cluster.record(), Warning.Kind.NOT_REACHED, GROUP).isEmpty());
   }
 
   @Test
   void aRuleThatDropsClientsGivesOneMailAndMovesNothing() throws Exception {
-    scene = stage.scene("firewall on the owner");
     applyAndAwaitAPass("{http: \"http://shop.example/\"}");
-    int before = stage.control().alerts().size();
+    int before = bed.api().mails().size();
 
     dropClientsAndAwaitTheMail(before);
 
@@ -71,82 +46,81 @@ class FirewallTest {
         .during(Duration.ofSeconds(12))
         .atMost(Duration.ofMinutes(1))
         .until(() -> mails(before).size() == 1);
-    scene.assertNotMoved();
+    assertNotMoved();
   }
 
   @Test
   void aRuleThatDropsClientsMovesTheGroupIfTheSpecAsks() throws Exception {
-    scene = stage.scene("firewall on the owner; `on-fail: move`");
     applyAndAwaitAPass("{tcp: 80, on-fail: move}");
 
-    dropClientsAndAwaitTheMail(stage.control().alerts().size());
+    dropClientsAndAwaitTheMail(bed.api().mails().size());
 
-    stage.await("the move", scene::hasMoved);
-    stage.await("an answer", () -> scene.answered().contains(scene.other().name()));
-    stage.await("the confirmation", () -> hasPassedOn(scene.other()));
-    scene.assertMoved();
+    awaitMove();
+    bed.await("the confirmation", () -> hasPassedOn(other));
+    assertMoved();
   }
 
   @Test
   void aPortThatIsBlockedBetweenTheNodesFromTheStartChangesNothing() throws Exception {
-    scene = stage.scene("firewall between the nodes");
-    scene.holder().drop("ip saddr { 10.77.1.11, 10.77.1.12 }");
-    int before = stage.control().alerts().size();
+    drop("ip saddr { 10.0.1.10, 10.0.1.20 }");
+    int before = bed.api().mails().size();
 
     apply("{http: \"http://blocked.example/\", on-fail: move}");
 
     // With a check that had passed, the second report of the failure would bring the alert.
-    GroupSpec group = stage.control().record().spec().groups().getFirst();
+    GroupSpec group = cluster.record().spec().groups().getFirst();
     Awaitility.await("the third report")
         .atMost(Duration.ofMinutes(2))
         .until(() ->
-            stage
-                .control()
-                .beat(scene.other().name())
-                .flatMap(beat -> beat.outside(group, scene.holder().name()))
+            cluster
+                .beat(other)
+                .flatMap(beat -> beat.outside(group, holder.name()))
                 .map(OutsideReport::failure)
                 .filter(failure -> failure.reports() >= 3)
                 .isPresent());
     assertEquals(List.of(), mails(before));
-    scene.assertNotMoved();
+    assertNotMoved();
   }
 
   private void apply(String check) throws Exception {
-    stage
-        .control()
-        .apply(yaml ->
-            yaml.replace("window: 1h}", "window: 1h, failback-delay: 0s}")
-                .replace("  front:\n", "  front:\n    outside-check: " + check + "\n"));
+    bed.apply(
+        spec()
+            .replace("window: 1h}", "window: 1h, failback-delay: 0s}")
+            .replace("  front:\n", "  front:\n    outside-check: " + check + "\n"));
   }
 
   private void applyAndAwaitAPass(String check) throws Exception {
     apply(check);
-    stage.await("the first pass", () -> hasPassedOn(scene.holder()));
+    bed.await("the first pass", () -> hasPassedOn(holder));
   }
 
-  private boolean hasPassedOn(Node node) {
-    ClusterRecord record = stage.control().record();
+  private boolean hasPassedOn(VirtualMachine node) {
+    ClusterRecord record = cluster.record();
     return Reachability.hasPassed(record, record.spec().groups().getFirst(), node.name());
   }
 
   private void dropClientsAndAwaitTheMail(int before) throws Exception {
-    scene.recordAction("nftables drops port 80 from the network");
-    scene.holder().drop("iifname data");
+    drop("iifname eth0");
     Awaitility.await("the mail")
         .atMost(Duration.ofMinutes(2))
         .until(() -> !mails(before).isEmpty());
-    scene.recordAction("the mail has arrived");
     assertTrue(
         mails(before).getFirst().contains("front cannot be reached from outside"),
         mails(before).toString());
   }
 
+  /** Drops the packets to the owner's web server that match this expression of nftables. */
+  private void drop(String match) {
+    String rule = "add rule inet firewall in " + match + " tcp dport 80 drop";
+    bed.vpc().of(holder.host()).sh("nft \"$0; $1\"", CHAIN, rule);
+  }
+
   /** Returns the subjects of the mails after so many, except those that only inform. */
   private List<String> mails(int before) {
-    return stage.control().alerts().stream()
+    return bed.api().mails().stream()
         .skip(before)
-        .filter(alert -> !"info".equals(alert.attributes().get("severity")))
-        .map(Alert::subject)
+        .filter(mail -> !mail.severity().equals("info"))
+        .map(Mail::subject)
         .toList();
   }
 }

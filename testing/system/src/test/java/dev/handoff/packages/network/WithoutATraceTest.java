@@ -2,17 +2,16 @@ package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.events.DeletionPolicy;
-import dev.handoff.events.OperatorCommand;
-import dev.handoff.packages.InstalledNode;
-import dev.handoff.testing.HostNetwork;
+import dev.handoff.testbed.AwsAccount;
+import dev.handoff.testbed.Build;
+import dev.handoff.testbed.Delays;
+import dev.handoff.testbed.Host;
+import dev.handoff.testbed.StoredCluster;
+import dev.handoff.testbed.TestBed;
+import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,22 +22,22 @@ import org.junit.jupiter.api.Test;
  * asks 100 times a second, and no request may fail.
  */
 @SuppressWarnings("NullAway.Init") // set before the test
-@Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
-@HostNetwork
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.IPROUTE2, Tool.NFTABLES, Tool.MOTO})
 class WithoutATraceTest {
-  private static final Map<String, Integer> MACHINES = Map.of("node-a", 11, "node-b", 12);
+
+  private static final String GROUP = "front";
 
   private static final String SPEC =
       """
-      cluster: netns
+      cluster: web
       beat: {interval: 500ms, timeout: 30s}
       nodes:
-        node-a: {instance: i-0a, interface: eni-0a}
-        node-b: {instance: i-0b, interface: eni-0b}
+        node-a: {instance: i-0aaa, interface: eni-0aaa}
+        node-b: {instance: i-0bbb, interface: eni-0bbb}
       groups:
         front:
           resources:
-            eip: {type: elastic-ip, allocation: eipalloc-0c}
+            eip: {type: elastic-ip, allocation: eipalloc-0ccc}
             haproxy: {type: systemd, unit: haproxy, monitor: {http: "http://127.0.0.1/"}}
       """;
 
@@ -65,46 +64,37 @@ class WithoutATraceTest {
       systemctl restart haproxy
       """;
 
-  private final Map<String, InstalledNode> nodes = new TreeMap<>();
-  private Namespaces wires;
-  private Control control;
+  private TestBed bed;
+  private StoredCluster cluster;
 
   @BeforeEach
   void bootsTwoMachines() throws Exception {
-    wires = Namespaces.create();
-    control = new Control(SPEC, wires, MACHINES, _ -> Optional.empty());
-    control.start();
-    for (Map.Entry<String, Integer> machine : MACHINES.entrySet()) {
-      String name = machine.getKey();
-      String namespace = wires.machine(name, machine.getValue());
-      Namespaces.ip("-n", namespace, "addr", "add", Namespaces.VIP + "/32", "dev", "lo");
-      List<String> network = List.of("nsenter", "--net=/run/netns/" + namespace);
-      nodes.put(name, new InstalledNode("trace-" + name, "systemd-sysv dbus haproxy", network));
-      node(name).sh(SET_UP.formatted(name));
+    bed = TestBed.boot(List.of(Host.NODE_A, Host.NODE_B), "haproxy");
+    bed.api().setDelays(Delays.SHORT);
+    bed.deploy(Build.OWN);
+    cluster = bed.stored("web");
+    for (VirtualMachine node : bed.nodes()) {
+      node.sh(SET_UP.formatted(node.name()));
     }
   }
 
   @AfterEach
   void cutsThePower() throws Exception {
-    if (control != null) {
-      control.close();
-    }
-    for (InstalledNode node : nodes.values()) {
-      node.close();
-    }
-    if (wires != null) {
-      wires.close();
+    if (bed != null) {
+      bed.close();
     }
   }
 
   @Test
   void noRequestFailsFromTheFirstApplyToTheRemovalOfThePackage() throws Exception {
+    VirtualMachine a = bed.node(Host.NODE_A);
+    VirtualMachine b = bed.node(Host.NODE_B);
     whileServing(
-        "node-b",
+        b,
         () -> {
-          arrive("node-b");
+          arrive(b);
           destroy();
-          for (InstalledNode node : nodes.values()) {
+          for (VirtualMachine node : bed.nodes()) {
             node.await("no drop-in", () -> node.show("haproxy", "DropInPaths").isEmpty());
             node.sh(
                 "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease*; systemctl start haproxy");
@@ -112,17 +102,17 @@ class WithoutATraceTest {
           }
         });
     whileServing(
-        "node-a",
+        a,
         () -> {
-          arrive("node-a");
-          for (int i = 1; i <= CHANGES.size(); i++) {
-            List<UnaryOperator<String>> changes = CHANGES.subList(0, i);
-            control.apply(
-                spec -> changes.stream().reduce(spec, (s, change) -> change.apply(s), (_, s) -> s));
-            awaitRestOn("node-a");
+          arrive(a);
+          String spec = SPEC;
+          for (UnaryOperator<String> change : CHANGES) {
+            spec = change.apply(spec);
+            bed.apply(spec);
+            awaitRestOn(a);
           }
           destroy();
-          for (InstalledNode node : nodes.values()) {
+          for (VirtualMachine node : bed.nodes()) {
             node.sh("dpkg --purge handoff-beacon");
             assertEquals("", node.show("haproxy", "DropInPaths"));
           }
@@ -133,55 +123,36 @@ class WithoutATraceTest {
     void run() throws Exception;
   }
 
-  private void whileServing(String name, Steps steps) throws Exception {
-    control.assignAddress(name);
-    String process = node(name).show("haproxy", "MainPID");
-    long began = System.nanoTime();
-    try (Clients clients = new Clients()) {
+  private void whileServing(VirtualMachine node, Steps steps) throws Exception {
+    bed.assignAll(SPEC, node);
+    String process = node.show("haproxy", "MainPID");
+    try (Clients clients = new Clients(bed.vpc().of(Host.INTERNET), AwsAccount.ELASTIC_IP)) {
       steps.run();
       long ended = System.nanoTime();
-      node(name).await("one more answer", () -> !clients.since(ended).isEmpty());
+      node.await("one more answer", () -> !clients.servedSince(ended).isEmpty());
 
       assertEquals(List.of(), clients.failures());
-      assertEquals(
-          List.of(name),
-          clients.since(began).stream().map(Clients.Answer::node).distinct().toList());
-      assertEquals(process, node(name).show("haproxy", "MainPID"));
-      System.out.println(name + " answered all of " + clients.since(began).size() + " requests");
+      assertEquals(List.of(node.name()), clients.servedBy());
+      assertEquals(process, node.show("haproxy", "MainPID"));
     }
   }
 
-  private void arrive(String owner) throws Exception {
-    for (String name : nodes.keySet()) {
-      Map<String, String> store = control.transport(name);
-      String identity = "cluster: netns\nnode: %s\nkey: %s".formatted(name, store.get("key"));
-      node(name).join(identity, store.getOrDefault("url", ""), store.getOrDefault("token", ""));
-    }
-    control.apply(UnaryOperator.identity());
+  private void arrive(VirtualMachine owner) throws Exception {
+    bed.enroll("web", "allow: {commands: any}\n");
+    bed.apply(SPEC);
     awaitRestOn(owner);
-    assertEquals("no", node(owner).show("haproxy", "Restart"));
+    assertEquals("no", owner.show("haproxy", "Restart"));
   }
 
   /** Waits until both nodes follow the spec, and only the owner runs the group. */
-  private void awaitRestOn(String owner) throws Exception {
-    node(owner)
-        .await(
-            "the group on " + owner,
-            () ->
-                control.servesOn(owner)
-                    && control.isUp(owner)
-                    && control.assignment().otherHolders().isEmpty()
-                    && control.assignment().awaitingProbes().isEmpty()
-                    && control.record().nodes().values().stream()
-                        .allMatch(n -> n.formerPlans() == null));
+  private void awaitRestOn(VirtualMachine owner) throws Exception {
+    bed.await(
+        "the group on " + owner.name(),
+        () -> cluster.servesOn(GROUP, owner) && cluster.isUp(GROUP, owner) && cluster.isAtRest());
   }
 
   private void destroy() throws Exception {
-    control.operate(new OperatorCommand.Destroy(new DeletionPolicy.Keep()));
-    node("node-a").await("the end of the cluster", () -> !control.exists());
-  }
-
-  private InstalledNode node(String name) {
-    return Objects.requireNonNull(nodes.get(name));
+    bed.handoff("destroy --addresses keep --yes").orFail();
+    bed.await("the end of the cluster", () -> !cluster.exists());
   }
 }

@@ -3,37 +3,35 @@ package dev.handoff.packages.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.Beat;
-import dev.handoff.packages.InstalledNode;
+import dev.handoff.packages.DebianServers;
+import dev.handoff.testbed.Build;
+import dev.handoff.testbed.Delays;
+import dev.handoff.testbed.Host;
+import dev.handoff.testbed.StoredCluster;
+import dev.handoff.testbed.TestBed;
+import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.OnDemand;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two booted machines and the real controller go through a year's reboots and updates. All servers
- * stay enabled, as their packages leave them. It takes about ten minutes.
+ * Two booted machines go through a year's reboots and updates. All servers stay enabled, as their
+ * packages leave them. It takes about ten minutes.
  */
 @SuppressWarnings("NullAway.Init") // set before the test
 @OnDemand
-@Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.IPROUTE2, Tool.NFTABLES, Tool.MOTO})
 class YearOfUpkeepTest {
 
   private static final int REBOOTS = 20;
-  private static final Map<String, Integer> MACHINES = Map.of("node-a", 11, "node-b", 12);
+  private static final String GROUP = "front";
   private static final String REINSTALL =
       "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get install -y --reinstall ";
 
@@ -41,7 +39,7 @@ class YearOfUpkeepTest {
   private static final List<String> CHORES =
       List.of(
           "timeout 20 docker ps || :",
-          "networkctl reconfigure data",
+          "networkctl reconfigure eth0",
           REINSTALL + "'?installed ?name(^libssl3)'; needrestart -l -r a",
           REINSTALL + "libc6; needrestart -l -r a",
           REINSTALL + "mariadb-server",
@@ -60,84 +58,64 @@ class YearOfUpkeepTest {
       """
       echo 'server { listen 127.0.0.1:8080; return 200 NAME; }' >/etc/nginx/sites-enabled/default
       printf 'listen web\\n bind :80\\n no log\\n server nginx 127.0.0.1:8080\\n' >>/etc/haproxy/haproxy.cfg
-      printf '[Match]\\nName=data\\n[Network]\\nAddress=10.77.1.NUMBER/24\\nLinkLocalAddressing=no\\n' >/etc/systemd/network/data.network
+      printf '[Match]\\nName=eth0\\n[Network]\\nAddress=PRIMARY/24\\nGateway=10.0.1.1\\nLinkLocalAddressing=no\\n' >/etc/systemd/network/eth0.network
       systemctl enable --now systemd-networkd
       systemctl stop postgresql 'postgresql@*' mariadb redis-server docker nginx haproxy
       """;
 
-  private final Map<String, InstalledNode> nodes = new TreeMap<>();
-  private final Map<String, String> namespaces = new TreeMap<>();
-  private final List<String> controlGroups = new ArrayList<>();
-  private final Set<String> doubled = ConcurrentHashMap.newKeySet();
-  private final AtomicLong samples = new AtomicLong();
-  private Namespaces wires;
-  private Control control;
+  private TestBed bed;
+  private StoredCluster cluster;
+  private List<String> controlGroups;
   private Clients clients;
-  private Thread sampler;
+  private Sampler<List<String>> doubled;
 
   @BeforeEach
   void buildsTheCluster() throws Exception {
-    wires = Namespaces.create();
-    for (Map.Entry<String, Integer> machine : MACHINES.entrySet()) {
-      String name = machine.getKey();
-      String namespace = wires.machine(name, machine.getValue());
-      namespaces.put(name, namespace);
-      // systemd sets this on a real machine. Here its kernel settings are read-only.
-      String promote = "echo 1 >/proc/sys/net/ipv4/conf/all/promote_secondaries";
-      Namespaces.ip("netns", "exec", namespace, "sh", "-c", promote);
-      List<String> network = List.of("nsenter", "--net=/run/netns/" + namespace);
-      nodes.put(name, new InstalledNode("year-" + name, InstalledNode.SERVERS, network));
-      node(name).sh(SET_UP.replace("NAME", name).replace("NUMBER", machine.getValue().toString()));
+    bed =
+        TestBed.boot(
+            List.of(Host.NODE_A, Host.NODE_B_BESIDE_A),
+            DebianServers.PACKAGES,
+            DebianServers.PREPARE);
+    bed.api().setDelays(Delays.SHORT);
+    for (VirtualMachine node : bed.nodes()) {
+      node.sh(SET_UP.replace("NAME", node.name()).replace("PRIMARY", node.host().primary()));
     }
-    String postgresql = "postgresql@" + node("node-a").sh("ls /etc/postgresql") + "-main";
-    Stream.of(
-            "system-postgresql.slice/" + postgresql,
-            "mariadb",
-            "redis-server",
-            "docker",
-            "nginx",
-            "haproxy")
-        .forEach(unit -> controlGroups.add(unit + ".service"));
-    String spec = Node.resource("year.yaml").replace("POSTGRESQL", postgresql);
-    control = new Control(spec, wires, MACHINES, _ -> Optional.empty());
-    control.apply("none");
-    control.start();
-    for (String name : nodes.keySet()) {
-      Map<String, String> store = control.transport(name);
-      String identity = "cluster: netns\nnode: %s\nkey: %s".formatted(name, store.get("key"));
-      node(name).join(identity, store.getOrDefault("url", ""), store.getOrDefault("token", ""));
-    }
-    clients = new Clients();
-    sampler = Thread.ofPlatform().daemon().start(this::sample);
+    String postgresql = "postgresql@" + bed.node(Host.NODE_A).sh("ls /etc/postgresql") + "-main";
+    controlGroups =
+        Stream.of(
+                "system-postgresql.slice/" + postgresql,
+                "mariadb",
+                "redis-server",
+                "docker",
+                "nginx",
+                "haproxy")
+            .map(unit -> unit + ".service")
+            .toList();
+    bed.deploy(Build.OWN);
+    bed.enroll("web", "");
+    cluster = bed.stored("web");
+    doubled = bed.own(new Sampler<>(this::runningOnBoth));
+    bed.apply(Fixtures.read("year.yaml").replace("POSTGRESQL", postgresql));
+    clients = bed.own(new Clients(bed.vpc().of(Host.CLIENTS), "10.0.1.100"));
     awaitHealth("the first start");
   }
 
   @AfterEach
   void removesTheCluster() throws Exception {
-    if (sampler != null) {
-      sampler.interrupt();
-      clients.close();
-    }
-    if (control != null) {
-      control.close();
-    }
-    for (InstalledNode node : nodes.values()) {
-      node.close();
-    }
-    if (wires != null) {
-      wires.close();
+    if (bed != null) {
+      bed.close();
     }
   }
 
   @Test
   void onlyARebootOfTheOwnerMovesTheGroupAndNothingRunsTwice() throws Exception {
     for (int i = 0; i < REBOOTS; i++) {
-      String owner = control.owner();
-      String standby = other(owner);
+      VirtualMachine owner = owner();
+      VirtualMachine standby = bed.peerOf(owner);
       if (i < CHORES.size()) {
         String chore = CHORES.get(i);
-        withoutFailover("standby: " + chore, () -> node(standby).sh(chore));
-        withoutFailover("owner: " + chore, () -> node(owner).sh(chore));
+        withoutFailover("standby: " + chore, () -> standby.sh(chore));
+        withoutFailover("owner: " + chore, () -> owner.sh(chore));
       }
       boolean hard = i % 3 == 2;
       String kind = hard ? "hard reboot" : "reboot";
@@ -147,91 +125,71 @@ class YearOfUpkeepTest {
         advance("owner: " + kind, () -> reboot(owner, hard));
       }
     }
-    System.out.println(samples + " samples of " + controlGroups.size() + " services");
   }
 
   private interface Event {
     void happen() throws Exception;
   }
 
-  private void reboot(String name, boolean hard) throws Exception {
+  private void reboot(VirtualMachine node, boolean hard) throws Exception {
     if (hard) {
-      node(name).cutPower();
+      node.cutPower();
     } else {
-      node(name).shutDown();
+      node.goDownForReboot();
     }
-    // The namespace outlives the machine, and a real interface would lose its addresses.
-    Namespaces.ip("-n", namespaces.getOrDefault(name, ""), "addr", "flush", "dev", "data");
-    String other = other(name);
-    node(other).await("the group on " + other, () -> control.servesOn(other));
-    node(name).boot();
+    VirtualMachine other = bed.peerOf(node);
+    bed.await("the group on " + other.name(), () -> cluster.servesOn(GROUP, other));
+    node.boot();
   }
 
   private void withoutFailover(String what, Event event) throws Exception {
-    String owner = control.owner();
-    long epoch = control.assignment().epoch();
+    VirtualMachine owner = owner();
+    long epoch = cluster.record().group(GROUP).epoch();
+    long began = System.nanoTime();
 
-    List<Clients.Answer> answers = advance(what, event);
+    advance(what, event);
 
-    assertEquals(epoch, control.assignment().epoch(), () -> what + ": " + control.record());
     assertEquals(
-        List.of(owner), answers.stream().map(Clients.Answer::node).distinct().toList(), what);
+        epoch, cluster.record().group(GROUP).epoch(), () -> what + ": " + cluster.record());
+    assertEquals(List.of(owner.name()), clients.servedSince(began), what);
   }
 
-  private List<Clients.Answer> advance(String what, Event event) throws Exception {
-    long last = System.nanoTime();
+  private void advance(String what, Event event) throws Exception {
+    int before = clients.failures().size();
     event.happen();
     awaitHealth(what);
-    assertEquals(Set.of(), doubled, what);
-    List<Clients.Answer> answers = clients.since(last);
-    long gap = 0;
-    for (Clients.Answer answer : answers) {
-      gap = Math.max(gap, answer.asked() - last);
-      last = answer.asked();
-    }
+    assertEquals(List.of(List.of()), doubled.values(), what);
     System.out.printf(
-        "%6d ms without an answer, then on %s | %s%n",
-        gap / 1_000_000, control.owner(), what.replace(REINSTALL, "reinstall "));
-    return answers;
+        "%5d requests failed, then on %s | %s%n",
+        clients.failures().size() - before, owner().name(), what.replace(REINSTALL, "reinstall "));
   }
 
   /** Waits for new heartbeats first, so that what an event has caused is known. */
   private void awaitHealth(String after) throws Exception {
     for (int i = 0; i < 2; i++) {
-      for (String name : nodes.keySet()) {
-        Optional<Beat> before = control.beat(name);
-        node(name).await("a heartbeat after " + after, () -> !control.beat(name).equals(before));
+      for (VirtualMachine node : bed.nodes()) {
+        Optional<Beat> before = cluster.beat(node);
+        bed.await("a heartbeat after " + after, () -> !cluster.beat(node).equals(before));
       }
     }
-    nodes
-        .getOrDefault(control.owner(), node("node-a"))
-        .await("health after " + after, this::isHealthy);
+    bed.await("health after " + after, this::isHealthy);
   }
 
   private boolean isHealthy() {
-    return control.isSettled()
-        && control.isUp(control.owner())
-        && controlGroups.stream().allMatch(node(control.owner())::isPopulated)
-        && !clients.since(System.nanoTime() - Duration.ofMillis(300).toNanos()).isEmpty();
+    return cluster.isAtRest()
+        && cluster.isUp(GROUP, owner())
+        && controlGroups.stream().allMatch(owner()::isPopulated)
+        && !clients.servedSince(System.nanoTime() - Duration.ofMillis(300).toNanos()).isEmpty();
   }
 
-  private void sample() {
-    while (!Thread.currentThread().isInterrupted()) {
-      for (String group : controlGroups) {
-        if (nodes.values().stream().allMatch(node -> node.isPopulated(group))) {
-          doubled.add(group);
-        }
-      }
-      samples.incrementAndGet();
-      LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-    }
+  private VirtualMachine owner() {
+    VirtualMachine first = bed.nodes().getFirst();
+    return cluster.servesOn(GROUP, first) ? first : bed.peerOf(first);
   }
 
-  private static String other(String name) {
-    return name.equals("node-a") ? "node-b" : "node-a";
-  }
-
-  private InstalledNode node(String name) {
-    return Objects.requireNonNull(nodes.get(name));
+  private List<String> runningOnBoth() {
+    return controlGroups.stream()
+        .filter(group -> bed.nodes().stream().allMatch(node -> node.isPopulated(group)))
+        .toList();
   }
 }

@@ -1,4 +1,4 @@
-/** The packaged beacon on machines of its own: network namespaces with real interfaces. */
+/** Tests of the packaged beacon on a pair of machines in the test bed's network. */
 @NullMarked
 package dev.handoff.packages.network;
 

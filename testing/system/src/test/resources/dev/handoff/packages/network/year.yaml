@@ -1,17 +1,17 @@
 # Debian's servers in one group. A single counted failure would move it.
-cluster: netns
+cluster: web
 beat: {interval: 1s, timeout: 15s}
 isolation: {do: ignore}
 fence: none
 limits: {max-moves: 100, window: 1h}
 defaults: {resource-stickiness: 200, migration-threshold: 1}
 nodes:
-  node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
-  node-b: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}
+  node-a: {instance: i-0aaa, interface: eni-0aaa}
+  node-b: {instance: i-0bbb, interface: eni-0bbb}
 groups:
   front:
     resources:
-      vip: {type: private-ip, address: 10.77.1.100, prefix: 24}
+      vip: {type: private-ip, address: 10.0.1.100, prefix: 24}
       postgresql:
         type: systemd
         unit: POSTGRESQL
