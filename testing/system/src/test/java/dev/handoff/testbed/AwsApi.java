@@ -114,8 +114,8 @@ public final class AwsApi implements AutoCloseable {
   private static void refuse(HttpExchange exchange, int status, String code)
       throws IOException, InterruptedException {
     Thread.sleep(READ);
-    String error = "<Response><Errors><Error><Code>%s</Code></Error></Errors></Response>";
-    AwsRecordingFront.answer(exchange, status, error.formatted(code).getBytes(UTF_8));
+    String error = "<Response><Errors><Error><Code>" + code + "</Code></Error></Errors></Response>";
+    AwsRecordingFront.answer(exchange, status, error.getBytes(UTF_8));
   }
 
   private void read(Call call, AwsRecordingFront moto, HttpExchange exchange, byte[] body)

@@ -53,6 +53,7 @@ public final class TestBed {
   private static final String REGION = DynamoDbLocalServer.REGION.id();
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
+  @SuppressWarnings("InlineFormatString") // It is too long to stand inside a call.
   private static final String BEACON =
       """
       cluster: %s

@@ -63,6 +63,7 @@ public final class Vpc implements AutoCloseable {
       ip -n $0 route add default via $router
       """;
 
+  @SuppressWarnings("InlineFormatString") // It is too long to stand inside a call.
   private static final String RULES =
       """
       table ip cloud
