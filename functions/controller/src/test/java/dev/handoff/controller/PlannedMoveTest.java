@@ -288,6 +288,20 @@ class PlannedMoveTest {
   }
 
   @Test
+  void aNodeThatShutDownDuringTheMoveIsNotSaidToServe() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    cluster.operate(STANDBY);
+    cluster.addresses.outage("no answer");
+
+    cluster.node("node-a").leave();
+    cluster.advance(10);
+    cluster.schedule();
+
+    String why = cluster.explain("web").why().toString();
+    assertFalse(why.contains("still serves"), why);
+  }
+
+  @Test
   void explainSaysThatTheNodeStillServes() {
     TestCluster cluster = afterRefused(STANDBY);
 

@@ -9,6 +9,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
@@ -98,7 +99,10 @@ final class ClusterViewBuilder {
         record.spec().constraints().stream().map(SpecSummary::describe).toList(),
         record.constraints().stream()
             // A kept group stays until the next evaluation has asked the cloud again.
-            .filter(c -> !c.isOver(now) || c.kind() == OperatorConstraint.Kind.KEPT)
+            .filter(c ->
+                c.kind() == OperatorConstraint.Kind.KEPT
+                    ? KeptGroups.isOnItsNode(record, c)
+                    : !c.isOver(now))
             .map(constraint ->
                 new ManualPreference(
                     constraint.group(),

@@ -55,6 +55,17 @@ class MoveOutcomeTest {
   }
 
   @Test
+  void doesNotSayThatANodeServesIfTheGroupCannotReturnToIt() {
+    var kept = new OperatorConstraint(GROUP, "a", OperatorConstraint.Kind.KEPT, null);
+    records.add(record("b", new Phase.Moving(PLANNED, null, false)).withConstraints(List.of(kept)));
+
+    String why =
+        String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
+
+    assertTrue(why.contains("has not returned to a"), why);
+  }
+
+  @Test
   void failsIfTheMoveDoesNotFinish() {
     String why =
         String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());

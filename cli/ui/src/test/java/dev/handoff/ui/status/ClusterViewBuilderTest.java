@@ -110,7 +110,11 @@ class ClusterViewBuilderTest {
   @Test
   void saysThatANodeStillServesAfterAFailedMove() {
     var kept = new OperatorConstraint("front", "node-a", OperatorConstraint.Kind.KEPT, null);
-    ClusterRecord record = Operations.create(SPEC, 1, NOW, null).withConstraints(List.of(kept));
+    var back = new Assignment(3, "node-a", "boot", new Phase.Settled(), null, List.of(), null);
+    ClusterRecord record =
+        Operations.create(SPEC, 1, NOW, null)
+            .withGroups(Map.of("front", back))
+            .withConstraints(List.of(kept));
 
     ClusterView view = ClusterView.of(record, Map.of(), List.of(), Map.of(), NOW);
 

@@ -225,7 +225,10 @@ public final class Explain {
                   + node
                   + (inForce ? "" : ", but no other node can run it now");
           case START_FAILED -> "It did not start on " + node;
-          case KEPT -> node + " still serves it: " + KeptGroups.describe(constraint);
+          case KEPT ->
+              KeptGroups.isOnItsNode(preview.record(), constraint)
+                  ? node + " still serves it: " + KeptGroups.describe(constraint)
+                  : "The cloud did not complete its move, and it has not returned to " + node;
         };
     return constraint.kind() == OperatorConstraint.Kind.KEPT
         ? text + "."

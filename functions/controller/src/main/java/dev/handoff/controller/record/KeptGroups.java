@@ -43,7 +43,23 @@ public final class KeptGroups {
     return record.constraints().stream()
         .filter(mark -> movesGroups(command) && concerns(record, command, mark))
         .findFirst()
-        .map(mark -> "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(mark)));
+        .map(mark -> failure(record, mark));
+  }
+
+  private static String failure(ClusterRecord record, OperatorConstraint mark) {
+    return isOnItsNode(record, mark)
+        ? "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(mark))
+        : "the cloud did not complete the move of %s, and the group has not returned to %s; 'handoff status' shows what it waits for"
+            .formatted(mark.group(), mark.node());
+  }
+
+  /**
+   * Returns whether the node of a mark has the order to run its group. The group may still be on
+   * its way back, or unable to return because that node has failed or the spec forbids it.
+   */
+  public static boolean isOnItsNode(ClusterRecord record, OperatorConstraint mark) {
+    Assignment now = record.group(mark.group());
+    return mark.node().equals(now.owner()) && now.phase().ordersStart();
   }
 
   /** Whether a command asks groups to leave a node. */

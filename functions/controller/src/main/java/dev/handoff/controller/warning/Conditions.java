@@ -118,7 +118,7 @@ public final class Conditions {
       }
       if (mark.kind() == OperatorConstraint.Kind.KEPT
           && mark.group().equals(group.name())
-          && mark.node().equals(now.owner())) {
+          && KeptGroups.isOnItsNode(record, mark)) {
         String why = KeptGroups.describe(mark);
         found.add(new Warning(Kind.MOVE_FAILED, group.name(), null, mark.node(), why));
       }
