@@ -302,6 +302,33 @@ class PlannedMoveTest {
   }
 
   @Test
+  void aNodeWhoseStandbyHasFailedServesOnWhenTheOtherNodeShutsDown() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    cluster.addresses.outage("no answer");
+    cluster.operate(STANDBY);
+
+    cluster.node("node-b").leave();
+    cluster.schedule();
+    cluster.schedule();
+
+    assertEquals(1, cluster.group().epoch());
+  }
+
+  @Test
+  void aRepeatedStandbyStopsTheGroupIfNoNodeIsLeft() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    cluster.addresses.outage("no answer");
+    cluster.operate(STANDBY);
+    cluster.node("node-b").leave();
+    cluster.schedule();
+
+    cluster.operate(STANDBY);
+    cluster.advance(3);
+
+    assertFalse(cluster.node("node-a").isActive("web"));
+  }
+
+  @Test
   void explainSaysThatTheNodeStillServes() {
     TestCluster cluster = afterRefused(STANDBY);
 

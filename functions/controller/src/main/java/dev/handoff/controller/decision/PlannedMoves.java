@@ -8,6 +8,7 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Cause;
@@ -52,6 +53,15 @@ record PlannedMoves(
       }
       choices.put(name, choice.asPlanned());
       String to = choice.node();
+      // 'standby a' has failed at its dry run, so the operator reboots b first. The mark must not
+      // expire while b is away, or the standby would stop the only node that serves.
+      if (to == null && KeptGroups.nodes(snapshot.record()).containsKey(name)) {
+        ClusterRecord marked = FailedMoves.postponed(record, name, snapshot.now());
+        if (!marked.equals(record)) {
+          waits.put(name, new Step.Advance(now)); // Placement runs again with the mark.
+        }
+        record = marked;
+      }
       if (to == null
           || now.addresses(group).isEmpty()
           || choice.cause() instanceof Cause.NodeLeft) {
