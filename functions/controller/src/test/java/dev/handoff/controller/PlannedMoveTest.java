@@ -329,6 +329,20 @@ class PlannedMoveTest {
   }
 
   @Test
+  void theCleanupThatExplainNamesAllowsTheSameMoveAgain() {
+    TestCluster cluster = afterRefused(MOVE);
+    cluster.addresses.heal();
+    String why = cluster.explain("web").why().toString();
+
+    cluster.operate(new OperatorCommand.Cleanup("web", null));
+    cluster.operate(MOVE);
+    cluster.advance(4);
+
+    assertTrue(why.contains("'handoff cleanup web'"), why);
+    assertServedBy("node-b", cluster);
+  }
+
+  @Test
   void explainSaysThatTheNodeStillServes() {
     TestCluster cluster = afterRefused(STANDBY);
 

@@ -312,7 +312,7 @@ public final class StatusText {
     if (preference.kind() == Kind.KEPT) {
       rest =
           until == null
-              ? "; try again: " + preference.lift()
+              ? "; allow another attempt: " + preference.lift()
               : "; Handoff asks the cloud each minute";
     }
     return named(against ? Mark.WARNING : Mark.NONE, preference.group(), description + rest);

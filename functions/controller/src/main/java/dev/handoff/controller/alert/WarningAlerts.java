@@ -155,9 +155,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
                   subject,
                   "Do not shut this node down, even if it is on standby or banned. If it fails, Handoff still tries a failover.",
                   new Command("doctor", "checks permissions and suggests fixes"),
-                  new Command(
-                      "cleanup " + w.group() + " " + w.node(),
-                      "after the fix: lets the group move again"));
+                  new Command("cleanup " + w.group(), "after the fix: lets the group move again"));
           case FAILOVER_DENIED ->
               AlertContent.of(
                   Severity.CRITICAL,

@@ -72,7 +72,7 @@ public final class KeptGroups {
   /** Says why the group of a mark stays, and what follows. */
   public static String describe(OperatorConstraint mark) {
     return mark.until() == null
-        ? "the cloud did not complete its move, and Handoff does not try again until you repeat your command or run '%s'"
+        ? "the cloud did not complete its move, and Handoff does not try again until you run '%s'; then repeat a 'handoff move'"
             .formatted(mark.lift())
         : "the cloud refused the dry run of its move or did not answer, so nothing was stopped; Handoff asks again each minute";
   }

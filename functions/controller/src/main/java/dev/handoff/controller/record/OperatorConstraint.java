@@ -110,6 +110,7 @@ public record OperatorConstraint(
   /** Returns the command line that clears this constraint. */
   public String lift() {
     String verb = kind.isFailure() ? "cleanup" : "clear";
-    return "handoff " + verb + " " + group + " " + node;
+    // A failed move may also have left a refusal on the other node, which bars the next attempt.
+    return "handoff " + verb + " " + group + (kind == Kind.KEPT ? "" : " " + node);
   }
 }
