@@ -39,7 +39,7 @@ public final class MoveOutcome {
   private MoveOutcome() {}
 
   /**
-   * Returns when the addresses of all planned moves have arrived; after other commands, at once.
+   * Returns when the addresses that a command moves have arrived; after other commands, at once.
    *
    * @throws ClusterClientException if a group stays where it was, or its move is stuck, or the
    *     cluster's state cannot be read
@@ -55,7 +55,7 @@ public final class MoveOutcome {
             .map(group -> group.stopTime().plus(group.startTime()))
             .reduce(MARGIN, Duration::plus);
     long end = time.nanos() + limit.toNanos();
-    while (isProgressing(record) && time.nanos() - end < 0) {
+    while (isProgressing(record, command) && time.nanos() - end < 0) {
       time.pause(POLL_INTERVAL);
       record = client.record();
     }
@@ -63,25 +63,40 @@ public final class MoveOutcome {
     if (failure.isPresent()) {
       throw new ClusterClientException(failure.get(), true);
     }
-    if (record.isHandingOver() && !undecided(record).isEmpty()) {
+    if (record.isHandingOver() && !undecided(record, command).isEmpty()) {
       throw new ClusterClientException(
           "the move of %s has not finished; 'handoff status' shows what it waits for"
-              .formatted(String.join(", ", undecided(record))),
+              .formatted(String.join(", ", undecided(record, command))),
           true);
     }
   }
 
   /** A hold lasts until a person acts. */
-  private static boolean isProgressing(ClusterRecord record) {
+  private static boolean isProgressing(ClusterRecord record, OperatorCommand command) {
     return record.isHandingOver()
-        && undecided(record).stream().anyMatch(group -> record.group(group).hold() == null);
+        && undecided(record, command).stream()
+            .anyMatch(group -> record.group(group).hold() == null);
   }
 
-  private static List<String> undecided(ClusterRecord record) {
+  private static List<String> undecided(ClusterRecord record, OperatorCommand command) {
     return record.spec().groups().stream()
         .map(GroupSpec::name)
-        .filter(group -> isUndecided(record.group(group)))
+        .filter(group -> isUndecided(record.group(group)) && moves(command, record, group))
         .toList();
+  }
+
+  /** Another group may be on hold since yesterday. That must not fail this command. */
+  private static boolean moves(OperatorCommand command, ClusterRecord record, String group) {
+    Assignment now = record.group(group);
+    Phase.Handover handover = now.phase().handoverUnderWay();
+    return switch (command) {
+      case OperatorCommand.Move move -> KeptGroups.isTied(record, move.group(), group);
+      case OperatorCommand.Ban ban -> KeptGroups.isTied(record, ban.group(), group);
+      case OperatorCommand.Standby standby ->
+          standby.node().equals(now.owner())
+              || (handover != null && standby.node().equals(handover.from()));
+      default -> false;
+    };
   }
 
   /** Whether a planned move may still fail, or has failed and the old owner does not serve yet. */

@@ -73,10 +73,23 @@ class MoveOutcomeTest {
     assertTrue(why.contains("has not finished"), why);
   }
 
+  @Test
+  void doesNotWaitForAMoveThatTheCommandHasNotCaused() throws ClusterClientException {
+    records.add(STOPPING);
+
+    await(new OperatorCommand.Standby("c"));
+
+    assertEquals(1, records.size());
+  }
+
   private void await() throws ClusterClientException {
+    await(new OperatorCommand.Standby("a"));
+  }
+
+  private void await(OperatorCommand command) throws ClusterClientException {
     MoveOutcome.await(
         () -> records.size() > 1 ? records.removeFirst() : records.getFirst(),
-        new OperatorCommand.Standby("a"),
+        command,
         new VirtualTime(NOON));
   }
 

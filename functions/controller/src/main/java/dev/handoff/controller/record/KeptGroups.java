@@ -81,10 +81,10 @@ public final class KeptGroups {
       ClusterRecord record, OperatorCommand command, OperatorConstraint mark) {
     return mark.kind() == Kind.KEPT
         && switch (command) {
-          case OperatorCommand.Move move -> isTied(record, move.group(), mark);
-          case OperatorCommand.Ban ban -> isTied(record, ban.group(), mark);
-          case OperatorCommand.Clear clear -> isTied(record, clear.group(), mark);
-          case OperatorCommand.Cleanup cleanup -> isTied(record, cleanup.target(), mark);
+          case OperatorCommand.Move move -> isTied(record, move.group(), mark.group());
+          case OperatorCommand.Ban ban -> isTied(record, ban.group(), mark.group());
+          case OperatorCommand.Clear clear -> isTied(record, clear.group(), mark.group());
+          case OperatorCommand.Cleanup cleanup -> isTied(record, cleanup.target(), mark.group());
           case OperatorCommand.Standby standby -> mark.isOn(standby.node());
           case OperatorCommand.Online online -> mark.isOn(online.node());
           case OperatorCommand.Destroy _ -> true;
@@ -93,8 +93,9 @@ public final class KeptGroups {
         };
   }
 
-  private static boolean isTied(ClusterRecord record, String named, OperatorConstraint mark) {
+  /** Returns whether a group is the one that a command names, or has to run beside that one. */
+  public static boolean isTied(ClusterRecord record, String named, String other) {
     String group = record.spec().groupOf(named).map(GroupSpec::name).orElse(named);
-    return record.spec().colocatedWith(Set.of(group)).contains(mark.group());
+    return record.spec().colocatedWith(Set.of(group)).contains(other);
   }
 }
