@@ -2,6 +2,7 @@ package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
@@ -13,6 +14,7 @@ import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A service that runs everywhere is at its threshold on all nodes. */
@@ -82,6 +84,30 @@ class LastResortTest {
 
     assertEquals("node-a", pair.owner());
     assertEquals("node-b", pair.record().group("www").owner());
+  }
+
+  @Test
+  void aNodeAtItsThresholdCountsAsAStandbyOnceItsProxyHasPassedForAMinute() {
+    TestCluster pair =
+        TestCluster.serving(
+            Specs.twoNodes()
+                .meta(Specs.failing(2, Duration.ofMinutes(10)))
+                .resources(Specs.EIP, PROXY)
+                .with(ClusterOption.KEEP_TRYING));
+
+    pair.node("node-b").reports(new ResourceReport("httpd", State.RUNNING, 2, null));
+    pair.advance(2);
+    List<String> early = standbys(pair);
+    pair.schedule();
+
+    assertEquals(List.of(), early);
+    assertEquals(List.of("node-b"), standbys(pair));
+  }
+
+  private static List<String> standbys(TestCluster pair) {
+    return new Serving(pair.record(), pair.channel.read(pair.spec), Map.of(), pair.time.now())
+        .takeover(pair.spec.groups().getFirst())
+        .candidates();
   }
 
   @Test

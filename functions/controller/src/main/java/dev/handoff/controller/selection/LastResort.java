@@ -85,7 +85,7 @@ final class LastResort {
     Stream<ClusterRecord> passing =
         groups.stream()
             .filter(group -> looksForAPass(record, group, verdicts))
-            .map(group -> overlooking(record, group, node -> passes(record, group, node, now)));
+            .map(group -> overlookingPassed(record, group, now));
     Stream<ClusterRecord> failing =
         groups.stream()
             .flatMap(group -> {
@@ -139,6 +139,11 @@ final class LastResort {
             .isPresent();
     return !hasTried
         || givenUp(record, group, owner).allMatch(s -> s.kind() instanceof Kind.External);
+  }
+
+  /** Returns the record without a group's failures on the nodes where its services pass now. */
+  static ClusterRecord overlookingPassed(ClusterRecord record, GroupSpec group, Instant now) {
+    return overlooking(record, group, node -> passes(record, group, node, now));
   }
 
   /** A stopped service passes nothing, whatever its {@code standby-check} says. */

@@ -123,8 +123,23 @@ public final class PlacementPreview {
     return Objects.requireNonNull(explanations.get(group), group);
   }
 
-  /** Whether a node that now runs no part of a group could run all of it. */
+  /**
+   * Returns whether a node that now runs no part of a group could run all of it. Failures do not
+   * count against a node whose services pass now, because the last resort would choose it.
+   */
   public boolean couldTake(String group, String node) {
+    if (isAllowed(group, node)) {
+      return true;
+    }
+    ClusterRecord asked = wanted.asked();
+    ClusterRecord passed =
+        LastResort.overlookingPassed(asked, asked.spec().group(group).orElseThrow(), now);
+    return asked.spec().keepsTrying()
+        && !passed.equals(asked)
+        && new PlacementPreview(passed, verdicts, now).isAllowed(group, node);
+  }
+
+  private boolean isAllowed(String group, String node) {
     return absence(node).isEmpty()
         && explain(group).whole().nodes().stream()
             .anyMatch(score -> score.node().equals(node) && !score.total().isMinusInfinity());
