@@ -192,7 +192,7 @@ public final class OperatorVerbs {
       name = "standby",
       description = {
         "Move everything off a node and keep it empty.",
-        "Use this before you patch or reboot the node. 'handoff online' ends the standby. The command waits until the addresses have moved, and fails if the node still serves."
+        "Use this before you patch or reboot the node. 'handoff online' ends the standby. The command waits until the addresses have moved, and fails if the cloud does not move them. It moves nothing during maintenance."
       },
       footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {

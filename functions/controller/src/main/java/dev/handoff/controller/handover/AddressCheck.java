@@ -52,9 +52,8 @@ final class AddressCheck {
       return Optional.of(Handovers.move(c, now, phase));
     }
     Instant soon = c.now().plus(RETRY_DELAY);
-    // A group returns because the cloud refuses its route. That route has never left, so it does
-    // not
-    // matter that its way back is refused too.
+    // A group returns because the cloud refuses its route. That route has never left, so a refusal
+    // of its way back does not matter.
     addresses.removeIf(address ->
         c.results().get(address.name()) instanceof Moved.Refused
             && owner.equals(c.places().get(address.name())));
