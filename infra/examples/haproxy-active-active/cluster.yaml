@@ -17,7 +17,6 @@ groups:
         monitor: {haproxy: {}, interval: 1s}
         stop-timeout: 2s
         migration-threshold: 1
-        failure-timeout: 1m
   right:
     resources:
       second:

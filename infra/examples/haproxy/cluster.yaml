@@ -28,8 +28,7 @@ groups:
         stop-timeout: 2s
         # With this line it runs on all nodes. Without it, it is stopped on the standby.
         runs: everywhere
-        # The first failure moves the address. The server is restarted, and after a minute its node is a standby again.
+        # The first failure moves the address. The server is restarted, and can take over again once it has passed for a minute.
         migration-threshold: 1
-        failure-timeout: 1m
     # The other nodes connect to this port as a client would. It counts once it has passed.
     outside-check: {tcp: 80}

@@ -17,5 +17,4 @@ groups:
         # HAProxy must be able to start without the address; see its 'bind' below.
         runs: everywhere
         migration-threshold: 1
-        failure-timeout: 1m
     outside-check: {tcp: 80}

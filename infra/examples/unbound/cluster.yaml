@@ -18,4 +18,3 @@ groups:
         monitor: {dns: {name: localhost}, interval: 1s}
         migration-threshold: 1
         stop-timeout: 5s
-        failure-timeout: 1m

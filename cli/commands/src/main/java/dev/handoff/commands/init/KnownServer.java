@@ -136,9 +136,8 @@ enum KnownServer {
             + (mayRunEverywhere && isStateless()
                 ? """
                 runs: everywhere
-                # The first failure moves the address. The server is restarted, and after a minute its node is a standby again.
+                # The first failure moves the address. The server is restarted, and can take over again once it has passed for a minute.
                 migration-threshold: 1
-                failure-timeout: 1m
                 """
                 : "# runs: everywhere\n");
     return check + stop + runs;

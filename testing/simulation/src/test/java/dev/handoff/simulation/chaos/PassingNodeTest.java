@@ -149,6 +149,16 @@ final class PassingNodeTest extends ScriptedCluster {
   }
 
   @Test
+  void withTheSettingsOfInitAProxyThatFailsAfterJustOverAMinuteOfLoadSeldomMoves() {
+    serve(ProxyPairTest.SPEC.replace("ADDRESS", ProxyPairTest.ELASTIC));
+
+    overload(Duration.ofSeconds(70), Duration.ofMinutes(30));
+
+    // A failure-timeout of a minute would forgive each failure before the next: 23 moves.
+    assertTrue(moves() <= 6, moves() + " moves");
+  }
+
+  @Test
   void bothAddressesOfAnActiveActivePairGoBack() {
     String group = SPEC.substring(SPEC.indexOf("  web:"));
     serveAfterACrash(

@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A proxy that runs on both nodes, with the settings that {@code init} writes. */
 class ProxyPairTest extends ScriptedCluster {
 
-  private static final String ELASTIC = "type: elastic-ip, allocation: eipalloc-1";
+  static final String ELASTIC = "type: elastic-ip, allocation: eipalloc-1";
   private static final String PRIVATE = "type: private-ip, address: 10.0.0.50, prefix: 24";
   private static final Place AT_B = new Place.AtNode("b");
 
-  private static final String SPEC =
+  static final String SPEC =
       """
       cluster: c
       link: {}
@@ -42,7 +42,6 @@ class ProxyPairTest extends ScriptedCluster {
               stop-timeout: 2s
               runs: everywhere
               migration-threshold: 1
-              failure-timeout: 1m
       """;
 
   /** Where the address was whenever a began to stop something. */
@@ -129,11 +128,15 @@ class ProxyPairTest extends ScriptedCluster {
     serve(ELASTIC);
 
     fault("a", FaultKind.SERVICE_CRASH).run();
-    pass(Duration.ofSeconds(10));
+    pass(Duration.ofMinutes(2));
 
     assertEquals(AT_B, place());
     assertTrue(runsOn("a"));
-    assertEquals(0, record().node("a").failures("httpd").count());
+
+    begin("b", FaultKind.SERVICE_HANGS);
+    pass(Duration.ofSeconds(8));
+
+    assertEquals(new Place.AtNode("a"), place());
   }
 
   private void serve(String address) {
