@@ -4,12 +4,19 @@ import dev.handoff.packages.BootedDebian;
 import dev.handoff.packages.DebianTree;
 import dev.handoff.testing.Program;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -38,6 +45,8 @@ public final class VirtualMachine {
   private final Vpc vpc;
   private final Host host;
   private final DebianTree disk;
+  private final Map<Integer, Supplier<URI>> forwards = new HashMap<>();
+  private final List<Relay> relays = new ArrayList<>();
   private volatile @Nullable BootedDebian running;
 
   /**
@@ -72,11 +81,24 @@ public final class VirtualMachine {
     return running != null;
   }
 
+  /** From the next boot on, a port of its loopback interface leads to a server of this process. */
+  public void forward(int port, Supplier<URI> server) {
+    forwards.put(port, server);
+  }
+
   /** Plugs the machine in, and waits for the end of its boot. */
   public void boot() throws IOException, InterruptedException {
-    BootedDebian booting = BootedDebian.powerOn(disk, vpc.plugIn(host).command());
-    running = booting;
-    booting.awaitBoot();
+    powerOn();
+    system().awaitBoot();
+  }
+
+  /** Begins a boot, and does not wait for its end. */
+  public synchronized void powerOn() throws IOException, InterruptedException {
+    Namespace network = vpc.plugIn(host);
+    for (var forward : forwards.entrySet()) {
+      relays.add(new Relay(network, "127.0.0.1", forward.getKey(), _ -> forward.getValue().get()));
+    }
+    running = BootedDebian.powerOn(disk, network.command());
   }
 
   /** Runs {@code systemctl reboot}, and waits until the machine is down. {@link #boot} goes on. */
@@ -86,12 +108,15 @@ public final class VirtualMachine {
   }
 
   /** Ends all processes at once, and no peer gets a reset. */
-  public synchronized void cutPower() throws InterruptedException {
+  public synchronized void cutPower() throws IOException, InterruptedException {
     BootedDebian system = running;
     if (system != null) {
       running = null;
       vpc.unplug(host);
       system.close();
+      while (!relays.isEmpty()) {
+        relays.removeLast().close();
+      }
     }
   }
 
@@ -143,8 +168,12 @@ public final class VirtualMachine {
    * Writes a file, also while the machine is off. Files below /run and /tmp are not on its disk.
    */
   public void write(String path, String text) throws IOException {
+    write(path, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public void write(String path, byte[] content) throws IOException {
     Files.createDirectories(Objects.requireNonNull(disk.file(path).getParent()));
-    Files.writeString(disk.file(path), text);
+    Files.write(disk.file(path), content);
   }
 
   /** Installs a package file of this machine. */
@@ -157,7 +186,7 @@ public final class VirtualMachine {
   }
 
   /** Cuts the power, and deletes the disk. */
-  public void delete() throws InterruptedException {
+  public void delete() throws IOException, InterruptedException {
     cutPower();
     Program.of("rm", "-rf", disk.root().toString(), disk.root() + ".console").run();
   }

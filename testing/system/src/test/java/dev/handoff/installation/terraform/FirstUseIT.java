@@ -54,6 +54,8 @@ import software.amazon.awssdk.services.ec2.model.Instance;
   Tool.AWS_CLI,
   Tool.ROOT,
   Tool.DEBOOTSTRAP,
+  Tool.IPROUTE2,
+  Tool.NFTABLES,
   Tool.SSH,
   Tool.CURL,
   Tool.ANSIBLE
@@ -230,13 +232,13 @@ class FirstUseIT {
   }
 
   private void failANode() throws Exception {
-    machines.cutPower("lb1");
+    machines.get("lb1").cutPower();
 
     awaitServed("lb2");
     assertEquals(Set.of(), own.changes());
     String plan = shell.type("terraform plan -no-color");
     assertTrue(plan.contains("Plan: 0 to add") && plan.contains(" 0 to destroy"), plan);
-    machines.boot("lb1");
+    machines.get("lb1").boot();
     awaitReady("lb2");
   }
 

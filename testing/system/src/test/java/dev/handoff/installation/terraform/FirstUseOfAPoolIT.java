@@ -54,6 +54,8 @@ import software.amazon.awssdk.services.ec2.model.ResponseLaunchTemplateData;
   Tool.AWS_CLI,
   Tool.ROOT,
   Tool.DEBOOTSTRAP,
+  Tool.IPROUTE2,
+  Tool.NFTABLES,
   Tool.SSH,
   Tool.CURL
 })

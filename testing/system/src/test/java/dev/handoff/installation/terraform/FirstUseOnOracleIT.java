@@ -57,6 +57,8 @@ import org.junit.jupiter.api.parallel.Isolated;
   Tool.TERRAFORM,
   Tool.ROOT,
   Tool.DEBOOTSTRAP,
+  Tool.IPROUTE2,
+  Tool.NFTABLES,
   Tool.SSH,
   Tool.CURL,
   Tool.BUILDAH,
@@ -184,6 +186,10 @@ class FirstUseOnOracleIT {
     String carrier = vcn.reservedIp(subnet, CARRIER);
     vcn.assign(carrier, vnic("lb2"));
     vcn.assignPublicIp(publicIp, carrier);
+    // The standby's outside-check asks this address too, also while no client does.
+    ScheduledExecutorService network = Executors.newSingleThreadScheduledExecutor();
+    var _ = network.scheduleWithFixedDelay(this::followTheCloud, 0, 200, TimeUnit.MILLISECONDS);
+    parts.add(network);
     for (String node : vnics.keySet()) {
       String primary = vcn.primaryIp(vnic(node));
       assertTrue(printed.contains("oc1..network --private-ip-id " + primary), printed);
@@ -208,10 +214,10 @@ class FirstUseOnOracleIT {
   }
 
   private void failANode() throws Exception {
-    machines.cutPower("lb1");
+    machines.get("lb1").cutPower();
 
     awaitServed("lb2");
-    machines.boot("lb1");
+    machines.get("lb1").boot();
     awaitReady("lb2");
   }
 
@@ -272,8 +278,13 @@ class FirstUseOnOracleIT {
 
   /** Returns the answer that a client of the public IP gets; empty if there is none. */
   private String ask() {
+    followTheCloud();
+    return machines.askAt(CARRIER);
+  }
+
+  private synchronized void followTheCloud() {
     String holder = vcn.vnicOf(vcn.privateIpOf(publicIp));
-    return machines.ask(holder.equals(vnic("lb1")) ? "lb1" : "lb2", CARRIER);
+    machines.assign(CARRIER, holder.equals(vnic("lb1")) ? "lb1" : "lb2");
   }
 
   private String vnic(String node) {

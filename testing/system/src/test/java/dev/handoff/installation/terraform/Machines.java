@@ -1,7 +1,11 @@
 package dev.handoff.installation.terraform;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.packages.CloudMachine;
+import dev.handoff.testbed.Host;
+import dev.handoff.testbed.Namespace;
+import dev.handoff.testbed.Relay;
+import dev.handoff.testbed.VirtualMachine;
+import dev.handoff.testbed.Vpc;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.aws.Ec2Metadata;
 import java.io.IOException;
@@ -9,51 +13,60 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Booted machines for the instances lb1 to lb9 on moto. Machine N has the address 10.251.0.1N on a
- * bridge. Clients and ssh run in the bridge's namespace, so this machine's network is not changed.
+ * Booted machines for the instances lb1 to lb9, as a user has them before Handoff: HAProxy answers
+ * on port 8080 with the machine's name, and the user {@code admin} can log in and use sudo. Machine
+ * N has the address 10.251.0.1N in a {@link Vpc}. Clients and ssh run on a host in that subnet.
  */
 final class Machines {
 
-  private static final String CONNECT =
+  private static final Host WORKSTATION = new Host("workstation", List.of("10.251.0.5"));
+  private static final String PACKAGES = "haproxy openssh-server sudo python3";
+
+  /** Arguments: the name, and the public key of admin. */
+  private static final String PREPARE =
       """
-      ip netns add $NS
-      ip -n $NS link set lo up
-      ip -n $NS addr add 169.254.169.254/32 dev lo
-      ip -n $NS link add eth0 type veth peer name $NAME netns $HUB
-      ip -n $HUB link set $NAME master hub up
-      ip -n $NS addr add $IP/24 dev eth0
-      ip -n $NS link set eth0 up
-      ip -n $NS route add default via 10.251.0.1
+      printf 'frontend web\\n bind :8080\\n no log\\n http-request return status 200 content-type text/plain string %s\\n' "$0" >>/etc/haproxy/haproxy.cfg
+      useradd --create-home --password '*' admin
+      mkdir /home/admin/.ssh
+      echo "$1" >/home/admin/.ssh/authorized_keys
+      echo 'admin ALL=NOPASSWD: ALL' >/etc/sudoers.d/admin
+      echo 'UsePAM no' >/etc/ssh/sshd_config.d/namespace.conf
+      """;
+
+  /** The test sets up the network and the users, and there is no disk to grow. */
+  private static final String CLOUD_INIT =
+      """
+      datasource_list: [NoCloud, None]
+      network: {config: disabled}
+      cloud_init_modules: [write-files]
+      cloud_config_modules: [runcmd]
+      cloud_final_modules: [scripts-user]
       """;
 
   /** The SDK's own variable, so that the generated beacon.yaml stays as it is. */
   private static final String LOCAL_STORE =
       "[Service]\nEnvironment=AWS_ENDPOINT_URL_DYNAMODB=http://127.0.0.1:8079\n";
 
-  private final String hub = "ho" + ProcessHandle.current().pid() + "-hub";
+  private final Vpc vpc = new Vpc();
+  private final Namespace workstation = vpc.plugIn(WORKSTATION);
   private final Path folder;
   private final URI moto;
-  private final Map<String, CloudMachine> machines = new HashMap<>();
+  private final Map<String, VirtualMachine> machines = new ConcurrentHashMap<>();
+  private final Map<Host, URI> metadataByHost = new ConcurrentHashMap<>();
   private final List<Ec2Metadata> metadata = new ArrayList<>();
+  private final Relay metadataRelay;
 
-  Machines(Path folder, URI moto) throws IOException {
+  Machines(Path folder, URI moto) throws IOException, InterruptedException {
     this.folder = folder;
     this.moto = moto;
-    sh(
-        """
-        ssh-keygen -q -t ed25519 -N '' -f key
-        ip netns add $HUB
-        ip -n $HUB link add hub type bridge
-        ip -n $HUB addr add 10.251.0.1/24 dev hub
-        ip -n $HUB link set hub up
-        """,
-        "lb0");
+    metadataRelay = new Relay(vpc.router(), Vpc.METADATA, 80, this::metadataFor);
+    Program.shell("ssh-keygen -q -t ed25519 -N '' -f key").output(folder);
     StringBuilder config = new StringBuilder();
     for (String name : List.of("lb1", "lb2", "lb3")) {
       config.append("Host %s\nHostName %s\n".formatted(name, address(name)));
@@ -66,16 +79,31 @@ final class Machines {
             + "StrictHostKeyChecking accept-new\nBatchMode yes\n");
   }
 
-  /** Returns the command line of an ssh that knows each machine by its name. */
-  String ssh(Path program) {
-    return "nsenter --net=/run/netns/%s %s -F %s/ssh_config".formatted(hub, program, folder);
+  private URI metadataFor(String source) {
+    return Objects.requireNonNull(metadataByHost.get(vpc.holderOf(source).orElseThrow()));
   }
 
-  private CloudMachine connect(String name) throws IOException, InterruptedException {
-    CloudMachine machine =
-        new CloudMachine(name, hub + name, Files.readString(folder.resolve("key.pub")));
+  /** Returns the command line of an ssh that knows each machine by its name. */
+  String ssh(Path program) {
+    return String.join(" ", workstation.command(program.toString(), "-F", folder + "/ssh_config"));
+  }
+
+  private VirtualMachine create(String name, String packages, URI metadataService)
+      throws IOException, InterruptedException {
+    Host host = new Host(name, List.of(address(name)));
+    VirtualMachine machine = new VirtualMachine(vpc, host, packages);
     machines.put(name, machine);
-    sh(CONNECT, name);
+    metadataByHost.put(host, metadataService);
+    machine.prepare(PREPARE, name, Files.readString(folder.resolve("key.pub")));
+    return machine;
+  }
+
+  private VirtualMachine createOnAws(String name, String packages, String instance)
+      throws IOException, InterruptedException {
+    metadata.add(new Ec2Metadata(DynamoDbLocalServer.ACCOUNT, instance, "test"));
+    VirtualMachine machine = create(name, packages, metadata.getLast().endpoint());
+    machine.forward(8079, DynamoDbLocalServer.shared()::endpoint);
+    machine.write("/etc/systemd/system/handoff-beacon.service.d/store.conf", LOCAL_STORE);
     return machine;
   }
 
@@ -84,36 +112,31 @@ final class Machines {
    */
   void launch(String name, URI metadataService, URI server)
       throws IOException, InterruptedException {
-    CloudMachine machine = connect(name);
-    machine.forward("169.254.169.254:80", metadataService);
-    machine.forward("127.0.0.1:" + server.getPort(), server);
+    VirtualMachine machine = create(name, PACKAGES, metadataService);
+    machine.forward(server.getPort(), () -> server);
     machine.boot();
   }
 
   /** Boots an instance of moto. */
   void launch(String name, String instance) throws IOException, InterruptedException {
-    CloudMachine machine = connect(name);
-    metadata.add(new Ec2Metadata(DynamoDbLocalServer.ACCOUNT, instance, "test"));
-    machine.forward("169.254.169.254:80", metadata.getLast().endpoint());
-    machine.forward("127.0.0.1:8079", DynamoDbLocalServer.shared().endpoint());
-    machine.forward("127.0.0.1:" + moto.getPort(), moto);
-    machine.write("/etc/systemd/system/handoff-beacon.service.d/store.conf", LOCAL_STORE);
+    VirtualMachine machine = createOnAws(name, PACKAGES, instance);
+    machine.forward(moto.getPort(), () -> moto);
     machine.write("/var/lib/cloud/data/instance-id", instance + "\n");
     machine.boot();
   }
 
-  /** Begins to boot an instance of moto that runs user data. Returns its metadata service. */
+  /**
+   * Begins to boot an instance of moto on which Debian's cloud-init runs user data. Like Ubuntu's
+   * cloud images, it has no AWS CLI. Returns its metadata service.
+   */
   Ec2Metadata launch(String name, String instance, byte[] userData)
       throws IOException, InterruptedException {
-    String key = Files.readString(folder.resolve("key.pub"));
-    CloudMachine machine = CloudMachine.withCloudInit(name, hub + name, key, instance, userData);
-    machines.put(name, machine);
-    sh(CONNECT, name);
-    metadata.add(new Ec2Metadata(DynamoDbLocalServer.ACCOUNT, instance, "test"));
-    machine.forward("169.254.169.254:80", metadata.getLast().endpoint());
-    machine.forward("127.0.0.1:8079", DynamoDbLocalServer.shared().endpoint());
-    machine.forward("127.0.0.1:8078", moto);
-    machine.write("/etc/systemd/system/handoff-beacon.service.d/store.conf", LOCAL_STORE);
+    VirtualMachine machine = createOnAws(name, PACKAGES + " ca-certificates cloud-init", instance);
+    String seed = "/var/lib/cloud/seed/nocloud/";
+    machine.write("/etc/cloud/cloud.cfg.d/99-namespace.cfg", CLOUD_INIT);
+    machine.write(seed + "meta-data", "instance-id: " + instance + "\n");
+    machine.write(seed + "user-data", userData);
+    machine.forward(8078, () -> moto);
     String bucket = "AWS_ENDPOINT_URL_S3=http://127.0.0.1:8078\n";
     machine.write(
         "/etc/systemd/system/cloud-final.service.d/s3.conf", "[Service]\nEnvironment=" + bucket);
@@ -123,66 +146,58 @@ final class Machines {
     return metadata.getLast();
   }
 
-  /** Like {@link #ask}, for a client that waits while this machine is busy. */
-  String askPatiently(String name) {
-    return sh("ip netns exec $HUB curl --noproxy '*' -s -m 30 http://$IP:8080/ || true", name);
-  }
-
   List<String> names() {
     return List.copyOf(machines.keySet());
   }
 
-  CloudMachine get(String name) {
+  VirtualMachine get(String name) {
     return Objects.requireNonNull(machines.get(name), name);
-  }
-
-  /** The machine no longer answers at all, not even with "port unreachable". */
-  void cutPower(String name) throws InterruptedException {
-    sh("ip -n $HUB link set $NAME down", name);
-    get(name).cutPower();
-  }
-
-  void boot(String name) throws IOException, InterruptedException {
-    sh("ip -n $HUB link set $NAME up", name);
-    get(name).boot();
   }
 
   /** Returns what a client gets from a machine's HAProxy; empty if it does not answer. */
   String ask(String name) {
-    return sh("ip netns exec $HUB curl --noproxy '*' -s -m 1 http://$IP:8080/ || true", name);
+    return curl(address(name), 1);
   }
 
-  /**
-   * Returns what a client gets from a secondary IP whose packets the cloud delivers to a machine.
-   */
-  String ask(String name, String secondaryIp) {
-    return sh(
-        "ip -n $HUB route replace %1$s via $IP; ip netns exec $HUB curl --noproxy '*' -s -m 1 http://%1$s:8080/ || true"
-            .formatted(secondaryIp),
-        name);
+  /** Delivers the packets for a secondary IP to a machine. */
+  void assign(String secondaryIp, String name) {
+    Host host = get(name).host();
+    if (!vpc.privateIpsOf(host).contains(secondaryIp)) {
+      vpc.assign(secondaryIp, host);
+    }
+  }
+
+  /** Like {@link #ask}, at a secondary IP. */
+  String askAt(String secondaryIp) {
+    return curl(secondaryIp, 1);
+  }
+
+  /** Like {@link #ask}, for a client that waits while this machine is busy. */
+  String askPatiently(String name) {
+    return curl(address(name), 30);
+  }
+
+  private String curl(String address, int seconds) {
+    return workstation.sh(
+        "curl --noproxy '*' -s -m %d http://%s:8080/ || :".formatted(seconds, address));
   }
 
   /** Starts a client of a machine's HAProxy. */
   SteadyClient client(String name) throws IOException {
-    return new SteadyClient(hub, "http://" + address(name) + ":8080/", folder.resolve("answers"));
+    return new SteadyClient(
+        workstation, "http://" + address(name) + ":8080/", folder.resolve("answers"));
   }
 
   static String address(String name) {
     return "10.251.0.1" + name.substring(2);
   }
 
-  private String sh(String script, String name) {
-    return Program.shell("set -e\n" + script)
-        .with(Map.of("HUB", hub, "NS", hub + name, "NAME", name, "IP", address(name)))
-        .output(folder);
-  }
-
   void close() throws IOException, InterruptedException {
-    for (var machine : machines.entrySet()) {
-      machine.getValue().close();
-      sh("ip netns del $NS", machine.getKey());
+    for (VirtualMachine machine : machines.values()) {
+      machine.delete();
     }
+    metadataRelay.close();
     metadata.forEach(Ec2Metadata::close);
-    sh("ip netns del $HUB", "lb0");
+    vpc.close();
   }
 }

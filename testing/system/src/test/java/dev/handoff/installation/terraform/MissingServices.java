@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.handoff.aws.local.LocalFunction;
-import dev.handoff.packages.CloudMachine;
+import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,11 +34,11 @@ final class MissingServices implements AutoCloseable {
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
   private final LocalFunction function;
-  private final Function<String, CloudMachine> machineOfInstance;
+  private final Function<String, VirtualMachine> machineOfInstance;
   private final ScheduledFuture<?> trigger;
   private volatile Program.@Nullable Result lastCommand;
 
-  MissingServices(URI moto, String installation, Function<String, CloudMachine> machineOfInstance)
+  MissingServices(URI moto, String installation, Function<String, VirtualMachine> machineOfInstance)
       throws IOException {
     this.function = LocalFunction.start(moto, installation);
     this.machineOfInstance = machineOfInstance;
@@ -84,7 +84,8 @@ final class MissingServices implements AutoCloseable {
 
   private String send(JsonObject request) throws IOException, InterruptedException {
     String script = request.getAsJsonObject("Parameters").get("commands").getAsString();
-    lastCommand = machineOfInstance.apply(request.get("InstanceIds").getAsString()).run(script);
+    lastCommand =
+        machineOfInstance.apply(request.get("InstanceIds").getAsString()).run("set +e\n" + script);
     return JSON.toJson(Map.of("Command", Map.of("CommandId", UUID.randomUUID().toString())));
   }
 

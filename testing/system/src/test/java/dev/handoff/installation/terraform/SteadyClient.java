@@ -3,11 +3,11 @@ package dev.handoff.installation.terraform;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testbed.Namespace;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Asks a URL up to 50 times a second, each time on a new connection, until it is closed. */
@@ -16,11 +16,9 @@ final class SteadyClient implements AutoCloseable {
   private final Path answers;
   private final Process curl;
 
-  SteadyClient(String namespace, String url, Path answers) throws IOException {
+  SteadyClient(Namespace from, String url, Path answers) throws IOException {
     this.answers = answers;
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of("nsenter", "--net=/run/netns/" + namespace));
-    command.addAll(List.of(Tool.CURL.path().toString(), "--silent", "--noproxy", "*"));
+    List<String> command = from.command(Tool.CURL.path().toString(), "--silent", "--noproxy", "*");
     command.addAll(List.of("--rate", "50/s", "--max-time", "30", "--header", "Connection: close"));
     command.addAll(List.of("--no-buffer", "--write-out", "%{errormsg}\\n", url + "?[1-9999999]"));
     curl = new ProcessBuilder(command).redirectOutput(answers.toFile()).start();

@@ -161,7 +161,7 @@ final class WaitingGroup implements AutoCloseable {
         .metadata()
         .show("autoscaling/target-lifecycle-state", "Terminated");
     awaitHook("handoff-terminate " + id, 120, schedule);
-    machines.cutPower(old);
+    machines.get(old).cutPower();
     scaling.terminateInstanceInAutoScalingGroup(
         r -> r.instanceId(id).shouldDecrementDesiredCapacity(true));
   }
