@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.BeaconMain;
 import dev.handoff.beacon.footprint.FaultyCloud;
+import dev.handoff.testbed.Built;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import dev.handoff.testing.aws.Ec2Metadata;

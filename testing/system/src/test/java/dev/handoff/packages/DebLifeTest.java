@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
+import dev.handoff.testbed.Built;
+import dev.handoff.testbed.DebianTree;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;

@@ -61,7 +61,7 @@ class HaproxyTest extends SingleNodeCase {
 
   @BeforeAll
   void boots() throws Exception {
-    install("haproxy-tree", BootedDebian.SYSTEMD + " haproxy openssl procps");
+    install("haproxy openssl");
     node.sh(
         "openssl req -x509 -newkey ed25519 -nodes -subj /CN=web -keyout /root/web.pem.key -out /root/web.pem");
   }
@@ -105,7 +105,7 @@ class HaproxyTest extends SingleNodeCase {
     serve(new Address.ElasticIp("address", "eipalloc-1", null), HAPROXY);
     FutureTask<Void> shutdown =
         new FutureTask<>(() -> {
-          node.shutDown();
+          node.goDownForReboot();
           return null;
         });
 

@@ -9,6 +9,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.testbed.Machine;
 import dev.handoff.testing.Program.Result;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,8 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testbed.Built;
+import dev.handoff.testbed.DebianTree;
 import dev.handoff.testing.OnDemand;
 import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;

@@ -38,7 +38,7 @@ class RealServersTest extends SingleNodeCase {
 
   @BeforeAll
   void boots() throws Exception {
-    install("servers-tree", InstalledNode.SERVERS);
+    install(DebianServers.PACKAGES);
     node.sh("systemctl disable --now nginx redis-server haproxy postgresql");
     node.sh("tar -C /usr/bin -c busybox | docker import - box:1");
   }

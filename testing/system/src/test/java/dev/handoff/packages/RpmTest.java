@@ -3,6 +3,7 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testbed.Built;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.BufferedInputStream;

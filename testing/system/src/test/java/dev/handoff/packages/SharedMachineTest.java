@@ -23,7 +23,7 @@ class SharedMachineTest extends SingleNodeCase {
 
   @BeforeAll
   void boots() throws Exception {
-    install("shared-tree", BootedDebian.SYSTEMD);
+    install("");
   }
 
   private Service define(String name, String lines) throws Exception {

@@ -14,9 +14,14 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testbed.Built;
+import dev.handoff.testbed.Host;
+import dev.handoff.testbed.VirtualMachine;
+import dev.handoff.testbed.Vpc;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,17 +34,38 @@ import org.junit.jupiter.api.TestInstance;
 /** Tests that share one booted machine. Each has a new beacon and acts as the controller. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the first test
-@Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.IPROUTE2, Tool.NFTABLES})
 abstract class SingleNodeCase {
 
   static final String BEACON = "handoff-beacon";
 
-  InstalledNode node;
-  FakeCloud cloud;
+  /** Without TLS, a beacon talks only to loopback. */
+  private static final int STORE_PORT = 8079;
+
+  private static final String CONFIG =
+      """
+      cluster: web
+      node: a
+      boot: boot-1
+      state-directory: /var/lib/handoff
+      allow: {commands: any, agents: any}
+      transport: {type: http, url: "http://127.0.0.1:%d", token: %s}
+      """
+          .formatted(STORE_PORT, FakeCloud.TOKEN);
+
+  VirtualMachine node;
+  volatile FakeCloud cloud;
+  private Vpc vpc;
   private long epoch;
 
-  void install(String name, String packages) throws Exception {
-    node = new InstalledNode(name, packages, List.of("unshare", "--net"));
+  /** Boots the machine with these packages of Debian, and installs the beacon. */
+  void install(String packages) throws Exception {
+    vpc = new Vpc();
+    node = new VirtualMachine(vpc, Host.NODE_A, packages);
+    node.prepare(DebianServers.PREPARE);
+    node.forward(STORE_PORT, () -> URI.create(cloud.url()));
+    node.boot();
+    node.install(Built.only("deb"));
   }
 
   @BeforeEach
@@ -57,7 +83,10 @@ abstract class SingleNodeCase {
   @AfterAll
   void cutsThePower() throws Exception {
     if (node != null) {
-      node.close();
+      node.delete();
+    }
+    if (vpc != null) {
+      vpc.close();
     }
   }
 
@@ -69,7 +98,8 @@ abstract class SingleNodeCase {
   /** Starts the beacon with the plan that the store has. */
   void join(Role role) throws Exception {
     order(role);
-    node.join("cluster: web\nnode: a\nboot: boot-1", cloud.url(), FakeCloud.TOKEN);
+    node.write(LiveBeacon.CONFIG, CONFIG);
+    node.sh("systemctl restart handoff-beacon");
   }
 
   void serve(Resource... services) throws Exception {
@@ -124,7 +154,7 @@ abstract class SingleNodeCase {
 
   /** Reboots as a standby, and returns the last heartbeat before that. */
   Beat reboot() throws Exception {
-    node.shutDown();
+    node.goDownForReboot();
     Beat last = cloud.beats().getLast();
     order(Role.STANDBY);
     node.boot();

@@ -2,8 +2,8 @@ package dev.handoff.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.packages.Built;
 import dev.handoff.packages.format.BuildSteps;
+import dev.handoff.testbed.Built;
 import dev.handoff.testing.OnDemand;
 import dev.handoff.testing.Program;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.Built;
 import dev.handoff.packages.format.BuildSteps;
 import dev.handoff.packages.format.Checksums;
+import dev.handoff.testbed.Built;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;

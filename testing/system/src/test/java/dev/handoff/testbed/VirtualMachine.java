@@ -1,7 +1,5 @@
 package dev.handoff.testbed;
 
-import dev.handoff.packages.BootedDebian;
-import dev.handoff.packages.DebianTree;
 import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.net.URI;

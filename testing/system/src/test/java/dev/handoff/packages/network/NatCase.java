@@ -3,8 +3,8 @@ package dev.handoff.packages.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.packages.Built;
 import dev.handoff.testbed.AwsAccount;
+import dev.handoff.testbed.Built;
 import dev.handoff.testbed.Host;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;

@@ -1,4 +1,4 @@
-package dev.handoff.packages;
+package dev.handoff.testbed;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 public final class Built {
 
   /** Maximum package size. */
-  static final long MAX_BYTES = 45L << 20;
+  public static final long MAX_BYTES = 45L << 20;
 
   private static final Path TARGET =
       Path.of("../../infra/release/target").toAbsolutePath().normalize();
@@ -26,7 +26,7 @@ public final class Built {
   }
 
   /** The package of a kind that uses the distribution's Java. */
-  static Path portable(String extension) throws IOException {
+  public static Path portable(String extension) throws IOException {
     return only(TARGET.resolve("portable"), extension);
   }
 

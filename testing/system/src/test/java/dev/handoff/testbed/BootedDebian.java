@@ -1,4 +1,4 @@
-package dev.handoff.packages;
+package dev.handoff.testbed;
 
 import static org.awaitility.Awaitility.await;
 
@@ -25,7 +25,7 @@ public final class BootedDebian implements Machine {
 
   private static final long TIMEOUT_SECONDS = 120;
 
-  public static final String SYSTEMD = "systemd-sysv dbus";
+  static final String SYSTEMD = "systemd-sysv dbus";
 
   private final DebianTree tree;
   private final Process outside;
@@ -38,7 +38,7 @@ public final class BootedDebian implements Machine {
   }
 
   /** Boots a machine, or skips the test with a reason if that is impossible. */
-  static BootedDebian boot(String name) throws IOException, InterruptedException {
+  public static BootedDebian boot(String name) throws IOException, InterruptedException {
     BootedDebian machine = powerOn(DebianTree.with(SYSTEMD, name), List.of());
     machine.awaitBoot();
     return machine;
@@ -49,7 +49,7 @@ public final class BootedDebian implements Machine {
    *
    * @param network a command that runs its arguments in a network namespace
    */
-  public static BootedDebian powerOn(DebianTree tree, List<String> network)
+  static BootedDebian powerOn(DebianTree tree, List<String> network)
       throws IOException, InterruptedException {
     Path console = Path.of(tree.root() + ".console");
     List<String> command = new ArrayList<>(List.of("sh", "-c", script(), tree.root().toString()));
@@ -70,7 +70,7 @@ public final class BootedDebian implements Machine {
     }
   }
 
-  public void awaitBoot() throws IOException, InterruptedException {
+  void awaitBoot() throws IOException, InterruptedException {
     try {
       await()
           .atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
@@ -113,21 +113,21 @@ public final class BootedDebian implements Machine {
   }
 
   /** Returns the kernel's list of the machine's addresses and routes. */
-  public Path routingTable() {
+  Path routingTable() {
     return Path.of("/proc/" + outside.pid() + "/net/fib_trie");
   }
 
-  DebianTree tree() {
+  public DebianTree tree() {
     return tree;
   }
 
   /** Shuts it down as an operator does, and waits until it is off. */
-  void powerOff() throws IOException, InterruptedException {
+  public void powerOff() throws IOException, InterruptedException {
     shutDown("poweroff");
   }
 
   /** Runs {@code systemctl poweroff} or {@code reboot}, and waits until the machine is down. */
-  public void shutDown(String verb) throws IOException, InterruptedException {
+  void shutDown(String verb) throws IOException, InterruptedException {
     run("systemctl", verb);
     if (!outside.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError("it does not go down: " + Files.readString(console));

@@ -1,11 +1,11 @@
-package dev.handoff.packages;
+package dev.handoff.testbed;
 
 import dev.handoff.testing.Program.Result;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** A Debian that packages are installed on. */
-interface Machine {
+public interface Machine {
 
   /** Runs a program there, in a clean environment. */
   Result run(String... command) throws IOException, InterruptedException;

@@ -1,4 +1,4 @@
-package dev.handoff.packages;
+package dev.handoff.testbed;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -146,7 +146,7 @@ public final class DebianTree implements Machine {
   }
 
   /** Installs the fake systemctl from the test resources, so that systemd appears to run. */
-  void installFakeSystemctl() throws IOException {
+  public void installFakeSystemctl() throws IOException {
     try (InputStream in =
         Objects.requireNonNull(DebianTree.class.getResourceAsStream("systemctl"))) {
       Files.copy(in, file("/usr/bin/systemctl"));
@@ -177,7 +177,7 @@ public final class DebianTree implements Machine {
   }
 
   /** The mirror that this machine uses itself, so that a build needs no other. */
-  static String mirror() throws IOException {
+  public static String mirror() throws IOException {
     for (String file : List.of("/etc/apt/sources.list.d/debian.sources", "/etc/apt/sources.list")) {
       if (Files.exists(Path.of(file))) {
         Matcher found = MIRROR.matcher(Files.readString(Path.of(file)));
