@@ -80,7 +80,9 @@ final class Health {
    * @return whether it must be stopped
    */
   boolean failed(Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
-    failingFor = monitors.failingFor(nowNanos);
+    if (onFail != OnFail.IGNORE) {
+      failingFor = monitors.failingFor(nowNanos);
+    }
     if (isExternal(spec)) {
       // An external service cannot be stopped or started, whatever on-fail says.
       if (onFail != OnFail.IGNORE) {

@@ -9,7 +9,6 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -242,7 +241,7 @@ public final class MonitorSet {
         sinceNanos = Math.min(sinceNanos, round.failingSinceNanos);
       }
     }
-    return Duration.ofNanos(nowNanos - sinceNanos).truncatedTo(ChronoUnit.MILLIS);
+    return Duration.ofMillis(Duration.ofNanos(nowNanos - sinceNanos).toMillis());
   }
 
   TaskResult.@Nullable Unknown unknown() {
