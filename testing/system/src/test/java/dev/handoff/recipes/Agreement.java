@@ -17,13 +17,20 @@ final class Agreement {
    */
   private static final Duration UNSEEN = Duration.ofSeconds(3);
 
-  private static final Pattern MOVED = Pattern.compile("-> (\\S+) in ([0-9.]+) s");
+  private static final Pattern MOVED = Pattern.compile("moved \\S+ -> (\\S+)");
+  private static final Pattern OUTAGE =
+      Pattern.compile(" (?:in|after) ([0-9.]+) (m?s)\\b| at once");
 
   private Agreement() {}
 
   /** Checks the field {@code groups[].service} of the status. */
   static List<String> ofStatus(Observation seen, JsonObject service) {
-    boolean saysServed = service.get("state").getAsString().equals("served");
+    String state = service.get("state").getAsString();
+    // Without EC2, status cannot know where the address is, and rightly says so.
+    if (seen.event() == Event.MOVE_WHILE_EC2_IS_DOWN && state.equals("unknown")) {
+      return List.of();
+    }
+    boolean saysServed = state.equals("served");
     boolean agrees =
         seen.isServed()
             ? saysServed && service.get("node").getAsString().equals(seen.after())
@@ -41,12 +48,10 @@ final class Agreement {
     boolean reportsTheMove = false;
     for (Mail mail : mails) {
       Matcher moved = MOVED.matcher(mail.subject());
-      if (moved.find()) {
-        reportsTheMove |= moved.group(1).equals(seen.after());
-        Duration stated = Duration.ofMillis(Math.round(Double.parseDouble(moved.group(2)) * 1000));
-        if (stated.plus(UNSEEN).compareTo(seen.gap()) < 0) {
-          found.add("a mail understates the gap: " + mail.subject());
-        }
+      reportsTheMove |= moved.find() && moved.group(1).equals(seen.after());
+      Matcher outage = OUTAGE.matcher(mail.subject());
+      if (outage.find() && stated(outage).plus(UNSEEN).compareTo(seen.gap()) < 0) {
+        found.add("a mail understates the gap: " + mail.subject());
       }
       if (mail.severity().equals("critical") && seen.isServed()) {
         found.add("clients are served, and a mail is critical: " + mail.subject());
@@ -59,5 +64,13 @@ final class Agreement {
               .formatted(seen.before(), seen.after(), subjects));
     }
     return found;
+  }
+
+  private static Duration stated(Matcher outage) {
+    if (outage.group(1) == null) {
+      return Duration.ZERO;
+    }
+    double number = Double.parseDouble(outage.group(1));
+    return Duration.ofMillis(Math.round(outage.group(2).equals("s") ? number * 1000 : number));
   }
 }

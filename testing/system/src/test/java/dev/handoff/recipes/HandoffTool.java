@@ -53,6 +53,8 @@ final class HandoffTool implements FailoverTool {
     bed.await(
         "the status OK",
         () -> {
+          // The command takes a second of a processor, so it is not asked without a pause.
+          Thread.sleep(Duration.ofSeconds(1));
           bed.lambda().runSchedule();
           return bed.status().get("level").getAsString().equals("ok");
         });
