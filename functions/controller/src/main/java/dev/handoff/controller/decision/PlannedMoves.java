@@ -130,11 +130,7 @@ record PlannedMoves(
             || cause instanceof Cause.ServiceFailed
             || cause instanceof Cause.NoEligibleNode
             || cause instanceof Cause.NodeLeft;
-    boolean hasAddresses =
-        !(now.phase() instanceof Phase.Moving moving)
-            || now.isMovingAhead()
-            || moving.handover().cause().movesOnlyAddresses();
-    return mayServe && hasAddresses && ownerServes(record, group, verdicts.get(now.owner()));
+    return mayServe && ownerServes(record, group, verdicts.get(now.owner()));
   }
 
   private static boolean ownerServes(
@@ -144,8 +140,7 @@ record PlannedMoves(
     }
     Assignment now = record.group(group.name());
     var node = new Eligibility(record, group, owner.beat());
-    return now.ordersStart(owner.beat().node(), owner.beat().boot())
-        && now.otherHolders().isEmpty()
+    return now.isOnlyWith(owner.beat().node(), owner.beat().boot())
         && RequiredResources.servesWithout(group, now.inactive())
         && new ReportedState(owner.beat(), group).serves()
         && group.services().stream().filter(s -> group.requires(s.name())).allMatch(node::isUp);

@@ -1,5 +1,7 @@
 package dev.handoff.controller.handover;
 
+import dev.handoff.controller.handover.Holders.ReportedState;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
@@ -13,10 +15,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The planned move of a group whose only exclusive part is an address on the interface, as with a
- * proxy that runs everywhere. No program has requests to finish, so the old owner keeps the address
- * and serves until the cloud shows it at the next owner. That happens under the old epoch. The
- * handover proper follows, and keeps the rule of {@link Holders} like any other.
+ * The move of a group whose only exclusive part is an address on the interface, as with a proxy
+ * that runs everywhere. No program has requests to finish, so the old owner keeps the address until
+ * the cloud shows it at the next owner. That holds in a failover too, because a proxy that has
+ * crashed is often back before the cloud has answered. It happens under the old epoch. The handover
+ * proper follows, and keeps the rule of {@link Holders} like any other.
  */
 final class AddressesFirst {
 
@@ -38,16 +41,28 @@ final class AddressesFirst {
         return Optional.of(callOff(c, now, phase));
       }
     }
-    return c.placement().planned() && gainsByIt(c, now)
+    return !best.equals(now.owner()) && ownerKeepsThem(c, now) && gainsByIt(c, now)
         ? Optional.of(sendAhead(c, now, best))
         : Optional.empty();
+  }
+
+  /** Returns whether the owner has the addresses, reaches the store, and has not given up. */
+  private static boolean ownerKeepsThem(HandoverContext c, Assignment now) {
+    if (!(c.verdict(now.owner()) instanceof LivenessVerdict.Alive owner)
+        || owner.heardBy() != null
+        || !now.isOnlyWith(owner.beat().node(), owner.beat().boot())) {
+      return false;
+    }
+    return switch (new ReportedState(owner.beat(), c.group()).progress()) {
+      case ACTIVE, UNMANAGED, STARTING, RETRYING -> true;
+      case STANDBY, STOPPING, STOP_FAILED, FAILED -> false;
+    };
   }
 
   /** A group without an exclusive service has nothing to stop, so its owner changes at once. */
   private static boolean gainsByIt(HandoverContext c, Assignment now) {
     return !c.group().controlledServices().isEmpty()
         && !c.group().hasExclusiveProgram()
-        && now.phase().ordersStart()
         && !now.addresses(c.group()).isEmpty()
         && c.placement().inactive().isEmpty()
         && !isTiedToAnotherGroup(c);
@@ -81,10 +96,7 @@ final class AddressesFirst {
       return c.waitFor(to, now);
     }
     Cause cause = c.placement().cause();
-    var handover =
-        new Handover(now.owner(), cause, c.now(), Duration.ZERO)
-            .sendingAddressesTo(to)
-            .dueAt(c.moveDeadline(now));
+    var handover = HandoverStart.handover(c, now, now.owner(), cause).sendingAddressesTo(to);
     return new Step.Advance(
         now.in(new Phase.Moving(handover, null, true)),
         new ClusterEvent.HandoverBegun(c.group().name(), now.owner(), to, now.epoch() + 1, cause));

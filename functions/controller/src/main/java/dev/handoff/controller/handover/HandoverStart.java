@@ -165,12 +165,10 @@ final class HandoverStart {
       moves.add(c.now());
       moves = moves.subList(Math.max(0, moves.size() - limits.maxMoves()), moves.size());
     }
-    Duration detect = detectionTime(c, now).plus(timeToNotice(c, cause));
-    Handover fresh = new Handover(from(c, now, former), cause, c.now(), detect);
+    Handover handover = handover(c, now, from(c, now, former), cause);
     boolean announced = ahead != null && ahead.cause().equals(cause);
-    Handover handover = c.placement().planned() ? fresh.dueAt(c.moveDeadline(now)) : fresh;
     if (ahead != null) {
-      handover = (announced ? ahead : fresh).arrivedAt(c.now());
+      handover = (announced ? ahead : handover).arrivedAt(c.now());
     }
     Assignment next =
         now.handedTo(
@@ -198,6 +196,15 @@ final class HandoverStart {
       return new Step.Advance(next, begun);
     }
     return Handovers.release(c, Holders.withoutClear(c, next), handover).after(begun);
+  }
+
+  /**
+   * Returns a handover that begins now. Only a planned one gives up if the cloud takes too long.
+   */
+  static Handover handover(HandoverContext c, Assignment now, @Nullable String from, Cause cause) {
+    Duration detect = detectionTime(c, now).plus(timeToNotice(c, cause));
+    Handover fresh = new Handover(from, cause, c.now(), detect);
+    return c.placement().planned() ? fresh.dueAt(c.moveDeadline(now)) : fresh;
   }
 
   private static boolean isOnlyHolder(Assignment now, String node) {

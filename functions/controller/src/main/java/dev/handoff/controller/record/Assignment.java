@@ -99,6 +99,18 @@ public record Assignment(
     return node.equals(owner) && boot.equals(ownerBoot) && phase.ordersStart();
   }
 
+  /**
+   * Whether this boot of a node is ordered to run the group, is its only holder, and is not waiting
+   * for the addresses of a handover.
+   */
+  public boolean isOnlyWith(String node, String boot) {
+    boolean hasAddresses =
+        !(phase instanceof Phase.Moving moving)
+            || isMovingAhead()
+            || moving.handover().cause().movesOnlyAddresses();
+    return ordersStart(node, boot) && otherHolders().isEmpty() && hasAddresses;
+  }
+
   /** Returns the node at which the addresses belong now; null: none. */
   public @Nullable String destination() {
     return phase instanceof Phase.Moving moving && moving.handover().addressesTo() != null

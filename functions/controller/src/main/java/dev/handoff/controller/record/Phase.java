@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *           Stopped or Waiting      an address is found elsewhere
  * </pre>
  *
- * <p>If the owner has nothing to stop but an address on its interface, a planned move begins in
- * Moving under the old epoch. Its new epoch begins when the addresses have arrived.
+ * <p>If the owner has nothing to stop but an address on its interface, a move begins in Moving
+ * under the old epoch. Its new epoch begins when the addresses have arrived.
  */
 public sealed interface Phase {
 

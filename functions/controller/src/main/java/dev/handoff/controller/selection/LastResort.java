@@ -9,6 +9,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code when-all-fail: retry}. Failures ban a node only if the group can go elsewhere.
@@ -66,9 +68,19 @@ final class LastResort {
     return PlacementInput.of(current, verdicts, now);
   }
 
+  /**
+   * Returns the owner, or the next one once a failover has sent the addresses ahead. A proxy is
+   * restarted while they move. If that called the move off, clients would wait for the cloud twice.
+   */
+  private static @Nullable String owner(ClusterRecord record, GroupSpec group) {
+    Assignment now = record.group(group.name());
+    Phase.Handover handover = now.phase().handoverUnderWay();
+    return handover != null && handover.due() == null ? now.destination() : now.owner();
+  }
+
   private static boolean hasRecovered(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
-    String owner = record.group(group.name()).owner();
+    String owner = owner(record, group);
     return owner != null
         && heard(verdicts, owner)
             .filter(beat -> new ReportedState(beat, group).progress() == Progress.ACTIVE)
@@ -107,7 +119,7 @@ final class LastResort {
   private static ClusterRecord sparingOwner(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     ProbeBans bans = new ProbeBans(record.spec(), group);
-    return Optional.ofNullable(record.group(group.name()).owner())
+    return Optional.ofNullable(owner(record, group))
         .map(verdicts::get)
         .flatMap(LivenessVerdict::heard)
         .filter(bans::mayExclude)
@@ -125,7 +137,7 @@ final class LastResort {
   private static boolean looksForAPass(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     Assignment assignment = record.group(group.name());
-    String owner = assignment.owner();
+    String owner = owner(record, group);
     if (owner == null || heard(verdicts, owner).isEmpty()) {
       return true;
     }
@@ -162,12 +174,11 @@ final class LastResort {
   private static Predicate<String> owners(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     return node ->
-        node.equals(record.group(group.name()).owner())
+        node.equals(owner(record, group))
             || givenUp(record, group, node)
                 .flatMap(service -> record.spec().groupsOf(service.name()).stream())
                 .anyMatch(other ->
-                    node.equals(record.group(other.name()).owner())
-                        && isUp(record, other, node, verdicts));
+                    node.equals(owner(record, other)) && isUp(record, other, node, verdicts));
   }
 
   /** Returns whether a node runs all that a group requires. */

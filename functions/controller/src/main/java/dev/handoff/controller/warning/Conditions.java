@@ -209,7 +209,8 @@ public final class Conditions {
    */
   private void ofLastNode(GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
     Assignment assignment = record.group(group.name());
-    String owner = assignment.owner();
+    String owner =
+        assignment.destination(); // A node that the addresses are leaving is not the last.
     LivenessVerdict verdict = owner == null ? null : verdicts.get(owner);
     if (owner == null || verdict == null) {
       return;

@@ -6,6 +6,7 @@ import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
@@ -23,7 +24,7 @@ public final class FailureTracker {
   private boolean keepsTrying;
   private long forgiven;
 
-  /** Whether a restart of the service starts nothing that a move would have to stop. */
+  /** Whether a restart of the service starts no program that a move would have to stop. */
   private boolean restartsBesideAMove;
 
   /** Weight of a failed start. */
@@ -103,7 +104,9 @@ public final class FailureTracker {
     restartsBesideAMove =
         plan.groups().stream()
             .flatMap(group -> group.services().stream().dropWhile(s -> !s.name().equals(service)))
-            .allMatch(member -> member.runs() == Service.Runs.EVERYWHERE);
+            .allMatch(member ->
+                member.runs() == Service.Runs.EVERYWHERE
+                    || member.kind() instanceof Kind.InterfaceAddress);
   }
 
   /** Whether the fail-count has reached the migration-threshold. */

@@ -7,9 +7,13 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Service;
+import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.node.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +28,8 @@ class ProxyPairTest extends ScriptedCluster {
 
   static final String ELASTIC = "type: elastic-ip, allocation: eipalloc-1";
   private static final String PRIVATE = "type: private-ip, address: 10.0.0.50, prefix: 24";
+  private static final String ROUTE =
+      "type: route, destination: 192.168.100.1/32, tables: [rtb-1], loopback: true";
   private static final Place AT_B = new Place.AtNode("b");
 
   static final String SPEC =
@@ -88,25 +94,27 @@ class ProxyPairTest extends ScriptedCluster {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {ELASTIC, PRIVATE})
+  @ValueSource(strings = {ELASTIC, PRIVATE, ROUTE})
   void aFrozenProxyLosesTheAddressWithoutAWaitForItsStop(String address) {
     serve(address);
-    begin("a", FaultKind.STOP_HANGS, address.equals(PRIVATE) ? 1 : 0);
+    begin("a", FaultKind.STOP_HANGS, indexOfTheProxy());
 
     Duration untilTheHandover =
         timeOf(
-            () -> begin("a", FaultKind.SERVICE_HANGS, address.equals(PRIVATE) ? 1 : 0),
-            () -> "b".equals(record().group("web").owner()));
+            () -> begin("a", FaultKind.SERVICE_HANGS, indexOfTheProxy()),
+            () -> "b".equals(record().group("web").destination()));
 
     // Three checks of a second each, the first of which begins within a second.
     assertTrue(untilTheHandover.compareTo(Duration.ofSeconds(5)) < 0, untilTheHandover::toString);
   }
 
-  @Test
-  void theReportedOutageOfAFrozenProxyIncludesItsThreeFailedChecks() {
-    serve(ELASTIC);
+  @ParameterizedTest
+  @ValueSource(strings = {ELASTIC, PRIVATE})
+  void theReportedOutageOfAFrozenProxyIncludesItsThreeFailedChecks(String address) {
+    serve(address);
 
-    fault("a", FaultKind.SERVICE_HANGS);
+    begin("a", FaultKind.SERVICE_HANGS, indexOfTheProxy());
+    pass(Duration.ofMinutes(2));
 
     Duration detect = events(ClusterEvent.OwnerChanged.class).getLast().detect();
     assertEquals(3, detect.toSeconds(), detect::toString);
@@ -139,8 +147,105 @@ class ProxyPairTest extends ScriptedCluster {
     assertEquals(new Place.AtNode("a"), place());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {ELASTIC, PRIVATE, ROUTE})
+  void aRestartedProxyServesUntilTheCloudHasMovedItsAddress(String address) {
+    serve(address);
+
+    crashWhileTheCloudIsDown();
+    pass(Duration.ofSeconds(10));
+    Duration served = timeOf(() -> {}, () -> !answers("a"));
+    cloud.faults().clear();
+    pass(Duration.ofMinutes(1));
+
+    assertEquals(Duration.ofMinutes(1), served);
+    assertTrue(answers("b"));
+  }
+
+  @Test
+  void aFailoverIsNotReportedAsAFailureOnAllNodes() {
+    serve(PRIVATE);
+
+    crashWhileTheCloudIsDown();
+    pass(Duration.ofSeconds(20));
+
+    assertEquals(
+        List.of(),
+        events(ClusterEvent.WarningRaised.class).stream()
+            .filter(raised -> raised.warning().kind() == Warning.Kind.FAILS_EVERYWHERE)
+            .toList());
+  }
+
+  @Test
+  void aRestartDoesNotCallOffAFailoverToTheLastResort() {
+    serve(PRIVATE);
+    begin("b", FaultKind.SERVICE_CRASH, indexOfTheProxy()).run();
+    pass(Duration.ofMinutes(3));
+
+    crashWhileTheCloudIsDown();
+    pass(Duration.ofSeconds(20));
+    cloud.faults().clear();
+    pass(Duration.ofMinutes(1));
+
+    assertTrue(answers("b"));
+  }
+
+  @Test
+  void aRestartedProxyGetsBackAnAddressThatTheSpecListsAfterIt() {
+    String ip = "      ip: {ADDRESS}\n";
+    apply(
+        boot(
+            (SPEC.replace(ip, "") + "        start-timeout: 3s\n" + ip)
+                .replace("ADDRESS", PRIVATE)));
+    pass(Duration.ofMinutes(2));
+
+    Duration untilTheRestart = timeOf(this::crashWhileTheCloudIsDown, () -> runsOn("a"));
+    pass(Duration.ofSeconds(20));
+
+    assertTrue(untilTheRestart.compareTo(Duration.ofSeconds(4)) < 0, untilTheRestart::toString);
+    assertTrue(answers("a"));
+  }
+
+  @Test
+  void aFailoverGoesOnIfTheOldOwnerDiesBeforeTheAddressHasMoved() {
+    serve(PRIVATE);
+    crashWhileTheCloudIsDown();
+    pass(Duration.ofSeconds(20));
+
+    fault("a", FaultKind.NODE_CRASH);
+    cloud.faults().clear();
+    pass(Duration.ofMinutes(1));
+
+    assertTrue(answers("b"));
+  }
+
+  private void crashWhileTheCloudIsDown() {
+    cloud.faults().begin(new Fault(FaultKind.CLOUD_DOWN, queue.nowNanos(), 0, 0, 0, 1, 0));
+    begin("a", FaultKind.SERVICE_CRASH, indexOfTheProxy()).run();
+  }
+
+  private int indexOfTheProxy() {
+    return record().spec().groups().getFirst().services().stream()
+        .map(Service::name)
+        .toList()
+        .indexOf("httpd");
+  }
+
+  /** Returns whether a client of the address gets an answer from this node. */
+  private boolean answers(String node) {
+    Machine machine = Objects.requireNonNull(machines.get(node));
+    return place().equals(new Place.AtNode(node))
+        && record().spec().groups().getFirst().services().stream()
+            .allMatch(s -> machine.hasStarted(s.name()));
+  }
+
   private void serve(String address) {
     apply(boot(SPEC.replace("ADDRESS", address)));
+    // Otherwise the first owner is whichever node is ready first.
+    pass(Duration.ofSeconds(1));
+    operate(new OperatorCommand.Standby("b"));
+    pass(Duration.ofMinutes(1));
+    operate(new OperatorCommand.Online("b"));
     assertEquals(List.of("a", "b"), running("httpd"));
     assertEquals(new Place.AtNode("a"), place());
   }
