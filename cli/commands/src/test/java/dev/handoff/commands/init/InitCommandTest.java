@@ -128,7 +128,7 @@ final class InitCommandTest {
   @Test
   void haproxyGetsTheGroupOfItsRecipe() throws Exception {
     init(
-        "--node a,b --address elastic-ip --ip eipalloc-0ccc --service haproxy --port 80 --cloud aws");
+        "--node a,b --address elastic-ip --ip eipalloc-0ccc --service haproxy --port 80 --cloud aws --cluster web");
 
     String recipe = Files.readString(Path.of("../../infra/examples/haproxy/cluster.yaml"));
     var measured = ((SpecResult.Valid) SpecReader.read("cluster.yaml", recipe)).spec();
