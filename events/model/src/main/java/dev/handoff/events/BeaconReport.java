@@ -2,6 +2,7 @@ package dev.handoff.events;
 
 import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.text.PlainText;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param pending the first results that the beacon still waits for
  * @param shuttingDown whether the node asks to be relieved of its groups, and serves meanwhile. Its
  *     {@linkplain Beat#leaving last beat} follows
+ * @param shutdownTook the time from the start of a shutdown until its exclusive services were down,
+ *     less than a day; null: they are not, or it took no time. It only shows when an outage began
  */
 public record BeaconReport(
     @Nullable String version,
@@ -31,11 +34,12 @@ public record BeaconReport(
     @Nullable IsolationState isolation,
     @Nullable Notice notice,
     List<Pending> pending,
-    @OmittedIfFalse boolean shuttingDown) {
+    @OmittedIfFalse boolean shuttingDown,
+    @Nullable Duration shutdownTook) {
 
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
-      new BeaconReport(null, null, null, null, null, null, List.of(), false);
+      new BeaconReport(null, null, null, null, null, null, List.of(), false, null);
 
   /** Something that has no first result yet. */
   public enum Pending {
@@ -50,6 +54,7 @@ public record BeaconReport(
     previousBoot = plain(previousBoot);
     incarnation = plain(incarnation);
     planRefusal = plain(planRefusal);
+    shutdownTook = Beat.plausibleOrNull(shutdownTook);
     pending = pending.stream().distinct().toList();
   }
 
@@ -79,41 +84,105 @@ public record BeaconReport(
 
   BeaconReport withVersion(String other) {
     return new BeaconReport(
-        other, previousBoot, incarnation, planRefusal, isolation, notice, pending, shuttingDown);
+        other,
+        previousBoot,
+        incarnation,
+        planRefusal,
+        isolation,
+        notice,
+        pending,
+        shuttingDown,
+        shutdownTook);
   }
 
   BeaconReport withPreviousBoot(String other) {
     return new BeaconReport(
-        version, other, incarnation, planRefusal, isolation, notice, pending, shuttingDown);
+        version,
+        other,
+        incarnation,
+        planRefusal,
+        isolation,
+        notice,
+        pending,
+        shuttingDown,
+        shutdownTook);
   }
 
   public BeaconReport withIncarnation(@Nullable String other) {
     return new BeaconReport(
-        version, previousBoot, other, planRefusal, isolation, notice, pending, shuttingDown);
+        version,
+        previousBoot,
+        other,
+        planRefusal,
+        isolation,
+        notice,
+        pending,
+        shuttingDown,
+        shutdownTook);
   }
 
   public BeaconReport withPlanRefusal(@Nullable String other) {
     return new BeaconReport(
-        version, previousBoot, incarnation, other, isolation, notice, pending, shuttingDown);
+        version,
+        previousBoot,
+        incarnation,
+        other,
+        isolation,
+        notice,
+        pending,
+        shuttingDown,
+        shutdownTook);
   }
 
   public BeaconReport withIsolation(@Nullable IsolationState other) {
     return new BeaconReport(
-        version, previousBoot, incarnation, planRefusal, other, notice, pending, shuttingDown);
+        version,
+        previousBoot,
+        incarnation,
+        planRefusal,
+        other,
+        notice,
+        pending,
+        shuttingDown,
+        shutdownTook);
   }
 
   public BeaconReport withNotice(@Nullable Notice other) {
     return new BeaconReport(
-        version, previousBoot, incarnation, planRefusal, isolation, other, pending, shuttingDown);
+        version,
+        previousBoot,
+        incarnation,
+        planRefusal,
+        isolation,
+        other,
+        pending,
+        shuttingDown,
+        shutdownTook);
   }
 
   public BeaconReport withPending(List<Pending> other) {
     return new BeaconReport(
-        version, previousBoot, incarnation, planRefusal, isolation, notice, other, shuttingDown);
+        version,
+        previousBoot,
+        incarnation,
+        planRefusal,
+        isolation,
+        notice,
+        other,
+        shuttingDown,
+        shutdownTook);
   }
 
-  public BeaconReport withShuttingDown(boolean other) {
+  public BeaconReport withShutdown(boolean asksForRelief, @Nullable Duration took) {
     return new BeaconReport(
-        version, previousBoot, incarnation, planRefusal, isolation, notice, pending, other);
+        version,
+        previousBoot,
+        incarnation,
+        planRefusal,
+        isolation,
+        notice,
+        pending,
+        asksForRelief,
+        took);
   }
 }

@@ -186,6 +186,13 @@ public record Beat(
     return Optional.empty();
   }
 
+  /** Returns a duration that a node reports in whole milliseconds, unless it is zero or absurd. */
+  static @Nullable Duration plausibleOrNull(@Nullable Duration time) {
+    return time != null && time.toDays() == 0 && time.toMillis() > 0
+        ? Duration.ofMillis(time.toMillis())
+        : null;
+  }
+
   /** Returns the report of a service; empty: the node does not report it. */
   public Optional<ResourceReport> resource(String name) {
     for (ResourceReport report : resources) {

@@ -65,9 +65,7 @@ public record ResourceReport(
 
   public ResourceReport {
     failures = Math.max(0, failures);
-    if (failingFor != null && !(failingFor.isPositive() && failingFor.toDays() == 0)) {
-      failingFor = null;
-    }
+    failingFor = Beat.plausibleOrNull(failingFor);
     obstacle = obstacle == null ? null : PlainText.line(obstacle, MAX_DETAIL_LENGTH);
     unchecked = unchecked == null ? null : PlainText.line(unchecked, MAX_DETAIL_LENGTH);
     neverPassed = neverPassed == null ? null : PlainText.line(neverPassed, MAX_DETAIL_LENGTH);

@@ -209,7 +209,7 @@ public final class BeaconLoop {
         if (e.keepServices()) {
           shutdown.atOnce();
         } else {
-          shutdown.begin(registry.groups(), orders);
+          shutdown.begin(registry.groups(), orders, nowNanos);
         }
       }
     }
@@ -349,7 +349,13 @@ public final class BeaconLoop {
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet(nowNanos);
     }
-    status.refresh(orders, isolation, shutdown.asksForRelief(), peers.missed(), link.report());
+    status.refresh(
+        orders,
+        isolation,
+        shutdown.asksForRelief(),
+        shutdown.took(),
+        peers.missed(),
+        link.report());
     hasUrgentChange = scheduler.isUrgent(status.significance());
     LinkMessage.Mode mode = mode(nowNanos);
     link.mode(mode);

@@ -9,6 +9,7 @@ import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stages of a shutdown: hand over the addresses, stop what is left of the active groups, send
@@ -34,6 +35,8 @@ final class ShutdownSequence {
   private List<GroupSpec> served = List.of();
 
   private long handoverEndNanos = Nanos.NEVER;
+  private long beganNanos;
+  private @Nullable Duration took;
   private int attempts;
   private long firstAttempt;
 
@@ -63,6 +66,11 @@ final class ShutdownSequence {
     return !served.isEmpty();
   }
 
+  /** Returns how long it took until all exclusive services were down; null: they are not. */
+  @Nullable Duration took() {
+    return took;
+  }
+
   /** Returns whether a group must stop, whatever its order says. */
   boolean forcesDown(String group) {
     return stage == Stage.HANDING_OVER
@@ -70,8 +78,9 @@ final class ShutdownSequence {
         : isUnderWay();
   }
 
-  void begin(List<Group> groups, AcceptedOrders orders) {
+  void begin(List<Group> groups, AcceptedOrders orders, long nowNanos) {
     if (stage == Stage.RUNNING) {
+      beganNanos = nowNanos;
       served =
           groups.stream()
               .map(Group::spec)
@@ -132,7 +141,10 @@ final class ShutdownSequence {
   void quiet(long nowNanos) {
     switch (stage) {
       case HANDING_OVER -> endHandoverWithin(HANDOVER_LIMIT, nowNanos);
-      case STOPPING -> stage = Stage.ANNOUNCING;
+      case STOPPING -> {
+        took = Duration.ofNanos(nowNanos - beganNanos);
+        stage = Stage.ANNOUNCING;
+      }
       case CLEARING -> stage = Stage.GONE;
       case RUNNING, ANNOUNCING, GONE -> {}
     }

@@ -249,15 +249,24 @@ final class HandoverStart {
         .orElse(null);
   }
 
-  /** A proxy hangs, and its third check in a row times out. Clients have waited since the first. */
+  /**
+   * Returns by how long the fault came before the beat that reports it. A proxy hangs, and clients
+   * have waited since the first of its three checks. Or a node shuts down, and sends its last beat
+   * only when its server has finished a long download.
+   */
   private static Duration timeToNotice(HandoverContext c, Cause cause) {
-    return cause instanceof Cause.ServiceFailed failed
-        ? c.verdict(failed.node())
-            .lastBeat()
-            .flatMap(beat -> beat.resource(failed.resource()))
-            .map(ResourceReport::timeToNotice)
-            .orElse(Duration.ZERO)
-        : Duration.ZERO;
+    Optional<Duration> time =
+        switch (cause) {
+          case Cause.ServiceFailed failed ->
+              c.verdict(failed.node())
+                  .lastBeat()
+                  .flatMap(beat -> beat.resource(failed.resource()))
+                  .map(ResourceReport::failingFor);
+          case Cause.NodeLeft left ->
+              c.verdict(left.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
+          default -> Optional.empty();
+        };
+    return time.orElse(Duration.ZERO);
   }
 
   /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */

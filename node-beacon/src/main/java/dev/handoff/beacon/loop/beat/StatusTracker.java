@@ -15,6 +15,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.Stamp;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,13 +48,14 @@ public final class StatusTracker {
       AcceptedOrders orders,
       IsolationGuard isolation,
       boolean shuttingDown,
+      @Nullable Duration shutdownTook,
       List<MissedBeat> missed,
       @Nullable LinkReport link) {
     List<String> inherited = isolation.inherited();
     Status next =
         new Status(
             plans.version(),
-            beacon(orders, isolation).withShuttingDown(shuttingDown),
+            beacon(orders, isolation).withShutdown(shuttingDown, shutdownTook),
             registry.groupReports(orders, plans.refusal() != null),
             // The disk has lost the plan, and this beacon refuses the stored one or shuts down. If
             // it reported nothing, the controller would start the services on another node.

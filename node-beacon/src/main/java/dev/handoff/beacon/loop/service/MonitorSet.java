@@ -241,7 +241,7 @@ public final class MonitorSet {
         sinceNanos = Math.min(sinceNanos, round.failingSinceNanos);
       }
     }
-    return Duration.ofMillis(Duration.ofNanos(nowNanos - sinceNanos).toMillis());
+    return Duration.ofNanos(nowNanos - sinceNanos);
   }
 
   TaskResult.@Nullable Unknown unknown() {

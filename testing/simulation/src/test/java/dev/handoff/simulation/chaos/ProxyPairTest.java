@@ -121,6 +121,18 @@ class ProxyPairTest extends ScriptedCluster {
   }
 
   @Test
+  void theReportedOutageOfAShutdownIncludesTheStopOfAnExclusiveProxy() {
+    apply(boot(SPEC.replace("ADDRESS", ELASTIC).replace("runs: everywhere", "")));
+    pass(Duration.ofMinutes(1));
+    begin("a", FaultKind.STOP_HANGS);
+
+    fault("a", FaultKind.NODE_LEAVE);
+
+    Duration detect = events(ClusterEvent.OwnerChanged.class).getLast().detect();
+    assertTrue(detect.toSeconds() >= 2, detect::toString);
+  }
+
+  @Test
   void theReportedOutageOfAHangThatIsRepairedInPlaceIncludesThemToo() {
     apply(boot(SPEC.replace("ADDRESS", ELASTIC).replace("threshold: 1", "threshold: 3")));
     pass(Duration.ofMinutes(1));
