@@ -45,7 +45,8 @@ public final class LambdaService implements AutoCloseable {
   private final BlockingDeque<LocalFunction> idle = new LinkedBlockingDeque<>();
   private final ConcurrentMap<JsonElement, Lane> laneByNode = new ConcurrentHashMap<>();
   private final ScheduledExecutorService triggers = Executors.newScheduledThreadPool(2);
-  private final List<Future<?>> running;
+  private final Future<?> polling;
+  private final Future<?> schedule;
   private final LoopbackServer api;
 
   /** How a process of the function starts. */
@@ -73,10 +74,8 @@ public final class LambdaService implements AutoCloseable {
           String event = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
           LoopbackServer.reply(exchange, 200, invoke(event));
         });
-    running =
-        List.of(
-            triggers.scheduleAtFixedRate(this::poll, 0, POLL_MILLIS, MILLISECONDS),
-            triggers.scheduleAtFixedRate(this::runSchedule, 1, 1, MINUTES));
+    polling = triggers.scheduleAtFixedRate(this::poll, 0, POLL_MILLIS, MILLISECONDS);
+    schedule = triggers.scheduleAtFixedRate(() -> invoke(SCHEDULE), 1, 1, MINUTES);
   }
 
   URI endpoint() {
@@ -85,6 +84,10 @@ public final class LambdaService implements AutoCloseable {
 
   /** Does now what the schedule does every minute. */
   public void runSchedule() {
+    // A trigger that has thrown never runs again, and the cluster would only look slow.
+    if (polling.isDone()) {
+      throw new IllegalStateException("the stream is no longer read", polling.exceptionNow());
+    }
     invoke(SCHEDULE);
   }
 
@@ -143,7 +146,8 @@ public final class LambdaService implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    running.forEach(trigger -> trigger.cancel(false));
+    polling.cancel(false);
+    schedule.cancel(false);
     triggers.close();
     laneByNode.values().forEach(lane -> lane.waiting.clear());
     laneByNode.values().forEach(lane -> lane.caller.close());
