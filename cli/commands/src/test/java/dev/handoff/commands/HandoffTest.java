@@ -98,8 +98,7 @@ final class HandoffTest {
     for (int layer = 0; layer < 24; layer++) {
       for (String side : List.of("a", "b")) {
         spec.append(
-            "  %s: {resources: {s%s: {type: process, command: [sleep, inf]}}}\n"
-                .formatted(side + layer, side + layer));
+            "  %1$s: {resources: {s%1$s: {type: systemd, unit: u%1$s}}}\n".formatted(side + layer));
         for (String other : List.of("a", "b")) {
           constraints.append(
               layer == 0
