@@ -1,5 +1,7 @@
 package dev.handoff.commands;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.handoff.testing.Slow;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
@@ -30,18 +32,12 @@ final class UnattendedFailuresTest {
   }
 
   @Test
-  void ownerServesOnWhileTheCloudIsSilent() throws IOException {
-    advance(
-        "",
-        "",
-        """
-        - cloud: silent
-        - run: standby a
-        - wait: 2s
-        - expect: {resource: app, node: a, state: running}
-        - cloud: slow
-        - expect: {group: web, node: b, state: active, within: 60s}
-        """);
+  void standbyFailsAndTheOwnerServesOnWhileTheCloudIsSilent() throws IOException {
+    LabRun run = play("", "", "- cloud: silent\n- run: standby a\n");
+
+    run.assertExitCode(ExitCode.FAILED);
+    assertTrue(
+        run.reported().replaceAll("\\s+", " ").contains("a still serves web"), run::reported);
   }
 
   @Test
@@ -87,6 +83,10 @@ final class UnattendedFailuresTest {
   }
 
   private void advance(String settings, String monitor, String steps) throws IOException {
+    play(settings, monitor, steps).assertExitCode(ExitCode.DONE);
+  }
+
+  private LabRun play(String settings, String monitor, String steps) throws IOException {
     Files.writeString(
         directory.resolve("cluster.yaml"),
         """
@@ -118,7 +118,6 @@ final class UnattendedFailuresTest {
         """;
     Path scenario = Files.writeString(directory.resolve("scenario.yaml"), start + steps);
 
-    new LabRun(directory, "lab", "--schedule", "2s", "--scenario", scenario.toString())
-        .assertExitCode(ExitCode.DONE);
+    return new LabRun(directory, "lab", "--schedule", "2s", "--scenario", scenario.toString());
   }
 }

@@ -1,0 +1,26 @@
+package dev.handoff.recipes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.recipes.LongConnection.Fate;
+import org.junit.jupiter.api.Test;
+
+final class NginxRecipeTest extends RecipeCase {
+
+  NginxRecipeTest() {
+    super(Recipe.NGINX);
+  }
+
+  @Test
+  void aPlannedMoveTellsTheClientsThatTheirConnectionsHaveEnded() throws Exception {
+    Outcome outcome = play(Event.MOVE);
+
+    assertEquals(Fate.CLOSED, outcome.download());
+    assertEquals(Fate.CLOSED, outcome.idle());
+  }
+
+  @Test
+  void aPlannedMoveStopsNothingWhileEc2IsDown() throws Exception {
+    assertEquals(Fate.KEPT, play(Event.MOVE_WHILE_EC2_IS_DOWN).download());
+  }
+}

@@ -1,0 +1,68 @@
+package dev.handoff.recipes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.testbed.Build;
+import dev.handoff.testbed.Delays;
+import dev.handoff.testbed.LambdaService.Start;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * A sample of the recipes' table. It checks what happens, and leaves the seconds to {@link
+ * RecipeTable}. In each event, the clients must be served again, and status and mails must agree.
+ */
+@Requires({
+  Tool.ROOT,
+  Tool.DEBOOTSTRAP,
+  Tool.IPROUTE2,
+  Tool.NFTABLES,
+  Tool.MOTO,
+  Tool.NGINX,
+  Tool.DNSMASQ,
+  Tool.CURL,
+  Tool.SOCAT,
+  Tool.DIG
+})
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before the first test
+abstract class RecipeCase {
+
+  private final Recipe recipe;
+  Trial trial;
+
+  RecipeCase(Recipe recipe) {
+    this.recipe = recipe;
+  }
+
+  @BeforeAll
+  void boots() throws Exception {
+    trial = Trial.withHandoff(recipe, Build.OWN, Start.COLD);
+  }
+
+  @AfterAll
+  void leavesNothingBehind() throws Exception {
+    if (trial != null) {
+      trial.close();
+    }
+  }
+
+  Outcome play(Event event) throws Exception {
+    Outcome outcome = trial.play(event);
+    assertTrue(outcome.isServed(), outcome::toString);
+    assertEquals(List.of(), outcome.disagreements());
+    return outcome;
+  }
+
+  /** A busy machine may fail a few requests, but not as many as a wait for the cloud does. */
+  static void assertClientsDidNotWaitForTheCloud(Outcome outcome) {
+    Duration move = Delays.USUAL.answer().plus(Delays.USUAL.packets());
+    assertTrue(outcome.gap().compareTo(move) < 0, outcome::toString);
+  }
+}

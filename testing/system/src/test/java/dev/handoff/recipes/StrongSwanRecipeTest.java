@@ -1,0 +1,8 @@
+package dev.handoff.recipes;
+
+final class StrongSwanRecipeTest extends TunnelCase {
+
+  StrongSwanRecipeTest() {
+    super(Recipe.STRONGSWAN);
+  }
+}

@@ -1,0 +1,8 @@
+package dev.handoff.recipes;
+
+final class WireGuardRecipeTest extends TunnelCase {
+
+  WireGuardRecipeTest() {
+    super(Recipe.WIREGUARD);
+  }
+}
