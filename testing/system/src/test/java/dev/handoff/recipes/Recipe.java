@@ -141,7 +141,9 @@ enum Recipe {
   /** The spec's path below {@code infra/examples}. */
   final String spec;
 
+  @SuppressWarnings("ImmutableEnumChecker") // Host copies its list
   final Host client;
+
   private final String unit;
   private final String server;
 
