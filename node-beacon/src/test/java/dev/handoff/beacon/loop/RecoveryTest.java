@@ -280,4 +280,16 @@ class RecoveryTest {
     String detail = world.report("web").detail();
     assertEquals("x".repeat(159) + "…", detail);
   }
+
+  @Test
+  void aRestartReportsItsReasonWhileTheServiceComesUp() {
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
+    world.service("web").health = new TaskResult.Failed("connection refused");
+
+    world.crash("web");
+    world.run(Duration.ofSeconds(2));
+
+    assertEquals(State.STARTING, world.report("web").state());
+    assertEquals("exited with 1", world.report("web").detail());
+  }
 }

@@ -55,6 +55,11 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
     if (health.exit() != null) {
       return health.exit();
     }
+    // The first check after a restart comes before the server listens. The controller may read only
+    // this beat, and would give "connection refused" as the reason for the restart.
+    if (phase instanceof Phase.Verifying && health.failures().problem() != null) {
+      return health.failures().problem();
+    }
     TaskResult.Failed failure = health.monitors().failure();
     if (failure != null) {
       return failure.detail();
