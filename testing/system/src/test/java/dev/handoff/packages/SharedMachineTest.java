@@ -146,7 +146,8 @@ class SharedMachineTest extends SingleNodeCase {
     serveUntilTheBeaconIsLost(
         wrapperOf("hung-part", "ExecStop=sleep infinity\nTimeoutStopSec=infinity"));
 
-    node.await("the kill", () -> !node.isPopulated("hung-part.service"));
+    // systemd may run ExecStop after the kill, so the control group need not become empty.
+    node.await("the kill", () -> node.show("hung-part", "MainPID").equals("0"));
   }
 
   @Test
