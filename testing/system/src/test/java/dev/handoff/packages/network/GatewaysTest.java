@@ -1,5 +1,6 @@
 package dev.handoff.packages.network;
 
+import dev.handoff.testbed.Delays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,6 +70,7 @@ class GatewaysTest {
 
   @AfterEach
   void repairs() throws Exception {
+    bed.api().setDelays(Delays.USUAL);
     bed.startAll();
   }
 
@@ -79,8 +81,13 @@ class GatewaysTest {
     }
   }
 
+  /**
+   * Packets follow EC2's answer at once here. While they lag, the old owner opens connections that
+   * the hook does not see, which docs/recipes/nat.md names as a limit.
+   */
   @Test
   void natKeepsAllConnectionsThroughAPlannedMoveAndBack() throws Exception {
+    bed.api().setDelays(new Delays(Duration.ofSeconds(2), Duration.ZERO));
     try (Traffic flows = nat(recipe("nat/cluster.yaml"))) {
       for (VirtualMachine node : List.of(b, a)) {
         flows.keepOpening();
