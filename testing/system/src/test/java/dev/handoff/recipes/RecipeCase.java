@@ -55,8 +55,8 @@ abstract class RecipeCase {
 
   Outcome play(Event event) throws Exception {
     Outcome outcome = trial.play(event);
-    assertTrue(outcome.isServed(), outcome::toString);
-    assertEquals(List.of(), outcome.disagreements());
+    assertTrue(outcome.isServed(), () -> recipe + ": " + outcome);
+    assertEquals(List.of(), outcome.disagreements(), recipe::toString);
     return outcome;
   }
 

@@ -1,0 +1,43 @@
+package dev.handoff.recipes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.recipes.LongConnection.Fate;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Plays one of the recipes that have no test of their own. Each needs its own bed, which takes
+ * minutes, so they take turns by the day. {@link RecipeTable} plays any of them.
+ */
+final class OtherRecipesTest extends RecipeCase {
+
+  private static final List<Recipe> RECIPES =
+      List.of(Recipe.UNBOUND, Recipe.WIREGUARD, Recipe.HAPROXY_ACTIVE_ACTIVE, Recipe.STRONGSWAN);
+
+  private static final Recipe TODAY =
+      RECIPES.get(LocalDate.now(ZoneOffset.UTC).getDayOfYear() % RECIPES.size());
+
+  OtherRecipesTest() {
+    super(TODAY);
+  }
+
+  @Test
+  void clientsAreServedAfterAStandby() throws Exception {
+    assertThatAGatewayKeepsConnections(play(Event.STANDBY));
+  }
+
+  @Test
+  void clientsAreServedAfterAPowerLoss() throws Exception {
+    assertThatAGatewayKeepsConnections(play(Event.POWER_LOSS));
+  }
+
+  private static void assertThatAGatewayKeepsConnections(Outcome outcome) {
+    if (TODAY.isGateway()) {
+      assertEquals(Fate.KEPT, outcome.download(), TODAY::toString);
+      assertEquals(Fate.KEPT, outcome.idle(), TODAY::toString);
+    }
+  }
+}

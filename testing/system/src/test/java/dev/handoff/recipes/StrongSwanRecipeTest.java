@@ -1,8 +1,0 @@
-package dev.handoff.recipes;
-
-final class StrongSwanRecipeTest extends TunnelCase {
-
-  StrongSwanRecipeTest() {
-    super(Recipe.STRONGSWAN);
-  }
-}

@@ -1,8 +1,0 @@
-package dev.handoff.recipes;
-
-final class WireGuardRecipeTest extends TunnelCase {
-
-  WireGuardRecipeTest() {
-    super(Recipe.WIREGUARD);
-  }
-}
