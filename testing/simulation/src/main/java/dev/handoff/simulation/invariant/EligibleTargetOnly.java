@@ -1,5 +1,10 @@
 package dev.handoff.simulation.invariant;
 
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
@@ -16,7 +21,13 @@ import java.util.Optional;
  * up to the commit that permitted the call, and by the beats that the function had read.
  */
 final class EligibleTargetOnly implements Invariant {
+  /** For so long a call that went wrong may still take effect, or hold up the next one. */
+  private static final Duration UNSETTLED = Duration.ofMinutes(1);
+
   private final CloudTrouble trouble = new CloudTrouble();
+
+  /** When an operator last sent groups away from each node. */
+  private final Map<String, Long> barredNanos = new HashMap<>();
 
   @Override
   public String name() {
@@ -26,6 +37,9 @@ final class EligibleTargetOnly implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     trouble.observe(fact, violations.nowNanos());
+    if (fact instanceof Fact.Committed commit) {
+      commit.events().forEach(event -> noteBar(event, violations.nowNanos()));
+    }
     if (!(fact instanceof Fact.MoveRequested asked)) {
       return;
     }
@@ -39,7 +53,7 @@ final class EligibleTargetOnly implements Invariant {
     Optional<String> unfit = call.obstacle(asked.address());
     if (unfit.isPresent() && call.isPinned()) {
       violations.excuse(Excuse.BLOCKED_GROUP);
-    } else if (unfit.isPresent() && trouble.untilNanos() > 0 && call.isKept(asked.address())) {
+    } else if (unfit.isPresent() && hasCloudFailed(asked.node()) && call.isKept(asked.address())) {
       violations.excuse(Excuse.FAILED_MOVE);
     } else if (unfit.isPresent()) {
       violations.report(asked.line() + ", but " + unfit.get());
@@ -52,6 +66,22 @@ final class EligibleTargetOnly implements Invariant {
         violations.report(asked.line() + ", but that node was known to be unreachable");
       }
     }
+  }
+
+  private void noteBar(ClusterEvent event, long nowNanos) {
+    switch (event) {
+      case ClusterEvent.OperatorActed(OperatorCommand.Standby(String node), _) ->
+          barredNanos.put(node, nowNanos);
+      case ClusterEvent.OperatorActed(OperatorCommand.Ban(_, String node, _), _) when node != null ->
+          barredNanos.put(node, nowNanos);
+      default -> {}
+    }
+  }
+
+  /** Trouble that was over before the operator's command cannot have made its move fail. */
+  private boolean hasCloudFailed(String node) {
+    long sinceNanos = barredNanos.getOrDefault(node, 0L) - UNSETTLED.toNanos();
+    return trouble.untilNanos() > Math.max(0, sinceNanos);
   }
 
   /** A call that moves an address of a group to a target. */

@@ -1,5 +1,7 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -62,6 +64,21 @@ class EligibleTargetOnlyTest {
     cluster.asksFor("node-b");
 
     assertEquals(List.of(CALL + ", but it is on standby"), cluster.broken());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "5, 1"})
+  void anAddressReturnsToANodeOnStandbyOnlyIfTheCloudHasFailedSinceTheCommand(
+      int minutesBefore, int violations) {
+    cluster.settles("node-b");
+    Fault down = new Fault(FaultKind.CLOUD_DOWN, cluster.nowNanos, 1, 0, 0, 1, 0);
+    cluster.see(new Fact.FaultBegan("shop", down, ""));
+    cluster.pass(Duration.ofMinutes(minutesBefore));
+    cluster.grants(new OperatorCommand.Standby("node-b"));
+
+    cluster.asksFor("node-b");
+
+    assertEquals(violations, cluster.broken().size());
   }
 
   @Test
