@@ -1,5 +1,6 @@
 package dev.handoff.aws;
 
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
@@ -81,8 +82,8 @@ final class AwsWiring {
   }
 
   @Singleton
-  Ec2Calls ec2Calls(Ec2Client ec2, Time time) {
-    return new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, time);
+  Ec2Calls ec2Calls(Ec2Client ec2, AwsClients clients, Time time) {
+    return new Ec2Calls(ec2, clients.ec2(AttemptTimeout.LONGEST), Ec2Timeouts.DEFAULT, time);
   }
 
   @Singleton

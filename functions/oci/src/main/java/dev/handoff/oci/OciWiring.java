@@ -69,10 +69,10 @@ final class OciWiring {
     return new Ports(
         store,
         new StreamingNodeChannel(clients, calls, new NodeObjects(bucket), time),
-        OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, time),
+        OciAddresses.of(clients::virtualNetwork, OciTimeouts.DEFAULT, time),
         new ObjectStorageJournal(bucket),
         new OciNotifier(clients),
-        node -> new OciFence(clients.compute(), OciTimeouts.DEFAULT, time).powerOff(node),
+        new OciFence(clients::compute, OciTimeouts.DEFAULT, time),
         time);
   }
 

@@ -82,7 +82,7 @@ public final class OciInstallation implements Installation {
 
   @Override
   public Addresses addresses() {
-    return OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
+    return OciAddresses.of(clients::virtualNetwork, OciTimeouts.DEFAULT, time);
   }
 
   /** Returns the read-only network checks. */

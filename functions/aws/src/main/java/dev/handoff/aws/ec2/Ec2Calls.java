@@ -1,5 +1,7 @@
 package dev.handoff.aws.ec2;
 
+import dev.handoff.controller.port.AttemptTimeout;
+import org.jspecify.annotations.Nullable;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.dispatch.address.ChangeResult;
@@ -55,23 +57,41 @@ public final class Ec2Calls {
   /** EC2's limit for the values of one filter. */
   private static final int VALUES_PER_FILTER = 200;
 
-  private final Ec2Client ec2;
+  private final Ec2Client quick;
+  private final Ec2Client patient;
+  private final AttemptTimeout timeout;
   private final Ec2Timeouts limits;
   private final Time time;
 
   /**
-   * Wraps a client.
+   * Wraps a client whose attempts all have the same limit.
    *
    * @param ec2 must not retry by itself, see {@link dev.handoff.aws.client.AwsClients#ec2}
    */
   public Ec2Calls(Ec2Client ec2, Ec2Timeouts limits, Time time) {
-    this.ec2 = ec2;
+    this(ec2, ec2, limits, time);
+  }
+
+  /**
+   * Wraps two clients, between which an {@link AttemptTimeout} chooses. Neither may retry by itself.
+   *
+   * @param quick has the limit {@link Ec2Timeouts#attempt}
+   * @param patient has the limit {@link AttemptTimeout#LONGEST}
+   */
+  public Ec2Calls(Ec2Client quick, Ec2Client patient, Ec2Timeouts limits, Time time) {
+    this.quick = quick;
+    this.patient = patient;
+    this.timeout = new AttemptTimeout(limits.attempt());
     this.limits = limits;
     this.time = time;
   }
 
-  Ec2Timeouts limits() {
-    return limits;
+  private Ec2Client ec2() {
+    return timeout.isExtended(time.nanos()) ? patient : quick;
+  }
+
+  Duration lateBound() {
+    return timeout.lateBound(limits.late(), time.nanos());
   }
 
   /** Lists Elastic IPs by their allocation ids. */
@@ -80,7 +100,7 @@ public final class Ec2Calls {
         "DescribeAddresses",
         ids,
         some ->
-            ec2
+            ec2()
                 .describeAddresses(r -> r.filters(filter("allocation-id", some)))
                 .addresses()
                 .stream(),
@@ -98,7 +118,7 @@ public final class Ec2Calls {
         "DescribeRouteTables",
         ids,
         some ->
-            ec2
+            ec2()
                 .describeRouteTablesPaginator(r -> r.filters(filter(name, some)))
                 .routeTables()
                 .stream(),
@@ -120,7 +140,7 @@ public final class Ec2Calls {
         some -> {
           List<Filter> filters =
               Stream.concat(Stream.of(filter(name, some)), Stream.of(further)).toList();
-          return ec2
+          return ec2()
               .describeNetworkInterfacesPaginator(r -> r.filters(filters))
               .networkInterfaces()
               .stream();
@@ -168,7 +188,7 @@ public final class Ec2Calls {
         "DescribeNatGateways",
         ids,
         some ->
-            ec2
+            ec2()
                 .describeNatGatewaysPaginator(r -> r.filter(filter("nat-gateway-id", some)))
                 .natGateways()
                 .stream(),
@@ -182,7 +202,7 @@ public final class Ec2Calls {
         "DescribeVpcEndpoints",
         List.of(service),
         one ->
-            ec2
+            ec2()
                 .describeVpcEndpointsPaginator(r -> r.filters(filter("service-name", one)))
                 .vpcEndpoints()
                 .stream(),
@@ -203,7 +223,7 @@ public final class Ec2Calls {
         "DescribeInstances",
         ids,
         some ->
-            ec2.describeInstancesPaginator(request.apply(some)).reservations().stream()
+            ec2().describeInstancesPaginator(request.apply(some)).reservations().stream()
                 .flatMap(reservation -> reservation.instances().stream()),
         Instance::instanceId,
         attempts);
@@ -223,8 +243,8 @@ public final class Ec2Calls {
     Retries retries =
         switch (attempts) {
           case ONE -> Retries.NONE;
-          case UNTIL_TIMEOUT -> new Retries(limits.read(), limits.read(), BACKOFF);
-          case PATIENT -> new Retries(limits.read(), limits.read(), PATIENT_BACKOFF);
+          case UNTIL_TIMEOUT -> new Retries(limits.read(), limits.read(), BACKOFF, true);
+          case PATIENT -> new Retries(limits.read(), limits.read(), PATIENT_BACKOFF, true);
         };
     List<T> found = new ArrayList<>();
     for (List<String> some :
@@ -248,8 +268,8 @@ public final class Ec2Calls {
    */
   <R extends Ec2Request> ChangeResult change(
       R request, BiConsumer<Ec2Client, R> call, BooleanSupplier current) {
-    Retries retries = new Retries(limits.change(), THROTTLED_CHANGE, BACKOFF);
-    return retry(action(request), () -> call.accept(ec2, request), retries, current);
+    Retries retries = new Retries(limits.change(), THROTTLED_CHANGE, BACKOFF, false);
+    return retry(action(request), () -> call.accept(ec2(), request), retries, current);
   }
 
   /**
@@ -258,15 +278,15 @@ public final class Ec2Calls {
    * @return done if EC2 would have carried the call out
    */
   <R extends Ec2Request> ChangeResult dryRun(R request, BiConsumer<Ec2Client, R> call) {
-    Retries retries = new Retries(limits.read(), limits.read(), BACKOFF);
+    Retries retries = new Retries(limits.read(), limits.read(), BACKOFF, true);
     ChangeResult result =
-        retry(action(request) + " (dry run)", () -> call.accept(ec2, request), retries, () -> true);
+        retry(action(request) + " (dry run)", () -> call.accept(ec2(), request), retries, () -> true);
     return result.isRefusedWith("DryRunOperation") ? new ChangeResult.Done() : result;
   }
 
   /** Makes one attempt of a call. */
   <R extends Ec2Request> ChangeResult once(R request, BiConsumer<Ec2Client, R> call) {
-    return retry(action(request), () -> call.accept(ec2, request), Retries.NONE, () -> true);
+    return retry(action(request), () -> call.accept(ec2(), request), Retries.NONE, () -> true);
   }
 
   /** Returns EC2's name of a call, such as {@code ReplaceRoute}. */
@@ -279,9 +299,11 @@ public final class Ec2Calls {
    *
    * @param limit from the first attempt to the start of the last
    * @param throttledLimit the same, if every attempt was throttled
+   * @param afterTimeout whether a short attempt that has timed out is followed by a long one. A
+   *     change is not: it has probably reached EC2, so its caller looks it up first
    */
-  private record Retries(Duration limit, Duration throttledLimit, BackoffStrategy backoff) {
-    static final Retries NONE = new Retries(Duration.ZERO, Duration.ZERO, BACKOFF);
+  private record Retries(Duration limit, Duration throttledLimit, BackoffStrategy backoff, boolean afterTimeout) {
+    static final Retries NONE = new Retries(Duration.ZERO, Duration.ZERO, BACKOFF, false);
   }
 
   private ChangeResult retry(
@@ -293,12 +315,12 @@ public final class Ec2Calls {
       if (!current.getAsBoolean()) {
         return new ChangeResult.NotCurrent(outcomeUnknown);
       }
-      Ec2Failure failure;
-      try {
-        call.run();
+      long beganNanos = time.nanos();
+      boolean wasShort = !timeout.isExtended(beganNanos);
+      Ec2Failure failure = attempt(call);
+      boolean wasSlow = timeout.ended(beganNanos, time.nanos());
+      if (failure == null) {
         return new ChangeResult.Done();
-      } catch (SdkException | UncheckedIOException e) {
-        failure = Ec2Failure.of(e);
       }
       String detail = failure.describe(action);
       if (!failure.isTemporary()) {
@@ -306,6 +328,12 @@ public final class Ec2Calls {
       }
       outcomeUnknown |= failure.isOutcomeUnknown();
       throttled &= failure.isThrottled();
+      if (wasSlow && failure.status() == Ec2Failure.UNANSWERED) {
+        if (wasShort && retries.afterTimeout()) {
+          continue;
+        }
+        return new ChangeResult.GivenUp(detail, true);
+      }
       Duration limit = throttled ? retries.throttledLimit() : retries.limit();
       Duration delay = retries.backoff().computeDelay(attempt);
       if (time.nanos() - startNanos + delay.toNanos() >= limit.toNanos()) {
@@ -319,6 +347,16 @@ public final class Ec2Calls {
             : new ChangeResult.GivenUp(last, outcomeUnknown);
       }
       time.pause(delay);
+    }
+  }
+
+  /** Returns null if the attempt has succeeded. */
+  private static @Nullable Ec2Failure attempt(Runnable call) {
+    try {
+      call.run();
+      return null;
+    } catch (SdkException | UncheckedIOException e) {
+      return Ec2Failure.of(e);
     }
   }
 }

@@ -5,21 +5,21 @@ import java.time.Duration;
 /**
  * Timeouts for EC2 calls.
  *
- * @param attempt limit for one attempt, including the connect
+ * @param attempt limit for one attempt, including the connect, unless EC2 is slow
  * @param change limit from the first attempt of a mutating call to the start of its last
  * @param read like {@code change}, for reads
- * @param late how long an abandoned call may still take effect
+ * @param late for how long the calls of a move may take effect, unless EC2 is slow
  */
 public record Ec2Timeouts(Duration attempt, Duration change, Duration read, Duration late) {
 
   /**
-   * EC2 usually answers in well under a second. A change takes effect after one to six seconds. An
-   * unanswered call is allowed twice that.
+   * EC2 usually answers in well under a second. A change takes effect after one to six seconds. A
+   * move is allowed a read that times out, and then one attempt of the longest kind.
    */
   public static final Ec2Timeouts DEFAULT =
       new Ec2Timeouts(
           Duration.ofSeconds(3),
           Duration.ofSeconds(8),
           Duration.ofSeconds(4),
-          Duration.ofSeconds(12));
+          Duration.ofSeconds(13));
 }

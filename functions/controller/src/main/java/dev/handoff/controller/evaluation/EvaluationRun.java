@@ -1,5 +1,6 @@
 package dev.handoff.controller.evaluation;
 
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.Controller;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
@@ -35,7 +36,8 @@ public final class EvaluationRun {
 
   /**
    * Time limit of an evaluation, pauses included. It is extended by one beat timeout when no peer
-   * watches a suspect node, because this evaluation must then confirm the silence itself.
+   * watches a suspect node, because this evaluation must then confirm the silence itself. One that
+   * makes progress also gets the time of the longest attempt.
    */
   static final Duration TIME_BUDGET = Duration.ofSeconds(20);
 
@@ -57,6 +59,9 @@ public final class EvaluationRun {
 
   /** How long an alert may wait for an address to arrive. */
   private static final Duration MAX_ALERT_DELAY = Duration.ofSeconds(10);
+
+  /** After an answer of the cloud that has taken longer, the beats are read again. */
+  private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
 
   /** A handover takes about five rounds. Many more indicate a decision loop. */
   private static final int MAX_ROUNDS = 100;
@@ -121,16 +126,18 @@ public final class EvaluationRun {
     if (found.version() != knownVersion) {
       cloud.forgetPlaces(); // After another writer's commit the locations are outdated.
     }
-    lastReadAt = ports.time().nanos();
-    Map<String, NodeReading> readings =
-        Evidence.credible(record, ports.channel().read(record.spec()));
-    keepFirstRead(record, readings);
-    hasNewBeat |= readings.values().stream().anyMatch(reading -> isNew(reading, record));
+    Map<String, NodeReading> readings = readBeats(record);
+    long askedAt = ports.time().nanos();
+    boolean locatedAll = cloud.locate(record, readings);
+    // The cloud takes eight seconds to answer. Beats of that age would make healthy nodes suspects.
+    if (ports.time().nanos() - askedAt > SLOW_ANSWER.toNanos()) {
+      readings = readBeats(record);
+    }
     boolean behind = !record.isBehind() && NodeOrders.areAhead(record, found.version(), readings);
     if (behind && !isNewest(found.version())) {
+      cloud.locateAllAgain();
       return afterConflict(); // Another evaluation has committed since this one read the record.
     }
-    boolean locatedAll = cloud.locate(record, readings);
     Decision decision =
         decide(behind ? heldAsBehind(record) : record.withPublicIps(cloud.publicIps()), readings);
     if (decision.awaitsOnlyDryRuns()) {
@@ -177,6 +184,15 @@ public final class EvaluationRun {
     return leavesOutbox(current)
         ? flush.evaluated(current, decision)
         : flush.finish(current, version, decision);
+  }
+
+  private Map<String, NodeReading> readBeats(ClusterRecord record) {
+    lastReadAt = ports.time().nanos();
+    Map<String, NodeReading> readings =
+        Evidence.credible(record, ports.channel().read(record.spec()));
+    keepFirstRead(record, readings);
+    hasNewBeat |= readings.values().stream().anyMatch(reading -> isNew(reading, record));
+    return readings;
   }
 
   /**
@@ -268,11 +284,9 @@ public final class EvaluationRun {
     Duration spent = Duration.ofNanos(ports.time().nanos() - start);
     Duration maxWait = maxWait(decision);
     Duration budget = TIME_BUDGET.plus(maxWait).minus(MAX_WAIT);
-    if (spent.compareTo(budget) > 0) {
-      return false;
-    }
+    // A slow call has used up the time. The round that finds its result is still worth making.
     if (decision.progressed()) {
-      return true;
+      return spent.compareTo(budget.plus(AttemptTimeout.LONGEST)) <= 0;
     }
     Duration wait = decision.recheckDelay(sinceFirstRead(ports.time().nanos())).orElse(maxWait);
     if (wait.compareTo(maxWait) >= 0 || spent.plus(wait).compareTo(budget) > 0) {

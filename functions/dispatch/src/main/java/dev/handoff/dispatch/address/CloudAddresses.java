@@ -1,5 +1,6 @@
 package dev.handoff.dispatch.address;
 
+import java.util.function.Supplier;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
@@ -28,7 +29,7 @@ public final class CloudAddresses implements Addresses {
   private final Kind<Address.Route> routes;
   private final RouteKind routeCalls;
   private final String interfacePrefix;
-  private final Duration lateBound;
+  private final Supplier<Duration> lateBound;
 
   /**
    * Combines the kinds of one cloud. Use a {@link ForeignKind} for a type that the cloud lacks.
@@ -42,7 +43,7 @@ public final class CloudAddresses implements Addresses {
       AddressKind<Address.PrivateIp> privateIps,
       RouteKind routes,
       String interfacePrefix,
-      Duration lateBound) {
+      Supplier<Duration> lateBound) {
     this.elasticIps = new Kind<>(Address.ElasticIp.class, elasticIps);
     this.publicIps = new Kind<>(Address.PublicIp.class, publicIps);
     this.privateIps = new Kind<>(Address.PrivateIp.class, privateIps);
@@ -154,7 +155,7 @@ public final class CloudAddresses implements Addresses {
 
   @Override
   public Duration lateBound() {
-    return lateBound;
+    return lateBound.get();
   }
 
   /** An exception, as from a store that cannot answer {@code current}, affects only one address. */
@@ -196,8 +197,8 @@ public final class CloudAddresses implements Addresses {
     }
 
     private Moved conclude(ClusterSpec spec, A address, ChangeResult result, Place wanted) {
-      // The first attempt takes effect, but its answer is lost. The retries then time out, or are
-      // refused because the work is done. Only a read can show that the change succeeded.
+      // An attempt takes effect, but its answer is late or lost, and a retry may be refused because
+      // the work is done. Only a read can show that. If it fails too, the controller repeats the call.
       boolean mayBeDone = result.outcomeUnknown() && !(result instanceof ChangeResult.NotCurrent);
       return mayBeDone && calls.locateOnce(spec, address).equals(wanted)
           ? new Moved.Accepted(address)

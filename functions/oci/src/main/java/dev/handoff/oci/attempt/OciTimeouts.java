@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param change time from the start of a mutating operation to its last attempt
  * @param read the equivalent for a read-only operation
  * @param poll time between two reads of an asynchronous change
- * @param late how long an abandoned call may still take effect
+ * @param late for how long the calls of a move may take effect, unless the cloud is slow
  */
 public record OciTimeouts(Duration change, Duration read, Duration poll, Duration late) {
 

@@ -1,5 +1,6 @@
 package dev.handoff.oci.attempt;
 
+import dev.handoff.controller.port.AttemptTimeout;
 import com.oracle.bmc.model.BmcException;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.address.ChangeResult;
@@ -19,6 +20,7 @@ public final class RetryScope {
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
   private final Time time;
+  private final AttemptTimeout timeout;
   private final long startNanos;
   private final Duration limit;
   private final BooleanSupplier current;
@@ -26,13 +28,14 @@ public final class RetryScope {
   private boolean outcomeUnknown;
   private boolean changed;
 
-  RetryScope(Time time, Duration limit, int maxAttempts, BooleanSupplier current) {
-    this(time, time.nanos(), limit, maxAttempts, current);
+  RetryScope(Time time, AttemptTimeout timeout, Duration limit, int maxAttempts, BooleanSupplier current) {
+    this(time, timeout, time.nanos(), limit, maxAttempts, current);
   }
 
   private RetryScope(
-      Time time, long startNanos, Duration limit, int maxAttempts, BooleanSupplier current) {
+      Time time, AttemptTimeout timeout, long startNanos, Duration limit, int maxAttempts, BooleanSupplier current) {
     this.time = time;
+    this.timeout = timeout;
     this.startNanos = startNanos;
     this.limit = limit;
     this.current = current;
@@ -41,7 +44,7 @@ public final class RetryScope {
 
   /** Returns a scope with the same deadline that tracks its changes separately. */
   public RetryScope part() {
-    return new RetryScope(time, startNanos, limit, maxAttempts, current);
+    return new RetryScope(time, timeout, startNanos, limit, maxAttempts, current);
   }
 
   /**
@@ -86,6 +89,7 @@ public final class RetryScope {
         return new OciResult.NotCurrent<>();
       }
       FailedAttempt failure;
+      long beganNanos = time.nanos();
       try {
         T answer = call.get();
         changed |= changes;
@@ -94,6 +98,8 @@ public final class RetryScope {
         failure = FailedAttempt.of(e);
       } catch (UncheckedIOException e) {
         failure = FailedAttempt.of(e);
+      } finally {
+        timeout.ended(beganNanos, time.nanos());
       }
       String detail = failure.describe(action);
       if (failure.isStale()) {

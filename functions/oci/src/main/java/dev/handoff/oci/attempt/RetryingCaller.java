@@ -1,5 +1,6 @@
 package dev.handoff.oci.attempt;
 
+import dev.handoff.controller.port.AttemptTimeout;
 import com.oracle.bmc.model.BmcException;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Time;
@@ -86,7 +87,9 @@ public final class RetryingCaller {
   }
 
   private <T> Optional<T> round(Predicate<BmcException> expected, String what, Supplier<T> call) {
-    RetryScope scope = new RetryScope(time, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
+    // The clients of the store and of the topic keep their one limit.
+    var fixed = new AttemptTimeout(AttemptTimeout.LONGEST);
+    RetryScope scope = new RetryScope(time, fixed, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
     List<BmcException> errors = new ArrayList<>();
     Supplier<Optional<T>> attempt =
         () -> {

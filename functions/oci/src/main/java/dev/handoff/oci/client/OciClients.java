@@ -38,7 +38,8 @@ import org.apache.http.impl.client.DefaultHttpRequestRetryHandler;
 public final class OciClients implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
+  /** The usual limit for an answer. */
+  public static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
   /** Allows for a cold start, which takes several seconds. */
   private static final Duration FUNCTION_READ_TIMEOUT = Duration.ofSeconds(60);
@@ -84,14 +85,27 @@ public final class OciClients implements AutoCloseable {
   }
 
   public VirtualNetwork virtualNetwork() {
+    return virtualNetwork(READ_TIMEOUT);
+  }
+
+  /** Returns the client that waits this long for each answer. */
+  public VirtualNetwork virtualNetwork(Duration timeout) {
     return once(
         VirtualNetwork.class,
-        "",
-        () -> regional(VirtualNetworkClient.builder()).build(credentials));
+        timeout.toString(),
+        () -> regional(VirtualNetworkClient.builder(), timeout).build(credentials));
   }
 
   public Compute compute() {
-    return once(Compute.class, "", () -> regional(ComputeClient.builder()).build(credentials));
+    return compute(READ_TIMEOUT);
+  }
+
+  /** Returns the client that waits this long for each answer. */
+  public Compute compute(Duration timeout) {
+    return once(
+        Compute.class,
+        timeout.toString(),
+        () -> regional(ComputeClient.builder(), timeout).build(credentials));
   }
 
   /** Returns the client that finds topics. */
@@ -146,12 +160,16 @@ public final class OciClients implements AutoCloseable {
   }
 
   private synchronized <C extends AutoCloseable> C once(
-      Class<C> type, String endpoint, Supplier<? extends C> client) {
-    return type.cast(created.computeIfAbsent(type.getName() + endpoint, key -> client.get()));
+      Class<C> type, String variant, Supplier<? extends C> client) {
+    return type.cast(created.computeIfAbsent(type.getName() + variant, key -> client.get()));
   }
 
   private <B extends RegionalClientBuilder<B, ?>> B regional(B builder) {
-    withTimeouts(builder, READ_TIMEOUT);
+    return regional(builder, READ_TIMEOUT);
+  }
+
+  private <B extends RegionalClientBuilder<B, ?>> B regional(B builder, Duration readTimeout) {
+    withTimeouts(builder, readTimeout);
     return settings.endpoint() == null
         ? builder.region(settings.region())
         : builder.endpoint(settings.endpoint().toString());

@@ -1,5 +1,7 @@
 package dev.handoff.oci.compute;
 
+import java.time.Duration;
+import java.util.function.Function;
 import com.oracle.bmc.core.Compute;
 import com.oracle.bmc.core.model.Instance;
 import com.oracle.bmc.core.model.Instance.LifecycleState;
@@ -22,11 +24,16 @@ public final class OciFence implements Fence {
 
   private static final int CONFLICT = 409;
 
-  private final Compute compute;
+  private final Function<Duration, Compute> clients;
   private final RetryPolicy retries;
 
-  public OciFence(Compute compute, OciTimeouts limits, Time time) {
-    this.compute = compute;
+  /**
+   * Creates the fence.
+   *
+   * @param clients returns the client that waits for a given time
+   */
+  public OciFence(Function<Duration, Compute> clients, OciTimeouts limits, Time time) {
+    this.clients = clients;
     retries = new RetryPolicy(limits, time);
   }
 
@@ -42,7 +49,7 @@ public final class OciFence implements Fence {
         scope
             .read(
                 "GetInstance",
-                () -> compute.getInstance(GetInstanceRequest.builder().instanceId(id).build()))
+                () -> compute().getInstance(GetInstanceRequest.builder().instanceId(id).build()))
             .then(got -> stop(got.getInstance(), scope));
     return switch (state) {
       case OciResult.Done<Instance>(Instance instance) -> fenced(instance.getLifecycleState());
@@ -67,7 +74,7 @@ public final class OciFence implements Fence {
   /** A conflict means that the instance is changing state. That is not an error. */
   private Instance stopped(Instance instance) {
     try {
-      return compute
+      return compute()
           .instanceAction(
               InstanceActionRequest.builder().instanceId(instance.getId()).action("STOP").build())
           .getInstance();
@@ -77,6 +84,10 @@ public final class OciFence implements Fence {
       }
       throw e;
     }
+  }
+
+  private Compute compute() {
+    return clients.apply(retries.attemptLimit());
   }
 
   private static Fenced fenced(LifecycleState state) {

@@ -35,8 +35,8 @@ public final class Inspection {
   public Inspection(VirtualNetwork network, OciTimeouts limits, Time time) {
     this.network = network;
     retries = new RetryPolicy(limits, time);
-    vnics = new Vnics(network);
-    tables = new RouteTables(network);
+    vnics = new Vnics(() -> network);
+    tables = new RouteTables(() -> network);
   }
 
   /** Returns the problems in a spec's network, if any. */
@@ -90,7 +90,7 @@ public final class Inspection {
   private List<NetworkFinding> privateIp(Address.PrivateIp address, Map<String, Vnic> seen) {
     List<NetworkFinding> findings = new ArrayList<>(oneSubnet(address.displayName(), seen));
     IpObjects objects =
-        address.address().contains(":") ? new Ipv6Objects(network) : new Ipv4Objects(network);
+        address.address().contains(":") ? new Ipv6Objects(() -> network) : new Ipv4Objects(() -> network);
     if (seen.isEmpty() || !findings.isEmpty()) {
       return findings;
     }

@@ -1,5 +1,6 @@
 package dev.handoff.oci.network;
 
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.CreatePrivateIpDetails;
 import com.oracle.bmc.core.model.PrivateIp;
@@ -21,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Private IPs. */
 final class Ipv4Objects implements IpObjects {
 
-  private final VirtualNetwork network;
+  private final Supplier<VirtualNetwork> network;
 
-  Ipv4Objects(VirtualNetwork network) {
+  Ipv4Objects(Supplier<VirtualNetwork> network) {
     this.network = network;
   }
 
@@ -36,7 +37,7 @@ final class Ipv4Objects implements IpObjects {
   public List<String> find(String subnet, String address) {
     var request = ListPrivateIpsRequest.builder().subnetId(subnet).ipAddress(address).build();
     List<String> found = new ArrayList<>();
-    for (var page : network.getPaginators().listPrivateIpsResponseIterator(request)) {
+    for (var page : network.get().getPaginators().listPrivateIpsResponseIterator(request)) {
       page.getItems().forEach(ip -> found.add(ip.getId()));
     }
     return found;
@@ -45,7 +46,7 @@ final class Ipv4Objects implements IpObjects {
   @Override
   public IpObject get(String id) {
     GetPrivateIpResponse got =
-        network.getPrivateIp(GetPrivateIpRequest.builder().privateIpId(id).build());
+        network.get().getPrivateIp(GetPrivateIpRequest.builder().privateIpId(id).build());
     return object(got.getPrivateIp(), got.getEtag());
   }
 
@@ -65,7 +66,7 @@ final class Ipv4Objects implements IpObjects {
 
   private IpObject update(IpObject ip, UpdatePrivateIpDetails details) {
     UpdatePrivateIpResponse updated =
-        network.updatePrivateIp(
+        network.get().updatePrivateIp(
             UpdatePrivateIpRequest.builder()
                 .privateIpId(ip.id())
                 .updatePrivateIpDetails(details)
@@ -77,7 +78,7 @@ final class Ipv4Objects implements IpObjects {
   @Override
   public IpObject detach(IpObject ip) {
     PrivateIpVnicDetachResponse detached =
-        network.privateIpVnicDetach(
+        network.get().privateIpVnicDetach(
             PrivateIpVnicDetachRequest.builder().privateIpId(ip.id()).ifMatch(ip.etag()).build());
     return object(detached.getPrivateIp(), detached.getEtag());
   }
@@ -85,7 +86,7 @@ final class Ipv4Objects implements IpObjects {
   @Override
   public IpObject create(String vnic, String address, String token) {
     CreatePrivateIpResponse created =
-        network.createPrivateIp(
+        network.get().createPrivateIp(
             CreatePrivateIpRequest.builder()
                 .createPrivateIpDetails(
                     CreatePrivateIpDetails.builder()

@@ -1,5 +1,6 @@
 package dev.handoff.oci.network;
 
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.CreateIpv6Details;
 import com.oracle.bmc.core.model.Ipv6;
@@ -21,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** IPv6 addresses; none of them is primary. */
 final class Ipv6Objects implements IpObjects {
 
-  private final VirtualNetwork network;
+  private final Supplier<VirtualNetwork> network;
 
-  Ipv6Objects(VirtualNetwork network) {
+  Ipv6Objects(Supplier<VirtualNetwork> network) {
     this.network = network;
   }
 
@@ -36,7 +37,7 @@ final class Ipv6Objects implements IpObjects {
   public List<String> find(String subnet, String address) {
     var request = ListIpv6sRequest.builder().subnetId(subnet).ipAddress(address).build();
     List<String> found = new ArrayList<>();
-    for (var page : network.getPaginators().listIpv6sResponseIterator(request)) {
+    for (var page : network.get().getPaginators().listIpv6sResponseIterator(request)) {
       page.getItems().forEach(ip -> found.add(ip.getId()));
     }
     return found;
@@ -44,7 +45,7 @@ final class Ipv6Objects implements IpObjects {
 
   @Override
   public IpObject get(String id) {
-    GetIpv6Response got = network.getIpv6(GetIpv6Request.builder().ipv6Id(id).build());
+    GetIpv6Response got = network.get().getIpv6(GetIpv6Request.builder().ipv6Id(id).build());
     return object(got.getIpv6(), got.getEtag());
   }
 
@@ -61,7 +62,7 @@ final class Ipv6Objects implements IpObjects {
 
   private IpObject update(IpObject ip, UpdateIpv6Details details) {
     UpdateIpv6Response updated =
-        network.updateIpv6(
+        network.get().updateIpv6(
             UpdateIpv6Request.builder()
                 .ipv6Id(ip.id())
                 .updateIpv6Details(details)
@@ -73,7 +74,7 @@ final class Ipv6Objects implements IpObjects {
   @Override
   public IpObject detach(IpObject ip) {
     Ipv6VnicDetachResponse detached =
-        network.ipv6VnicDetach(
+        network.get().ipv6VnicDetach(
             Ipv6VnicDetachRequest.builder().ipv6Id(ip.id()).ifMatch(ip.etag()).build());
     return object(detached.getIpv6(), detached.getEtag());
   }
@@ -81,7 +82,7 @@ final class Ipv6Objects implements IpObjects {
   @Override
   public IpObject create(String vnic, String address, String token) {
     CreateIpv6Response created =
-        network.createIpv6(
+        network.get().createIpv6(
             CreateIpv6Request.builder()
                 .createIpv6Details(
                     CreateIpv6Details.builder()

@@ -1,5 +1,8 @@
 package dev.handoff.oci.network;
 
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Time;
@@ -17,9 +20,15 @@ public final class OciAddresses {
 
   private OciAddresses() {}
 
-  /** Returns the port, which makes its calls with this client. */
-  public static Addresses of(VirtualNetwork network, OciTimeouts limits, Time time) {
+  /**
+   * Returns the port.
+   *
+   * @param clients returns the client that waits for a given time
+   */
+  public static Addresses of(
+      Function<Duration, VirtualNetwork> clients, OciTimeouts limits, Time time) {
     RetryPolicy retries = new RetryPolicy(limits, time);
+    Supplier<VirtualNetwork> network = () -> clients.apply(retries.attemptLimit());
     Vnics vnics = new Vnics(network);
     OciPrivateIps privateIps = new OciPrivateIps(network, vnics, retries);
     return new CloudAddresses(
@@ -28,6 +37,6 @@ public final class OciAddresses {
         privateIps,
         new OciRoutes(network, vnics, retries),
         "ocid1.vnic.",
-        limits.late());
+        retries::lateBound);
   }
 }

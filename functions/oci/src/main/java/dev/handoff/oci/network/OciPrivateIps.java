@@ -1,5 +1,6 @@
 package dev.handoff.oci.network;
 
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -33,7 +34,7 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
   private final Family v4;
   private final Family v6;
 
-  OciPrivateIps(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
+  OciPrivateIps(Supplier<VirtualNetwork> network, Vnics vnics, RetryPolicy retries) {
     super(retries);
     this.vnics = vnics;
     v4 = new Family(new Ipv4Objects(network));

@@ -1,5 +1,6 @@
 package dev.handoff.oci.network;
 
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.RouteRule;
 import com.oracle.bmc.core.model.Vnic;
@@ -32,7 +33,7 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
   private final Vnics vnics;
   private final IpObjects privateIps;
 
-  OciRoutes(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
+  OciRoutes(Supplier<VirtualNetwork> network, Vnics vnics, RetryPolicy retries) {
     super(retries);
     this.tables = new RouteTables(network);
     this.vnics = vnics;

@@ -1,5 +1,6 @@
 package dev.handoff.oci.network;
 
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.GetPublicIpByPrivateIpIdDetails;
 import com.oracle.bmc.core.model.PublicIp;
@@ -35,12 +36,12 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   /** The UpdatePublicIp value for "no private IP". */
   private static final String NONE = "";
 
-  private final VirtualNetwork network;
+  private final Supplier<VirtualNetwork> network;
   private final Vnics vnics;
   private final IpObjects privateIps;
   private final OciPrivateIps carriers;
 
-  PublicIps(VirtualNetwork network, Vnics vnics, OciPrivateIps carriers, RetryPolicy retries) {
+  PublicIps(Supplier<VirtualNetwork> network, Vnics vnics, OciPrivateIps carriers, RetryPolicy retries) {
     super(retries);
     this.network = network;
     this.vnics = vnics;
@@ -118,7 +119,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         "GetPublicIp",
         () -> {
           GetPublicIpResponse got =
-              network.getPublicIp(GetPublicIpRequest.builder().publicIpId(id).build());
+              network.get().getPublicIp(GetPublicIpRequest.builder().publicIpId(id).build());
           return new Read(got.getPublicIp(), RetryingCaller.required(got.getEtag(), "ETag"));
         });
   }
@@ -212,7 +213,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         "UpdatePublicIp",
         () -> {
           var updated =
-              network.updatePublicIp(
+              network.get().updatePublicIp(
                   UpdatePublicIpRequest.builder()
                       .publicIpId(read.ip().getId())
                       .updatePublicIpDetails(
@@ -232,7 +233,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         scope.read(
             "GetPublicIpByPrivateIpId",
             () ->
-                network
+                network.get()
                     .getPublicIpByPrivateIpId(
                         GetPublicIpByPrivateIpIdRequest.builder()
                             .getPublicIpByPrivateIpIdDetails(

@@ -1,5 +1,6 @@
 package dev.handoff.oci.network;
 
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.RouteRule;
 import com.oracle.bmc.core.model.UpdateRouteTableDetails;
@@ -23,12 +24,12 @@ import java.util.function.Function;
  */
 final class RouteTables {
 
-  private final VirtualNetwork network;
+  private final Supplier<VirtualNetwork> network;
 
   /** Serializes edits per table. Concurrent edits would only cause retries. */
   private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
-  RouteTables(VirtualNetwork network) {
+  RouteTables(Supplier<VirtualNetwork> network) {
     this.network = network;
   }
 
@@ -45,7 +46,7 @@ final class RouteTables {
         "GetRouteTable",
         () -> {
           GetRouteTableResponse got =
-              network.getRouteTable(GetRouteTableRequest.builder().rtId(table).build());
+              network.get().getRouteTable(GetRouteTableRequest.builder().rtId(table).build());
           return new Read(
               got.getRouteTable().getRouteRules(), RetryingCaller.required(got.getEtag(), "ETag"));
         });
@@ -96,7 +97,7 @@ final class RouteTables {
         "UpdateRouteTable",
         () -> {
           UpdateRouteTableResponse updated =
-              network.updateRouteTable(
+              network.get().updateRouteTable(
                   UpdateRouteTableRequest.builder()
                       .rtId(table)
                       .updateRouteTableDetails(

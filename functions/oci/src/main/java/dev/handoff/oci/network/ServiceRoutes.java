@@ -52,8 +52,8 @@ public final class ServiceRoutes {
   public ServiceRoutes(VirtualNetwork network, OciTimeouts limits, Time time) {
     this.network = network;
     retries = new RetryPolicy(limits, time);
-    vnics = new Vnics(network);
-    tables = new RouteTables(network);
+    vnics = new Vnics(() -> network);
+    tables = new RouteTables(() -> network);
   }
 
   /** Returns a finding for each node that is cut off now, or will be after a move. */

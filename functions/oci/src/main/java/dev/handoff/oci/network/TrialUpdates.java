@@ -52,7 +52,7 @@ public final class TrialUpdates {
     this.network = network;
     this.compute = compute;
     retries = new RetryPolicy(ONE_TRY, time);
-    vnics = new Vnics(network);
+    vnics = new Vnics(() -> network);
   }
 
   /** Tries each call that the spec may need, without retries. */
@@ -112,7 +112,7 @@ public final class TrialUpdates {
 
   private List<Permission> privateIp(ClusterSpec spec, Address.PrivateIp address) {
     IpObjects objects =
-        address.address().contains(":") ? new Ipv6Objects(network) : new Ipv4Objects(network);
+        address.address().contains(":") ? new Ipv6Objects(() -> network) : new Ipv4Objects(() -> network);
     Optional<String> vnic =
         spec.nodes().stream()
             .map(NodeSpec::networkInterface)

@@ -1,5 +1,6 @@
 package dev.handoff.oci.network;
 
+import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.PrivateIp;
 import com.oracle.bmc.core.model.Vnic;
@@ -15,11 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Reads the nodes' VNICs and caches their immutable attributes. */
 final class Vnics {
 
-  private final VirtualNetwork network;
+  private final Supplier<VirtualNetwork> network;
   private final Map<String, String> subnets = new ConcurrentHashMap<>();
   private final Map<String, String> primaries = new ConcurrentHashMap<>();
 
-  Vnics(VirtualNetwork network) {
+  Vnics(Supplier<VirtualNetwork> network) {
     this.network = network;
   }
 
@@ -28,7 +29,7 @@ final class Vnics {
     return scope.read(
         "GetVnic",
         () -> {
-          Vnic vnic = network.getVnic(GetVnicRequest.builder().vnicId(id).build()).getVnic();
+          Vnic vnic = network.get().getVnic(GetVnicRequest.builder().vnicId(id).build()).getVnic();
           subnets.put(id, vnic.getSubnetId());
           return vnic;
         });
@@ -66,7 +67,7 @@ final class Vnics {
   private List<PrivateIp> privateIps(String vnic) {
     var request = ListPrivateIpsRequest.builder().vnicId(vnic).build();
     List<PrivateIp> found = new ArrayList<>();
-    for (var page : network.getPaginators().listPrivateIpsResponseIterator(request)) {
+    for (var page : network.get().getPaginators().listPrivateIpsResponseIterator(request)) {
       found.addAll(page.getItems());
     }
     return found;

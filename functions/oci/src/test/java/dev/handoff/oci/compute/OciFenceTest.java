@@ -30,7 +30,7 @@ class OciFenceTest extends FenceContract {
   private final LocalOci server = LocalOci.start(instances);
   private final OciClients clients = LocalClients.of(server, "handoff");
   private final Fence fence =
-      new OciFence(clients.compute(), OciTimeouts.DEFAULT, new PausesOnly());
+      new OciFence(clients::compute, OciTimeouts.DEFAULT, new PausesOnly());
 
   @BeforeEach
   void heal() {

@@ -78,7 +78,7 @@ class MovesOfEachKindTest {
       VirtualNetwork network = clients.virtualNetwork();
 
       List<Located> located =
-          OciAddresses.of(network, OciTimeouts.DEFAULT, new PausesOnly()).locate(world.spec, all);
+          OciAddresses.of(_ -> network, OciTimeouts.DEFAULT, new PausesOnly()).locate(world.spec, all);
       List<NetworkFinding> findings =
           new Inspection(network, OciTimeouts.DEFAULT, new PausesOnly()).of(world.spec);
 
@@ -94,7 +94,7 @@ class MovesOfEachKindTest {
     world.server.record(controller, "controller moving " + kind, Map.of());
     try (OciClients clients = LocalClients.of(world.server, "handoff", controller)) {
       Addresses cloud =
-          OciAddresses.of(clients.virtualNetwork(), OciTimeouts.DEFAULT, new PausesOnly());
+          OciAddresses.of(clients::virtualNetwork, OciTimeouts.DEFAULT, new PausesOnly());
       for (String node : List.of("n1", "n2")) {
         assertEquals(accepted(all), cloud.move(spec, all, Samples.node(spec, node), () -> true));
         assertAllAt(new Place.AtNode(node), cloud.locate(spec, all));

@@ -94,7 +94,7 @@ final class OciFixture {
   }
 
   Addresses addresses(OciTimeouts limits) {
-    return OciAddresses.of(site.clients.virtualNetwork(), limits, new PausesOnly());
+    return OciAddresses.of(site.clients::virtualNetwork, limits, new PausesOnly());
   }
 
   static Address.PrivateIp privateIp() {

@@ -181,11 +181,11 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void anAnswerThatStallsIsRetried() {
+  void anAnswerThatStallsEndsAtTheTimeout() {
     elsewhere();
     front.next("AssociateAddress", Fault.STALL);
 
-    assertEquals(new Moved.Accepted(world.eip()), move(world.eip()));
+    assertInstanceOf(Moved.Unknown.class, move(world.eip()));
   }
 
   @Test

@@ -1,0 +1,54 @@
+package dev.handoff.controller.port;
+
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+class AttemptTimeoutTest {
+
+  private final AttemptTimeout timeout = new AttemptTimeout(ofSeconds(3));
+
+  private static long at(int second) {
+    return ofSeconds(second).toNanos();
+  }
+
+  @Test
+  void aQuickAttemptLeavesTheLimitShort() {
+    timeout.ended(at(0), at(2));
+
+    assertEquals(ofSeconds(3), timeout.limit(at(2)));
+  }
+
+  @Test
+  void theNextScheduleStillGetsTheLongLimitAfterATimeout() {
+    timeout.ended(at(0), at(3));
+
+    assertEquals(ofSeconds(10), timeout.limit(at(63)));
+  }
+
+  @Test
+  void slowAnswersKeepTheLimitLong() {
+    timeout.ended(at(0), at(3));
+    timeout.ended(at(100), at(104));
+
+    assertEquals(ofSeconds(10), timeout.limit(at(200)));
+  }
+
+  @Test
+  void theLimitIsShortAgainWhenTheCloudHasBeenQuickForTwoMinutes() {
+    timeout.ended(at(0), at(3));
+    timeout.ended(at(100), at(101));
+
+    assertEquals(ofSeconds(3), timeout.limit(at(123)));
+  }
+
+  @Test
+  void callsMayLandLaterWhileTheCloudIsSlow() {
+    assertEquals(ofSeconds(13), timeout.lateBound(ofSeconds(13), at(0)));
+
+    timeout.ended(at(0), at(3));
+
+    assertEquals(ofSeconds(20), timeout.lateBound(ofSeconds(13), at(3)));
+  }
+}
