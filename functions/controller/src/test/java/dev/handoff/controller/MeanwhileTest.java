@@ -1,5 +1,7 @@
 package dev.handoff.controller;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import dev.handoff.controller.port.Fence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -107,6 +109,49 @@ class MeanwhileTest {
     new Evaluation(fencing.ports.with(slow)).run(fencing.spec.cluster(), Trigger.SCHEDULE);
 
     assertFalse(fencing.fence.isOff("node-a"));
+  }
+
+  @Test
+  void functionThatWasPausedDuringItsLastReadPowersNothingOff() {
+    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    fencing.node("node-a").die();
+    fencing.advance(5);
+    fencing.node("node-b").reportMissed(fencing.node("node-a"), Duration.ofSeconds(5));
+    fencing.node("node-b").beat();
+    Ports real = fencing.ports;
+    AtomicBoolean pauses = new AtomicBoolean();
+    Time paused =
+        new Time() {
+          @Override
+          public Instant now() {
+            return real.time().now();
+          }
+
+          @Override
+          public long nanos() {
+            long before = real.time().nanos();
+            fencing.clock.advance(Duration.ofMinutes(pauses.getAndSet(false) ? 3 : 0));
+            return before;
+          }
+
+          @Override
+          public void pause(Duration duration) {
+            real.time().pause(duration);
+          }
+        };
+    Fence fence =
+        (node, current) -> {
+          pauses.set(true);
+          return real.fence().powerOff(node, current);
+        };
+    Ports ports =
+        new Ports(
+            real.store(), real.channel(), real.addresses(), real.journal(), real.notifier(), fence, paused);
+
+    Outcome outcome = new Evaluation(ports).run(fencing.spec.cluster(), Trigger.BEAT);
+
+    assertFalse(fencing.fence.isOff("node-a"));
+    assertTrue(outcome.toString().contains("the read of its beat took too long"), outcome::toString);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.handoff.lab.cloud;
 
+import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.Optional;
@@ -26,7 +27,10 @@ public final class EmbeddedFence implements Fence {
   }
 
   @Override
-  public Fenced powerOff(NodeSpec node) {
+  public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
+    if (!current.getAsBoolean()) {
+      return new Fenced.NotYet("the call was withdrawn");
+    }
     Optional<Machine> machine = machines.apply(node.name());
     machine.ifPresent(Machine::powerOff);
     return machine.isPresent()

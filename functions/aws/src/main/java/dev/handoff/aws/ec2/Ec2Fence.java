@@ -1,5 +1,6 @@
 package dev.handoff.aws.ec2;
 
+import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.dispatch.address.ChangeResult;
@@ -45,7 +46,7 @@ public final class Ec2Fence implements Fence {
   }
 
   @Override
-  public Fenced powerOff(NodeSpec node) {
+  public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
     String id = node.instance();
     if (id == null) {
       return new Fenced.Refused("node " + node.name() + " has no 'instance' (i-…) in the spec");
@@ -55,10 +56,10 @@ public final class Ec2Fence implements Fence {
             ? calls.change(
                 TerminateInstancesRequest.builder().instanceIds(id).skipOsShutdown(true).build(),
                 Ec2Client::terminateInstances,
-                () -> true)
+                current)
             : calls.change(
-                StopInstancesRequest.builder().instanceIds(id).build(), Ec2Fence::stop, () -> true);
-    if (stop instanceof ChangeResult.GivenUp || stop instanceof ChangeResult.Throttled) {
+                StopInstancesRequest.builder().instanceIds(id).build(), Ec2Fence::stop, current);
+    if (!(stop instanceof ChangeResult.Done || stop instanceof ChangeResult.Refused)) {
       return new Fenced.NotYet(stop.detail());
     }
     // The state decides, even after a refusal. EC2 refuses to stop a one-time spot instance also

@@ -1,5 +1,6 @@
 package dev.handoff.controller.evaluation;
 
+import java.time.Duration;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
@@ -44,6 +45,9 @@ final class CloudCalls {
    */
   private record Claim(
       long epoch, @Nullable String to, @Nullable Instant callsMayLandUntil, Instant earlierUntil) {}
+
+  /** The oldest read on which a node is powered off. A usual one takes milliseconds. */
+  private static final Duration MAX_READ_AGE = Duration.ofSeconds(5);
 
   private final Ports ports;
   private final Trigger trigger;
@@ -176,7 +180,10 @@ final class CloudCalls {
     }
     for (String node : decision.powerOffs()) {
       spec.node(node)
-          .ifPresent(n -> fences.put(node, powerOff(record, n, decision.verdicts().get(node))));
+          .ifPresent(machine -> {
+            BooleanSupplier due = () -> isStillToBeFenced(record, node, decision.verdicts().get(node));
+            fences.put(node, ports.fence().powerOff(machine, due));
+          });
     }
     var undisputed = stored(spec, now -> now.hasSameDecisionsAs(record));
     for (String group : decision.fallbacks()) {
@@ -230,24 +237,30 @@ final class CloudCalls {
   /**
    * A peer falsely reports a node as lost, and this function is paused after its read. The beat
    * that it has read then looks overdue, although the node has long replaced it. So the beat is
-   * always read again, and the power stays on unless that read confirms the decision.
+   * read again before each call, and the power stays on unless that read confirms the decision.
    */
-  private Fenced powerOff(ClusterRecord record, NodeSpec node, @Nullable LivenessVerdict verdict) {
-    NodeReading again =
-        Evidence.credible(record, ports.channel().read(record.spec())).get(node.name());
+  private boolean isStillToBeFenced(
+      ClusterRecord record, String node, @Nullable LivenessVerdict verdict) {
+    long askedAt = ports.time().nanos();
+    NodeReading again = Evidence.credible(record, ports.channel().read(record.spec())).get(node);
     if (again instanceof NodeReading.Unreadable(String detail)) {
-      problems.add(node.name() + " is not powered off while its beat is unreadable: " + detail);
-      return new Fenced.NotYet(detail);
+      problems.add(node + " is not powered off while its beat is unreadable: " + detail);
+      return false;
+    }
+    // This function was paused during that read, too. The node may be back, and serve again.
+    if (ports.time().nanos() - askedAt > MAX_READ_AGE.toNanos()) {
+      problems.add(node + " is not powered off, because the read of its beat took too long");
+      return false;
     }
     // A node that cannot stop a service goes on beating. Only what it reports matters then.
     boolean outdated =
         again instanceof NodeReading.Heard(Beat beat, _)
-            && !record.node(node.name()).hasSeen(beat)
+            && !record.node(node).hasSeen(beat)
             && Optional.ofNullable(verdict)
                 .flatMap(LivenessVerdict::heard)
                 .filter(old -> old.boot().equals(beat.boot()) && old.groups().equals(beat.groups()))
                 .isEmpty();
-    return outdated ? new Fenced.NotYet("it has sent a new beat") : ports.fence().powerOff(node);
+    return !outdated;
   }
 
   /**

@@ -1,12 +1,18 @@
 package dev.handoff.controller.port;
 
+import java.util.function.BooleanSupplier;
 import dev.handoff.events.spec.NodeSpec;
 
 /** Powers machines off. */
 public interface Fence {
 
-  /** Asks the cloud to power a node off at once, without a clean shutdown. Idempotent. */
-  Fenced powerOff(NodeSpec node);
+  /**
+   * Asks the cloud to power a node off at once, without a clean shutdown. Idempotent.
+   *
+   * @param current asked just before each call that would do so, retries included: false means that
+   *     the reason may be gone, and the result is {@link Fenced.NotYet}
+   */
+  Fenced powerOff(NodeSpec node, BooleanSupplier current);
 
   /** The result of a power-off call. */
   sealed interface Fenced {

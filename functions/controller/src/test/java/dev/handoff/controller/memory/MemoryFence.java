@@ -1,5 +1,6 @@
 package dev.handoff.controller.memory;
 
+import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.HashMap;
@@ -15,7 +16,10 @@ public final class MemoryFence implements Fence {
   private final Map<String, String> refusals = new HashMap<>();
 
   @Override
-  public synchronized Fenced powerOff(NodeSpec node) {
+  public synchronized Fenced powerOff(NodeSpec node, BooleanSupplier current) {
+    if (!current.getAsBoolean()) {
+      return new Fenced.NotYet("the call was withdrawn");
+    }
     String refusal = refusals.get(node.name());
     if (refusal != null) {
       return new Fenced.Refused(refusal);

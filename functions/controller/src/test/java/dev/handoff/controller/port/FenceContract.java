@@ -41,20 +41,28 @@ public abstract class FenceContract {
     NodeSpec node = running();
     untilDecided(node);
 
-    assertEquals(new Fenced.Off(), fence().powerOff(node));
+    assertEquals(new Fenced.Off(), fence().powerOff(node, () -> true));
     assertFalse(runs(node));
   }
 
   @Test
   void unknownMachineIsRefused() {
-    assertInstanceOf(Fenced.Refused.class, fence().powerOff(unknown()));
+    assertInstanceOf(Fenced.Refused.class, fence().powerOff(unknown(), () -> true));
   }
 
   private Fenced untilDecided(NodeSpec node) {
-    Fenced last = fence().powerOff(node);
+    Fenced last = fence().powerOff(node, () -> true);
     for (int i = 0; i < ENOUGH && last instanceof Fenced.NotYet; i++) {
-      last = fence().powerOff(node);
+      last = fence().powerOff(node, () -> true);
     }
     return last;
+  }
+
+  @Test
+  void aCallThatIsNoLongerWantedLeavesTheMachineOn() {
+    NodeSpec node = running();
+
+    assertInstanceOf(Fenced.NotYet.class, fence().powerOff(node, () -> false));
+    assertTrue(runs(node));
   }
 }

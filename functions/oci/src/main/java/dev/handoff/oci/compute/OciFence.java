@@ -1,5 +1,6 @@
 package dev.handoff.oci.compute;
 
+import java.util.function.BooleanSupplier;
 import java.time.Duration;
 import java.util.function.Function;
 import com.oracle.bmc.core.Compute;
@@ -38,13 +39,13 @@ public final class OciFence implements Fence {
   }
 
   @Override
-  public Fenced powerOff(NodeSpec node) {
+  public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
     String id = node.instance();
     if (id == null) {
       return new Fenced.Refused(
           "node " + node.name() + " has no 'instance' (ocid1.instance.…) in the spec");
     }
-    RetryScope scope = retries.changing(() -> true);
+    RetryScope scope = retries.changing(current);
     OciResult<Instance> state =
         scope
             .read(
@@ -57,7 +58,7 @@ public final class OciFence implements Fence {
       case OciResult.Stale<Instance>(String detail) -> new Fenced.NotYet(detail);
       case OciResult.GivenUp<Instance>(String detail) -> new Fenced.NotYet(detail);
       case OciResult.NotCurrent<Instance> _ ->
-          throw new IllegalStateException("fencing cannot be superseded");
+          new Fenced.NotYet("the call was withdrawn");
     };
   }
 

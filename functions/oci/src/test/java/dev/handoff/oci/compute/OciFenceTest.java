@@ -78,7 +78,7 @@ class OciFenceTest extends FenceContract {
 
   @Test
   void usesHardStop() {
-    fence.powerOff(running());
+    fence.powerOff(running(), () -> true);
 
     assertEquals(
         List.of("STOP"),
@@ -89,8 +89,8 @@ class OciFenceTest extends FenceContract {
 
   @Test
   void aMachineThatIsOffIsNotCalled() {
-    assertEquals(new Fenced.Off(), fence.powerOff(node(instances.instance("STOPPED"))));
-    assertEquals(new Fenced.Off(), fence.powerOff(node(instances.instance("TERMINATED"))));
+    assertEquals(new Fenced.Off(), fence.powerOff(node(instances.instance("STOPPED")), () -> true));
+    assertEquals(new Fenced.Off(), fence.powerOff(node(instances.instance("TERMINATED")), () -> true));
     assertEquals(List.of(), server.faults().calls(OciFenceTest::isStop));
   }
 
@@ -98,7 +98,7 @@ class OciFenceTest extends FenceContract {
   void aMachineThatIsBeingDeletedIsNotOffYet() {
     assertEquals(
         new Fenced.NotYet("it is TERMINATING"),
-        fence.powerOff(node(instances.instance("TERMINATING"))));
+        fence.powerOff(node(instances.instance("TERMINATING")), () -> true));
   }
 
   @Test
@@ -106,7 +106,7 @@ class OciFenceTest extends FenceContract {
     instances.slow(100);
     NodeSpec node = node(instances.instance("STOPPING"));
 
-    assertEquals(new Fenced.NotYet("it is STOPPING"), fence.powerOff(node));
+    assertEquals(new Fenced.NotYet("it is STOPPING"), fence.powerOff(node, () -> true));
     assertEquals(1, server.faults().calls(OciFenceTest::isStop).size());
   }
 
@@ -115,7 +115,7 @@ class OciFenceTest extends FenceContract {
     server.faults().next(OciFenceTest::isStop, Fault.THROTTLE, Fault.UNAVAILABLE);
     NodeSpec node = running();
 
-    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node));
+    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node, () -> true));
     assertEquals("STOPPING", instances.state(String.valueOf(node.instance())));
   }
 
@@ -124,7 +124,7 @@ class OciFenceTest extends FenceContract {
     server.faults().always(OciFenceTest::isStop, Fault.LOSE_REPLY);
     NodeSpec node = running();
 
-    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node));
+    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node, () -> true));
     assertEquals("STOPPING", instances.state(String.valueOf(node.instance())));
   }
 
@@ -132,19 +132,19 @@ class OciFenceTest extends FenceContract {
   void unreadableInstanceDoesNotCountAsOff() {
     server.faults().always(OciFenceTest::isGet, Fault.SERVER_ERROR);
 
-    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(running()));
+    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(running(), () -> true));
   }
 
   @Test
   void refusedWithoutPermission() {
     server.faults().always(OciFenceTest::isStop, Fault.FORBID);
 
-    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();
+    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
     assertTrue(detail.contains("not permitted"), detail);
   }
 
   @Test
   void aNodeWithoutInstanceIsRefused() {
-    assertInstanceOf(Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of())));
+    assertInstanceOf(Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
   }
 }

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.port;
 
+import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.FaultKind;
@@ -19,8 +20,11 @@ final class SimulatedFence implements Fence {
   }
 
   @Override
-  public Fenced powerOff(NodeSpec node) {
+  public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
     function.enter("power-off", QUICK_NANOS, USUAL_NANOS);
+    if (!current.getAsBoolean()) {
+      return new Fenced.NotYet("the call was withdrawn");
+    }
     if (node.instance() == null) {
       return new Fenced.Refused("node " + node.name() + " has no instance");
     }

@@ -79,7 +79,7 @@ class Ec2FenceTest extends FenceContract {
 
   @Test
   void skipsOsShutdown() {
-    fence.powerOff(running());
+    fence.powerOff(running(), () -> true);
 
     List<AwsFaults.Call> calls = front.calls("StopInstances");
     assertEquals(1, calls.size(), calls::toString);
@@ -91,7 +91,7 @@ class Ec2FenceTest extends FenceContract {
     NodeSpec node = running();
     front.next("StopInstances", AwsFaults.Fault.STOPPING);
 
-    assertEquals(new Fenced.Off(), fence.powerOff(node));
+    assertEquals(new Fenced.Off(), fence.powerOff(node, () -> true));
 
     String body = front.calls("StopInstances").getLast().body();
     assertTrue(body.contains("Force=true"), body);
@@ -102,7 +102,7 @@ class Ec2FenceTest extends FenceContract {
   void missingPermissionIsRefused() {
     front.always("StopInstances", AwsFaults.Fault.FORBID);
 
-    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();
+    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
     assertTrue(detail.contains("not permitted"), detail);
   }
 
@@ -112,7 +112,7 @@ class Ec2FenceTest extends FenceContract {
     world.ec2.terminateInstances(r -> r.instanceIds(node.instance()));
     front.next("StopInstances", AwsFaults.Fault.WRONG_STATE);
 
-    assertEquals(new Fenced.Off(), fence.powerOff(node));
+    assertEquals(new Fenced.Off(), fence.powerOff(node, () -> true));
   }
 
   @Test
@@ -121,14 +121,14 @@ class Ec2FenceTest extends FenceContract {
     world.ec2.terminateInstances(r -> r.instanceIds(node.instance()));
     front.always("StopInstances", AwsFaults.Fault.UNSUPPORTED);
 
-    assertEquals(new Fenced.Off(), fence.powerOff(node));
+    assertEquals(new Fenced.Off(), fence.powerOff(node, () -> true));
   }
 
   @Test
   void aSpotInstanceThatRunsIsRefusedWithAdvice() {
     front.always("StopInstances", AwsFaults.Fault.UNSUPPORTED);
 
-    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();
+    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
     assertTrue(detail.endsWith("terminate it"), detail);
   }
 
@@ -138,21 +138,21 @@ class Ec2FenceTest extends FenceContract {
     world.ec2.stopInstances(r -> r.instanceIds(node.instance()));
     front.always("StopInstances", AwsFaults.Fault.FORBID);
 
-    assertEquals(new Fenced.Off(), fence.powerOff(node));
+    assertEquals(new Fenced.Off(), fence.powerOff(node, () -> true));
   }
 
   @Test
   void aVanishedInstanceWhoseLastBeatIsOldIsOff() {
     beatAges.put(String.valueOf(unknown().instance()), Ec2Fence.VANISHED_AFTER);
 
-    assertEquals(new Fenced.Off(), fence.powerOff(unknown()));
+    assertEquals(new Fenced.Off(), fence.powerOff(unknown(), () -> true));
   }
 
   @Test
   void anUnlistedInstanceThatBeatRecentlyIsNotOff() {
     beatAges.put(String.valueOf(unknown().instance()), Ec2Fence.VANISHED_AFTER.minusSeconds(1));
 
-    assertInstanceOf(Fenced.Refused.class, fence.powerOff(unknown()));
+    assertInstanceOf(Fenced.Refused.class, fence.powerOff(unknown(), () -> true));
   }
 
   @Test
@@ -162,7 +162,7 @@ class Ec2FenceTest extends FenceContract {
     front.always("StopInstances", AwsFaults.Fault.WRONG_STATE);
     front.always("DescribeInstances", AwsFaults.Fault.FORBID);
 
-    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node));
+    assertInstanceOf(Fenced.NotYet.class, fence.powerOff(node, () -> true));
   }
 
   /** Only a call that names its instances works while another zone is disrupted. */
@@ -170,7 +170,7 @@ class Ec2FenceTest extends FenceContract {
   void readsTheStateByIdAndNotByFilter() {
     NodeSpec node = running();
 
-    fence.powerOff(node);
+    fence.powerOff(node, () -> true);
 
     String body = front.calls("DescribeInstances").getFirst().body();
     assertTrue(body.contains("InstanceId.1=" + node.instance()), body);
@@ -178,6 +178,6 @@ class Ec2FenceTest extends FenceContract {
 
   @Test
   void aNodeWithoutInstanceIsRefused() {
-    assertInstanceOf(Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of())));
+    assertInstanceOf(Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
   }
 }

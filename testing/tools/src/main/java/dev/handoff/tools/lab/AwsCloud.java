@@ -159,8 +159,8 @@ final class AwsCloud implements LabCloud {
 
   /** Returns a fence that kills a node's processes once EC2 reports it off. */
   private Fence killing(Fence fence) {
-    return node -> {
-      Fence.Fenced fenced = fence.powerOff(node);
+    return (node, current) -> {
+      Fence.Fenced fenced = fence.powerOff(node, current);
       if (fenced instanceof Fence.Fenced.Off) {
         listeners.machines().apply(node.name()).ifPresent(EmbeddedFence.Machine::powerOff);
       }
