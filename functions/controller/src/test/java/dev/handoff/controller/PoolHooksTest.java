@@ -1,5 +1,7 @@
 package dev.handoff.controller;
 
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.record.OperatorConstraint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -108,6 +110,21 @@ class PoolHooksTest {
 
     assertFalse(early);
     assertTrue(isLaunched("i-3"));
+  }
+
+  @Test
+  void aMemberThatHasOnlyMissedAStartIsKeptAfterAMinute() {
+    join(httpd(State.UNKNOWN, 0));
+    String name = cluster.spec.cluster();
+    var found = (ClusterStore.Reading.Found) cluster.store.read(name);
+    var missed = new OperatorConstraint("web", "i-3", OperatorConstraint.Kind.START_FAILED, null);
+    cluster.store.commit(name, found.version(), found.record().withConstraints(List.of(missed)));
+
+    report(httpd(State.RUNNING, 0));
+    cluster.after(A_MINUTE);
+
+    assertTrue(isLaunched("i-3"));
+    assertEquals(List.of(), cluster.record().constraints());
   }
 
   @Test

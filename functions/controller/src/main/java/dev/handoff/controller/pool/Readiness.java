@@ -105,15 +105,20 @@ public final class Readiness {
 
   /**
    * Returns the record with a member's failures forgiven, for the services that the beacon restarts
-   * by itself. A first start that fails would otherwise bar the node for the failure-timeout.
+   * by itself. A first start that fails would otherwise bar the node for the failure-timeout. So
+   * would a start that the member has only missed, because it was cut off when its order came. A
+   * start that has really failed remains in its fail-count.
    */
   static ClusterRecord withoutFirstFailures(ClusterRecord record, String node) {
     Map<String, Failures> failures = new TreeMap<>(record.node(node).failures());
     failures.replaceAll(
         (service, known) -> isRetried(record, service, known) ? known.forgive() : known);
+    ClusterRecord forgiven =
+        record.withConstraints(
+            record.constraints().stream().filter(mark -> !mark.isFailedStartOn(node)).toList());
     return failures.isEmpty()
-        ? record
-        : record.withNode(node, record.node(node).withFailures(failures));
+        ? forgiven
+        : forgiven.withNode(node, record.node(node).withFailures(failures));
   }
 
   private static boolean isRetried(ClusterRecord record, String service, Failures failures) {
