@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.beacon.loop.message.InspectionResult;
 import static dev.handoff.beacon.Plans.everywhere;
 import static dev.handoff.beacon.Plans.process;
 import static dev.handoff.beacon.Plans.service;
@@ -291,5 +292,45 @@ class RecoveryTest {
 
     assertEquals(State.STARTING, world.report("web").state());
     assertEquals("exited with 1", world.report("web").detail());
+  }
+
+  @Test
+  void aFailedServiceThatCannotBeStoppedCountsAsAFailedStart() {
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
+    world.service("web").immortal = true;
+    world.service("web").finding = new InspectionResult.Unclear("cannot fork");
+
+    world.service("web").health = BAD;
+    world.run(Duration.ofSeconds(30));
+
+    assertTrue(world.report("web").failures() >= ResourceReport.FATAL);
+  }
+
+  @Test
+  void aRestartWhoseInspectionKeepsFailingIsCountedAgain() {
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
+    world.service("web").immortal = true;
+    world.service("web").finding = new InspectionResult.Unclear("cannot fork");
+    world.service("web").health = BAD;
+    world.run(Duration.ofSeconds(30));
+    long before = world.savedFailures("web").failedStarts();
+
+    world.run(Duration.ofMinutes(1));
+
+    assertTrue(world.savedFailures("web").failedStarts() > before);
+  }
+
+  @Test
+  void aWorkingServiceThatIsWantedAgainAfterAFailedStopHasNoFailure() {
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
+    world.service("web").immortal = true;
+    world.order(2, Role.STANDBY);
+    world.run(Duration.ofSeconds(8));
+
+    world.order(3, Role.ACTIVE);
+    world.run(Duration.ofSeconds(10));
+
+    assertEquals("ACTIVE 3", world.progress());
+    assertEquals(0, world.report("web").failures());
   }
 }

@@ -40,6 +40,9 @@ public final class FailureTracker {
   /** A failed start was not counted, because something else may have been the reason. */
   private boolean excused;
 
+  /** The service has failed, and has been neither found healthy nor stopped on purpose since. */
+  private boolean awaitsRestart;
+
   /** The current problem; null if none. */
   private @Nullable String problem;
 
@@ -152,8 +155,22 @@ public final class FailureTracker {
     backOff(detail, wasAtThreshold, 0, nowNanos);
   }
 
+  boolean awaitsRestart() {
+    return awaitsRestart;
+  }
+
+  /**
+   * Counts a restart that does not get as far as its start. The machine has no process IDs left, so
+   * it can neither stop nor inspect its dead server. Without this count it would beat, and keep the
+   * group, for as long as that lasts.
+   */
+  void restartFailed(String why, long nowNanos) {
+    startFailed("cannot be restarted: " + why, nowNanos);
+  }
+
   private void backOff(String detail, boolean wasAtThreshold, long ranForNanos, long nowNanos) {
     problem = detail;
+    awaitsRestart = true;
     backoff.failed(nowNanos, ranForNanos);
     // The group is about to move. A restart here would only have to be stopped again. But a proxy
     // that runs everywhere may be back before the address has left, or no node may take over.
@@ -200,12 +217,14 @@ public final class FailureTracker {
   void recovered() {
     problem = null;
     excused = false;
+    awaitsRestart = false;
   }
 
   /** Resets the problem and the backoff after a deliberate stop. */
   void settled() {
     problem = null;
     excused = false;
+    awaitsRestart = false;
     backoff.reset();
   }
 }

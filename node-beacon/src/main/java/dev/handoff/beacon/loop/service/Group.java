@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.service;
 
+import java.util.Objects;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.spec.GroupSpec;
@@ -157,11 +158,10 @@ public final class Group {
     }
     boolean wanted = wanted(member);
     if (wanted && member.isStuck()) {
-      // An earlier service has failed, and its restart waits for this stop. It fails no second
-      // time,
-      // so without this count the group would stay down here for ever.
-      if (aDependencyIsOut(i)) {
-        member.failures().counted("could not be stopped for the restart of a service before it");
+      // This service or an earlier one has failed, and its restart waits for this stop.
+      FailureTracker failures = member.failures();
+      if (failures.awaitsRestart() || aDependencyIsOut(i)) {
+        failures.restartFailed(Objects.requireNonNullElse(failures.problem(), "its stop fails"), nowNanos);
       }
       member.reinspect(nowNanos);
     } else if (!wanted && member.isDown()) {

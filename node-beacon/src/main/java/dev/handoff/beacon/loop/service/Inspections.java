@@ -82,7 +82,12 @@ final class Inspections {
   }
 
   private Phase unclear(String detail, long nowNanos) {
-    health.failures().setProblem(detail);
+    FailureTracker failures = health.failures();
+    if (failures.awaitsRestart() && failures.mayTry(nowNanos)) {
+      failures.restartFailed(detail, nowNanos);
+    } else {
+      failures.setProblem(detail);
+    }
     return new Phase.Unknown(Nanos.after(nowNanos, RETRY_INTERVAL), true);
   }
 }
