@@ -83,6 +83,31 @@ class InspectionTest {
   }
 
   @Test
+  void twoUnclearRechecksInARowAreAnObstacle() {
+    LoopHarness world = LoopHarness.standby(PLAN);
+    world.service("db").finding = new InspectionResult.Unclear("no bus");
+
+    world.run(Recheck.INTERVAL);
+    assertNull(world.report("db").obstacle());
+
+    world.run(Recheck.INTERVAL.plusSeconds(2));
+    assertEquals("it cannot be inspected: no bus", world.report("db").obstacle());
+  }
+
+  @Test
+  void rechecksThatNeverEndAreAnObstacleUntilOneDoes() {
+    LoopHarness world = LoopHarness.standby(PLAN);
+
+    world.service("db").inspectionDelay = ofSeconds(999);
+    world.run(ofSeconds(120));
+    assertEquals("it cannot be inspected: no answer within 40s", world.report("db").obstacle());
+
+    world.service("db").inspectionDelay = LoopHarness.STEP;
+    world.run(ofSeconds(60));
+    assertNull(world.report("db").obstacle());
+  }
+
+  @Test
   void theLateAnswerOfARecheckDoesNotUndoAStart() {
     LoopHarness world = LoopHarness.standby(PLAN);
     world.service("db").inspectionDelay = ofSeconds(20);

@@ -1,5 +1,10 @@
 package dev.handoff.beacon.host.driver;
 
+import dev.handoff.beacon.threads.Background;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.Programs;
@@ -22,9 +27,16 @@ public final class StandbyChecks {
   /** Half of the shortest inspection timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  /** How long a check that was killed may take to end. */
+  private static final Duration KILL_TIME = Duration.ofSeconds(2);
+
+  private static final String TOO_SLOW =
+      "standby-check took longer than " + TIMEOUT.toSeconds() + " s";
+
   private record Passed(Service definition, long atNanos, String warning) {}
 
   private final Map<String, Passed> passed = new ConcurrentHashMap<>();
+  private final Map<String, Future<TaskResult>> running = new ConcurrentHashMap<>();
   private final AllowedCommands commands;
 
   public StandbyChecks(AllowedCommands commands) {
@@ -46,23 +58,44 @@ public final class StandbyChecks {
       return null;
     }
     passed.remove(service.name());
-    TaskResult result =
-        Task.within(
-            TIMEOUT,
-            task -> {
-              Optional<String> missing = driver.missing(service, task);
-              if (missing.isPresent()) {
-                return new TaskResult.Failed(missing.get());
-              }
-              return service.standbyCheck().isEmpty() || unchecked(service) != null
-                  ? TaskResult.OK
-                  : run(service, task);
-            });
+    TaskResult result = checkInTime(service, driver);
     if (result instanceof TaskResult.Ok(String warning)) {
       passed.put(service.name(), new Passed(service, nowNanos, warning));
       return null;
     }
     return result.detail();
+  }
+
+  /**
+   * A check writes to a disk that hangs, so not even a kill ends it. It has failed all the same, and
+   * no further one begins until it has ended.
+   */
+  private TaskResult checkInTime(Service service, ServiceDriver driver) throws InterruptedException {
+    Future<TaskResult> check =
+        running.compute(
+            service.name(),
+            (_, earlier) ->
+                earlier != null && !earlier.isDone()
+                    ? earlier
+                    : Background.submit(() -> Task.within(TIMEOUT, task -> check(service, driver, task))));
+    try {
+      return check.get(TIMEOUT.plus(KILL_TIME).toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException _) {
+      return new TaskResult.Failed(TOO_SLOW + ", and cannot be killed");
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the standby check of " + service.name(), e.getCause());
+    }
+  }
+
+  private TaskResult check(Service service, ServiceDriver driver, Task task)
+      throws InterruptedException {
+    Optional<String> missing = driver.missing(service, task);
+    if (missing.isPresent()) {
+      return new TaskResult.Failed(missing.get());
+    }
+    return service.standbyCheck().isEmpty() || unchecked(service) != null
+        ? TaskResult.OK
+        : run(service, task);
   }
 
   /** Returns the warning that the standby check printed when it last ran and passed, or null. */
@@ -86,7 +119,7 @@ public final class StandbyChecks {
     return switch (commands.run(service.standbyCheck(), task)) {
       case CommandRun.Result.Exited r when r.code() == 0 -> new TaskResult.Ok(r.warning());
       case CommandRun.Result.Exited _ when task.isKilled() ->
-          new TaskResult.Failed("standby-check took longer than " + TIMEOUT.toSeconds() + " s");
+          new TaskResult.Failed(TOO_SLOW);
       case CommandRun.Result.Exited r -> new TaskResult.Failed("standby-check " + r.describe());
       case CommandRun.Result.NotRun r ->
           new TaskResult.Failed("standby-check cannot be run: " + r.why());

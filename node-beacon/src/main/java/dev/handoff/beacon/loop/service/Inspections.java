@@ -40,7 +40,11 @@ final class Inspections {
 
   /** Takes the answer to a {@link Recheck}. Ignores that to any other task. */
   Phase rechecked(Phase phase, long task, InspectionResult finding, long nowNanos, Outbox out) {
-    if (!recheck.accept(task) || finding instanceof InspectionResult.Unclear) {
+    if (!recheck.accept(task)) {
+      return phase;
+    }
+    if (finding instanceof InspectionResult.Unclear(String detail)) {
+      recheck.unclear(detail);
       return phase;
     }
     recheck.note(finding);

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.service;
 
+import dev.handoff.events.text.Durations;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Outbox;
@@ -26,6 +27,9 @@ public final class Recheck {
   /** How long heartbeats mention a start that the beacon did not make. */
   public static final Duration REPORTED_FOR = Duration.ofDays(1);
 
+  /** So many rechecks in a row without a clear answer are an obstacle to a start. */
+  private static final int MAX_UNCLEAR = 2;
+
   /** The inspection in flight; zero if none. */
   private long task;
 
@@ -34,6 +38,7 @@ public final class Recheck {
 
   private Duration beatInterval = Duration.ZERO;
   private InspectionResult.IsStopped stopped = new InspectionResult.IsStopped();
+  private int unclearInARow;
   private int foreignStarts;
   private long reportedUntilNanos;
 
@@ -52,6 +57,9 @@ public final class Recheck {
       dueNanos = Nanos.after(nowNanos, Phase.inspectionLimit(spec));
       out.add(new Action.Inspect(task, spec, true));
     } else if (nowNanos >= dueNanos || dueNanos == Nanos.NEVER) {
+      if (task != 0) {
+        unclear("no answer within " + Durations.format(Phase.inspectionLimit(spec)));
+      }
       cancel(out);
       dueNanos = nextNanos(spec, nowNanos);
     }
@@ -94,10 +102,21 @@ public final class Recheck {
 
   /** Records any obstacle to a start that an inspection found. */
   void note(InspectionResult finding) {
+    unclearInARow = 0;
     stopped =
         finding instanceof InspectionResult.IsStopped found
             ? found
             : new InspectionResult.IsStopped();
+  }
+
+  /**
+   * Records a recheck without a clear answer. A standby's disk hangs, so that no check ends. If the
+   * last good answer stood, the node would count as ready for as long as that lasts.
+   */
+  void unclear(String detail) {
+    if (++unclearInARow >= MAX_UNCLEAR) {
+      stopped = new InspectionResult.IsStopped("it cannot be inspected: " + detail, null, null);
+    }
   }
 
   /** Returns why the service could not be started at its last inspection; null: it could. */
