@@ -1,5 +1,7 @@
 package dev.handoff.beacon;
 
+import dev.handoff.beacon.host.state.FailureFile;
+import dev.handoff.events.Plan;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.KillTimer;
@@ -52,6 +54,7 @@ public final class BeaconProcess {
   private final Host host;
   private final AddressLifetimes lifetimes;
   private final KillTimer killTimer;
+  private final FailureFile failureFile;
   private final Watchdog watchdog;
 
   /** How far the loop's clock is ahead of Java's. */
@@ -79,6 +82,7 @@ public final class BeaconProcess {
     this.link = new LinkSocket(self, config.link(), events::add, log);
     this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + aheadNanos, log);
     this.killTimer = new KillTimer(state, boot, System.getenv(), clock::toUptimeNanos, log);
+    this.failureFile = new FailureFile(killTimer.folder(), boot);
     this.watchdog = Watchdog.of(System.getenv(), ProcessHandle.current().pid(), log);
     this.aheadNanos = clock.nowNanos() - System.nanoTime();
   }
@@ -91,7 +95,7 @@ public final class BeaconProcess {
    *     the shutdown
    */
   public void run() throws IOException, InterruptedException {
-    Map<String, FailureRecord> failures = state.failures(self.boot());
+    Map<String, FailureRecord> failures = failureFile.read();
     Meter meter = new Meter(self, failures, clock.nowFastNanos());
     SavedLease lease = killTimer.saved();
     plans.loadSaved(killTimer.savedPlan());
@@ -101,6 +105,7 @@ public final class BeaconProcess {
       // Created last: from then on the probes have only a short time until the first heartbeat.
       run(new BeaconLoop(self, failures, lease, clock.nowNanos()), meter);
       plans.releaseUnits();
+      plans.flush();
     }
   }
 
@@ -214,14 +219,24 @@ public final class BeaconProcess {
       case Action.RenewLease a -> lifetimes.renewLease(a);
       case Action.SaveLease a -> killTimer.save(a);
       case Action.KillServices a -> killTimer.kill(a);
-      case Action.SavePlan a -> {
-        killTimer.savePlan(a.plan());
-        plans.save(a.plan());
-      }
+      case Action.SavePlan a -> savePlan(a.plan());
       case Action.SaveFailureCounts a -> saveFailureCounts(a);
       case Action.Reboot a -> Background.run(() -> reboot(a));
       case Action.Log a -> log.atLevel(level(a)).log(a.text());
       case Action.Exit _ -> log.info("ended");
+    }
+  }
+
+  /**
+   * The disk hangs while a spec is applied. A loop that waited for it would send no beats, and lose
+   * a group that needs no disk. The next beacon of this boot reads the copy beside the lease. Only
+   * if that cannot be written must the disk have the plan before the node confirms it.
+   */
+  private void savePlan(Plan plan) {
+    boolean hasCopy = killTimer.savePlan(plan);
+    plans.save(plan);
+    if (!hasCopy) {
+      plans.flush();
     }
   }
 
@@ -231,7 +246,7 @@ public final class BeaconProcess {
    */
   private void saveFailureCounts(Action.SaveFailureCounts action) {
     try {
-      state.saveFailures(self.boot(), action.failures());
+      failureFile.save(action.failures());
     } catch (IOException e) {
       log.warn("cannot save failure counts: " + e.getMessage());
     }

@@ -1,5 +1,6 @@
 package dev.handoff.beacon;
 
+import java.util.concurrent.atomic.AtomicReference;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.Event;
@@ -23,6 +24,8 @@ final class PlanLoader {
   private final Host host;
   private final Consumer<Event> events;
   private final Logger log;
+  private final AtomicReference<@Nullable Plan> unsaved = new AtomicReference<>();
+  private final Object disk = new Object();
   private volatile @Nullable Plan newest;
 
   PlanLoader(
@@ -86,16 +89,28 @@ final class PlanLoader {
     }
   }
 
+  /** Writes a plan to the disk in the background. */
   void save(Plan plan) {
     // A released plan is not fetched: the loop derives it.
     if (!plan.equals(newest)) {
       newest = plan;
       Background.run(this::manageUnits);
     }
-    try {
-      state.savePlan(plan);
-    } catch (IOException e) {
-      log.warn("cannot save the plan for the next start: " + e.getMessage());
+    unsaved.set(plan);
+    Background.run(this::flush);
+  }
+
+  /** Blocks until the plan that was saved last is on the disk, or has failed to get there. */
+  void flush() {
+    synchronized (disk) {
+      Plan plan = unsaved.getAndSet(null);
+      try {
+        if (plan != null) {
+          state.savePlan(plan);
+        }
+      } catch (IOException e) {
+        log.warn("cannot save the plan for the next start: " + e.getMessage());
+      }
     }
   }
 }

@@ -105,6 +105,11 @@ public final class KillTimer {
     this.log = log;
   }
 
+  /** Returns the folder of the files that last for one boot. */
+  public Path folder() {
+    return Objects.requireNonNull(file.getParent());
+  }
+
   /** Returns the lease that an earlier beacon of this boot has saved, or null. */
   public @Nullable SavedLease saved() {
     try {
@@ -123,8 +128,10 @@ public final class KillTimer {
   /**
    * Saves a copy of the plan beside the lease. A disk loses the plan, the beacon restarts, and the
    * next spec renames a {@code command}: without the copy, nothing would know how to stop it.
+   *
+   * @return whether the copy was written
    */
-  public void savePlan(Plan plan) {
+  public boolean savePlan(Plan plan) {
     Path copy = file.resolveSibling(PLAN);
     Path next = file.resolveSibling(PLAN + ".next");
     try {
@@ -133,6 +140,7 @@ public final class KillTimer {
       Files.createFile(next, OWNER_ONLY);
       Files.writeString(next, Json.write(plan));
       Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
+      return true;
     } catch (IOException e) {
       // The former plan may have a longer timeout.
       boolean removed = copy.toFile().delete();
@@ -140,6 +148,7 @@ public final class KillTimer {
           "cannot save the plan beside the lease{}: {}",
           removed ? ", and removed the former one" : "",
           e.toString());
+      return false;
     }
   }
 

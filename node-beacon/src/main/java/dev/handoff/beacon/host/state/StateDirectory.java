@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code boots}: the ids of this boot and of the one before it, a line each;
- *   <li>{@code failures.json}: the failures of this boot, persisted before they are reported;
  *   <li>{@code plan.json}: the latest plan, used at startup if there is no {@code lease-plan.json};
  *   <li>{@code services/NAME.pid}: the process of a supervised service, as {@code PID START-TIME
  *       BOOT-ID}. On Linux it leads its own process group. A killed beacon leaves its services
@@ -43,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code keep-services}: if it exists at shutdown, the beacon leaves all services running,
  *       sends no leaving beat, and removes the file. Used to replace only the beacon;
  *   <li>{@code exclusive-units}: the units that systemd must not start at boot;
- *   <li>{@code lease} and {@code lease-plan.json}: see {@code KillTimer}. Under systemd they are in
- *       {@code /run/handoff};
+ *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer}
+ *       and {@link FailureFile}. Under systemd they are in {@code /run/handoff};
  *   <li>{@code metrics.sock}: serves the running beacon's metrics;
  *   <li>{@code lock}: held while a beacon runs.
  * </ul>
@@ -62,9 +61,6 @@ public final class StateDirectory implements AutoCloseable {
 
   /** Pids known to this beacon. The files are for the next one. */
   private final Map<String, Optional<SupervisedPid>> pids = new ConcurrentHashMap<>();
-
-  /** The failures of one boot. */
-  private record Failures(String boot, Map<String, FailureRecord> services) {}
 
   private StateDirectory(Path root, @Nullable FileChannel lockFile, String identity) {
     this.root = root;
@@ -125,29 +121,6 @@ public final class StateDirectory implements AutoCloseable {
       // The next boot then names an earlier one, which has ended as well.
     }
     return former;
-  }
-
-  /** Returns the failures saved during this boot. */
-  public Map<String, FailureRecord> failures(String boot) {
-    String json = readIfPossible(root.resolve("failures.json"));
-    if (json == null) {
-      return Map.of();
-    }
-    try {
-      Failures kept = Json.read(json, Failures.class);
-      return kept.boot().equals(boot) ? Map.copyOf(kept.services()) : Map.of();
-    } catch (MalformedMessageException _) {
-      return Map.of(); // The controller accepts a counter reset.
-    }
-  }
-
-  /**
-   * Saves the failures of this boot durably.
-   *
-   * @throws IOException if the file cannot be written, for example because the disk is full
-   */
-  public void saveFailures(String boot, Map<String, FailureRecord> failures) throws IOException {
-    write(root.resolve("failures.json"), Json.write(new Failures(boot, failures)));
   }
 
   /**

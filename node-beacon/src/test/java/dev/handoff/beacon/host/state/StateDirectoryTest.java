@@ -25,10 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StateDirectoryTest {
 
-  private static final Map<String, FailureRecord> FAILURES =
-      Map.of(
-          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500"),
-          "db", new FailureRecord(1, 0, null, 0, null));
 
   @TempDir Path folder;
 
@@ -68,25 +64,6 @@ class StateDirectoryTest {
   }
 
   @Test
-  void remembersTheFailuresOfABoot() throws Exception {
-    state.saveFailures("boot-1", FAILURES);
-
-    assertEquals(FAILURES, state.failures("boot-1"));
-  }
-
-  @Test
-  void discardsFailuresAfterReboot() throws Exception {
-    state.saveFailures("boot-1", FAILURES);
-
-    assertEquals(Map.of(), state.failures("boot-2"));
-  }
-
-  @Test
-  void startsWithoutFailures() throws Exception {
-    assertEquals(Map.of(), state.failures("boot-1"));
-  }
-
-  @Test
   void eachBeaconOfABootLearnsTheBootBeforeIt() {
     assertNull(state.enterBoot("boot-1"));
     assertEquals("boot-1", state.enterBoot("boot-2"));
@@ -95,26 +72,10 @@ class StateDirectoryTest {
   }
 
   @Test
-  void ignoresCorruptFailures() throws Exception {
-    Files.writeString(root.resolve("failures.json"), "{\"boot\"");
-
-    assertEquals(Map.of(), state.failures("boot-1"));
-  }
-
-  @Test
   void ignoresPidFileOfAnotherBoot() throws Exception {
     Files.writeString(root.resolve("services/web.pid"), "12 34 another-boot\n");
 
     assertEquals(Optional.empty(), state.running("web"));
-  }
-
-  @Test
-  void leavesNoHalfWrittenFileBehind() throws Exception {
-    state.saveFailures("boot-1", FAILURES);
-    state.saveFailures("boot-1", Map.of());
-
-    assertEquals(Map.of(), state.failures("boot-1"));
-    assertFalse(Files.exists(root.resolve("failures.json.next")));
   }
 
   @Test

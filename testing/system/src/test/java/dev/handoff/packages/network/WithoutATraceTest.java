@@ -97,7 +97,7 @@ class WithoutATraceTest {
           for (VirtualMachine node : bed.nodes()) {
             node.await("no drop-in", () -> node.show("haproxy", "DropInPaths").isEmpty());
             node.sh(
-                "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease*; systemctl start haproxy");
+                "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease* /run/handoff/fail*; systemctl start haproxy");
             assertEquals("active", node.show("haproxy", "ActiveState"));
           }
         });

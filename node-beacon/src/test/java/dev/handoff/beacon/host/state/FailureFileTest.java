@@ -1,0 +1,69 @@
+package dev.handoff.beacon.host.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.host.exec.SupervisedPid;
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.events.Plan;
+import dev.handoff.events.spec.Monitor.OnFail;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FailureFileTest {
+
+  private static final Map<String, FailureRecord> FAILURES =
+      Map.of(
+          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500"),
+          "db", new FailureRecord(1, 0, null, 0, null));
+
+  @TempDir Path root;
+
+  @Test
+  void remembersTheFailuresOfABoot() throws Exception {
+    new FailureFile(root, "boot-1").save(FAILURES);
+
+    assertEquals(FAILURES, new FailureFile(root, "boot-1").read());
+  }
+
+  @Test
+  void discardsFailuresAfterReboot() throws Exception {
+    new FailureFile(root, "boot-1").save(FAILURES);
+
+    assertEquals(Map.of(), new FailureFile(root, "boot-2").read());
+  }
+
+  @Test
+  void startsWithoutFailures() throws Exception {
+    assertEquals(Map.of(), new FailureFile(root, "boot-1").read());
+  }
+
+  @Test
+  void ignoresCorruptFailures() throws Exception {
+    Files.writeString(root.resolve("failures.json"), "{\"boot\"");
+
+    assertEquals(Map.of(), new FailureFile(root, "boot-1").read());
+  }
+
+  @Test
+  void leavesNoHalfWrittenFileBehind() throws Exception {
+    new FailureFile(root, "boot-1").save(FAILURES);
+    new FailureFile(root, "boot-1").save(Map.of());
+
+    assertEquals(Map.of(), new FailureFile(root, "boot-1").read());
+    assertFalse(Files.exists(root.resolve("failures.json.next")));
+  }
+}
