@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A condition that the controller does not end by itself, and that a person should know of.
  *
  * @param group the affected group; null: the whole cluster or node
- * @param resource the affected service or address; null: none in particular. With {@code
- *     GROUP_DOWN} it is set only if nothing was stopped, and names a service that runs everywhere
+ * @param resource the affected service or address; null: none in particular
  * @param node the affected node; null: none in particular
  * @param detail the reason as one line of at most 400 characters; may be empty
  */
@@ -53,9 +52,7 @@ public record Warning(
 
   /** Returns what identifies the condition while its detail changes. */
   public String key() {
-    // A blocked group that then stops is still the same trouble, and must not be called cleared.
-    String which = kind == Kind.GROUP_DOWN ? null : resource;
-    return Kebab.of(kind) + word(group) + word(which) + word(node);
+    return Kebab.of(kind) + word(group) + word(resource) + word(node);
   }
 
   private static String word(@Nullable String name) {
@@ -78,10 +75,7 @@ public record Warning(
       case CANNOT_FAIL_OVER -> group + " is served, but cannot fail over";
       case CANNOT_LEAVE ->
           group + " will go down with " + node + ", which is about to be terminated";
-      case GROUP_DOWN ->
-          resource == null
-              ? group + " is not served"
-              : group + " is still blocked, and " + resource + " is left running";
+      case GROUP_DOWN -> group + " is not served";
       case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
       case ADDRESS_UNREADABLE -> "the cloud does not show where " + resource + " points";
       case MOVE_REFUSED -> "the cloud refused to move " + group + " to " + node;

@@ -21,13 +21,11 @@ import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.selection.ExpiryWarnings;
-import dev.handoff.controller.selection.FailoverWarnings;
 import dev.handoff.controller.selection.MoveFacts;
 import dev.handoff.controller.selection.MoveLimit;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.TargetSelection;
-import dev.handoff.controller.warning.Conditions;
-import dev.handoff.controller.warning.Reachability;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -61,7 +59,10 @@ public final class Controller {
       return new Decision(snapshot.record(), verdicts, Map.of());
     }
     Decision decision = decide(snapshot, verdicts);
-    ClusterRecord next = LinkPeers.update(decision.next(), snapshot.evidence().readings());
+    // Reporting follows deciding in every round, whatever that round is busy with.
+    ClusterRecord reported =
+        decision.next().deletion() == null ? Warnings.update(snapshot, decision) : decision.next();
+    ClusterRecord next = LinkPeers.update(reported, snapshot.evidence().readings());
     return new Decision(next, decision.verdicts(), decision.steps(), decision.deletionStep());
   }
 
@@ -91,20 +92,7 @@ public final class Controller {
         record.maintenance() || unreadable(verdicts)
             ? new Decision(record, verdicts, Map.of())
             : place(snapshot, record, verdicts);
-    if (deletion != null) {
-      return DeletionSteps.ifArrived(decision, deletion, snapshot.now());
-    }
-    if (!decision.moves().isEmpty()
-        || !decision.fallbacks().isEmpty()
-        || !decision.dryRuns().isEmpty()) {
-      return decision; // The addresses come first. The next round updates the warnings.
-    }
-    List<Warning> conditions =
-        new ArrayList<>(
-            Conditions.of(decision.next(), verdicts, snapshot.places(), snapshot.now()));
-    conditions.addAll(new FailoverWarnings(decision.next(), verdicts, snapshot.now()).conditions());
-    record = Warnings.update(decision.next(), conditions, verdicts, snapshot.now());
-    return new Decision(record, verdicts, decision.steps());
+    return deletion == null ? decision : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
   }
 
   /** Records what the beats report, and ends what has expired. */
@@ -118,7 +106,7 @@ public final class Controller {
       record = ProbeChanges.apply(record, verdicts, now);
     }
     record = Standings.update(read, record, verdicts, now);
-    record = Reachability.update(record, verdicts);
+    record = Reachability.update(record, verdicts, now);
     if (!record.constraints().isEmpty()) {
       record = Moves.withoutExpired(record, now);
     }

@@ -77,24 +77,16 @@ class OutsideCheckTest {
   }
 
   @Test
-  void aFailureAfterAPassIsOneCriticalMailAndNoMove() {
+  void aFailureAfterAPassIsOnePageAndNoMove() {
     TestCluster cluster = cluster(OnFail.ALERT);
     finds(cluster, true);
 
     finds(cluster, false);
     cluster.after(Duration.ofHours(1));
 
-    // The nodes of this test do not speak the link, which is alerted too.
-    List<Alert> alerts =
-        cluster.notifier.delivered().stream()
-            .map(mail -> mail.alert())
-            .filter(mail -> !mail.subject().contains("link"))
-            .skip(1)
-            .toList();
-    assertEquals(1, alerts.size(), alerts::toString);
-    Alert alert = alerts.getFirst();
-    assertEquals("critical", alert.attributes().get("severity"));
-    assertTrue(alert.text().contains("node-b finds: no answer"), alert.text());
+    List<Alert> pages = cluster.pages();
+    assertEquals(1, pages.size(), pages::toString);
+    assertTrue(pages.getFirst().text().contains("node-b finds: no answer"), pages::toString);
     assertEquals("node-a", cluster.owner());
   }
 
@@ -105,26 +97,112 @@ class OutsideCheckTest {
 
     finds(cluster, false);
 
-    ClusterRecord record = cluster.record();
-    Serving serving =
-        new Serving(record, cluster.channel.read(record.spec()), Map.of(), cluster.time.now());
     assertEquals(
         "not served: its outside-check fails: node-a reports that it runs, but node-b finds: no answer",
-        serving.of(record.spec().groups().getFirst()).describe());
+        judgement(cluster));
   }
 
   @Test
-  void aMoveThatHelpsEndsTheAlert() {
+  void aMoveThatHelpsPagesNobody() {
     TestCluster cluster = cluster(OnFail.MOVE);
     finds(cluster, true);
-    finds(cluster, false);
-    cluster.schedule();
-    assertEquals("node-b", cluster.owner());
-    assertTrue(isAlerted(cluster));
 
+    cluster.node("node-b").findsOutside(failure(cluster, 1));
+    cluster.advance(10);
+    cluster.node("node-b").findsOutside(failure(cluster, 2));
+    cluster.advance(10);
+
+    assertEquals("node-b", cluster.owner());
+    assertEquals(List.of(), cluster.pages());
+    Duration told = cluster.events(ClusterEvent.OwnerChanged.class).getLast().detect();
+    assertTrue(told.compareTo(cluster.spec.beat().timeout()) >= 0, told::toString);
+  }
+
+  private static OutsideReport failure(TestCluster cluster, int reports) {
+    return new OutsideReport(
+        "web",
+        "node-a",
+        cluster.group().epoch(),
+        check(443, OnFail.ALERT).id(),
+        new OutsideReport.Failure(reports, "no answer"));
+  }
+
+  @Test
+  void aFindingEndsWithItsOwner() {
+    TestCluster cluster = cluster(OnFail.ALERT);
     finds(cluster, true);
+    finds(cluster, false);
+
+    cluster.node("node-a").leave();
+    cluster.schedule();
 
     assertFalse(isAlerted(cluster));
+    assertEquals("served by node-b", judgement(cluster));
+  }
+
+  @Test
+  void aFindingEndsWithItsWitness() {
+    TestCluster cluster = cluster(OnFail.ALERT);
+    finds(cluster, true);
+    finds(cluster, false);
+
+    cluster.node("node-b").leave();
+    cluster.schedule();
+
+    assertFalse(isAlerted(cluster));
+    assertEquals("served by node-a", judgement(cluster));
+  }
+
+  private static String judgement(TestCluster cluster) {
+    ClusterRecord record = cluster.record();
+    return new Serving(record, cluster.channel.read(record.spec()), Map.of(), cluster.time.now())
+        .of(record.spec().groups().getFirst())
+        .describe();
+  }
+
+  @Test
+  void aPlannedMoveReturnsOnceIfTheCheckNeverPassesOnTheNewOwner() {
+    TestCluster cluster = cluster(OnFail.MOVE);
+    finds(cluster, true);
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.schedule();
+
+    finds(cluster, false);
+    cluster.schedule();
+    assertEquals("node-a", cluster.owner());
+
+    finds(cluster, false);
+    cluster.schedule();
+    assertEquals("node-a", cluster.owner());
+  }
+
+  @Test
+  void aPlannedMoveDoesNotReturnToANodeOnStandby() {
+    TestCluster cluster = cluster(OnFail.MOVE);
+    finds(cluster, true);
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.schedule();
+
+    finds(cluster, false);
+    cluster.schedule();
+
+    assertEquals("node-b", cluster.owner());
+    assertTrue(isAlerted(cluster));
+  }
+
+  @Test
+  void aFailoverDoesNotReturnIfTheCheckNeverPassesOnTheNewOwner() {
+    TestCluster cluster = cluster(OnFail.MOVE);
+    finds(cluster, true);
+    cluster.node("node-a").leave();
+    cluster.schedule();
+    cluster.node("node-a").reboot();
+    cluster.schedule();
+
+    finds(cluster, false);
+    cluster.schedule();
+
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test

@@ -113,6 +113,17 @@ class PurityTest {
               })
           .because("the core takes what was read, and returns what is to be done");
 
+  @ArchTest
+  static final ArchRule DECIDING_NEEDS_NO_REPORTING =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "..change..", "..decision..", "..deletion..", "..eligibility..", "..handover..", "..liveness..", "..pool..", "..record..", "..selection..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("..alert..", "..explain..", "..history..", "..serving..", "..warning..")
+          .because("a mistake in what people are told must not change what is done");
+
   private static boolean isImpure(JavaAccess<?> access) {
     String type = access.getTargetOwner().getName();
     String member = access.getName();

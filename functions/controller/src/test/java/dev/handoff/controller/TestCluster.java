@@ -1,5 +1,6 @@
 package dev.handoff.controller;
 
+import dev.handoff.events.Alert;
 import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Outcome;
@@ -170,6 +171,14 @@ final class TestCluster {
 
   <T extends ClusterEvent> List<T> events(Class<T> type) {
     return events().stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Returns the critical alerts that have been delivered. */
+  List<Alert> pages() {
+    return notifier.delivered().stream()
+        .map(mail -> mail.alert())
+        .filter(alert -> "critical".equals(alert.attributes().get("severity")))
+        .toList();
   }
 
   Orders orders(String node) {

@@ -229,32 +229,6 @@ class WarningsTest {
   }
 
   @Test
-  void groupThatStaysDownIsAlertedWithWhatEndsThat() {
-    cluster.operate(new OperatorCommand.Standby("node-b"));
-    cluster.operate(new OperatorCommand.Standby("node-a"));
-    cluster.advance(3);
-
-    cluster.after(Duration.ofMinutes(11));
-
-    assertTrue(
-        raised().getFirst().matches("web is not served: .*handoff online node-a.*"),
-        raised()::toString);
-  }
-
-  @Test
-  void blockedServiceThatRunsEverywhereIsNotCalledStopped() {
-    TestCluster blocked = SimulatedCluster.failedOnAllNodes(Service.Runs.EVERYWHERE);
-
-    blocked.after(Duration.ofMinutes(11));
-
-    Alert alert = blocked.notifier.delivered().getLast().alert();
-    assertTrue(
-        alert.subject().contains("is served, but web is still blocked, and httpd is left running"),
-        alert.subject());
-    assertFalse(alert.text().contains("do not run"), alert.text());
-  }
-
-  @Test
   void failedStartIsNamedOnceInAnAlert() {
     cluster
         .node("node-b")
@@ -335,19 +309,5 @@ class WarningsTest {
     assertEquals(
         "httpd cannot be checked on node-b: its standby-check is skipped: not allowed",
         cluster.events(ClusterEvent.WarningRaised.class).getFirst().warning().describe());
-  }
-
-  @Test
-  void aGroupThatStaysDownIsAlertedSoonAfterTheAlertThatSaidSoHasEnded() {
-    var fails = new Warning(Warning.Kind.FAILS_EVERYWHERE, "web", "httpd", null, "");
-    var down = new Warning(Warning.Kind.GROUP_DOWN, "web", null, null, "it waits for db");
-    Instant now = cluster.time.now();
-    ClusterRecord record = Warnings.update(cluster.record(), List.of(fails, down), Map.of(), now);
-    record = Warnings.update(record, List.of(fails, down), Map.of(), now.plusSeconds(1));
-
-    record = Warnings.update(record, List.of(down), Map.of(), now.plusSeconds(2));
-    record = Warnings.update(record, List.of(down), Map.of(), now.plusSeconds(62));
-
-    assertTrue(ActiveWarning.raised(record, Warning.Kind.GROUP_DOWN, "web").isPresent());
   }
 }

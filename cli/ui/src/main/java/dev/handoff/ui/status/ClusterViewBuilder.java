@@ -1,5 +1,6 @@
 package dev.handoff.ui.status;
 
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -115,7 +116,7 @@ final class ClusterViewBuilder {
             .filter(incident -> incident.isOpen() && !Incidents.isReminder(incident))
             .map(i -> new IncidentView(i.about(), i.id(), i.since(), i.times()))
             .toList(),
-        preview.warnings().stream().filter(ClusterViewBuilder::isListed).toList(),
+        Conditions.of(preview).stream().filter(ClusterViewBuilder::isListed).toList(),
         record.maintenanceUntil());
   }
 

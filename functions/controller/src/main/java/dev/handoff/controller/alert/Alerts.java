@@ -94,10 +94,12 @@ public final class Alerts {
     return name == null ? record.spec().groups() : record.spec().groupsOf(name);
   }
 
-  /** An outage that has lasted until a critical alert is not called a failover any longer. */
+  /** An outage that has met an obstacle, or has lasted until a page, is not called a failover. */
   private static boolean isStuck(JournalEntry entry, AlertContent content) {
     return content.severity() == Severity.CRITICAL
-        && !(entry.details() instanceof ClusterEvent.ResourceFailed);
+        || entry.details() instanceof ClusterEvent.AddressMoveRefused
+        || entry.details() instanceof ClusterEvent.GroupStopped
+        || entry.details() instanceof ClusterEvent.GroupPartiallyActive;
   }
 
   /** Whether the entry's incident has ended before its alert is sent, as after a topic's outage. */

@@ -57,7 +57,7 @@ final class ClusterAlerts {
 
     Hold hold = held.hold();
     return AlertContent.of(
-            hold instanceof Hold.MoveLimitReached ? Severity.WARNING : Severity.CRITICAL,
+            held.group() == null ? Severity.CRITICAL : Severity.WARNING,
             summarize(hold),
             meaning(hold),
             commands(held.group(), hold))

@@ -38,7 +38,7 @@ final class FailureAlerts {
 
   static AlertContent stuck(ClusterEvent.AddressMoveRefused stuck) {
     return AlertContent.of(
-            Severity.CRITICAL,
+            Severity.WARNING,
             "the cloud refuses to move it" + (stuck.to() == null ? "" : " to " + stuck.to()),
             """
             The cloud has refused the call that moves the address, usually because a permission or
@@ -82,7 +82,7 @@ final class FailureAlerts {
           case RESTART, IGNORE -> "has failed";
         };
     return AlertContent.of(
-            Severity.CRITICAL,
+            Severity.WARNING,
             "%s failed on %s and %s".formatted(failed.resource(), failed.node(), consequence),
             "Its monitor has on-fail: %s, so Handoff does not restart it and waits for you. %s"
                 .formatted(Kebab.of(onFail), onFail == OnFail.BLOCK ? MAY_RUN_TWICE : "")

@@ -195,7 +195,7 @@ final class GroupAlerts {
     List<String> reasons =
         stopped.reasons().isEmpty() ? List.of("no node may run it") : stopped.reasons();
     return AlertContent.of(
-            Severity.CRITICAL,
+            Severity.WARNING,
             "no node may run it" + (stopped.cause() instanceof Cause.NoEligibleNode ? "" : why),
             """
             It starts by itself as soon as a node may run it. The reason for each node is
@@ -218,7 +218,7 @@ final class GroupAlerts {
         wanted
             ? AlertContent.of(Severity.INFO, left + why, parts + "the spec asks for that.")
             : AlertContent.of(
-                Severity.CRITICAL,
+                Severity.WARNING,
                 "it runs only in part: " + left + why,
                 parts
                     + "no node may run all of it. The rest starts by itself as soon as a node may.",

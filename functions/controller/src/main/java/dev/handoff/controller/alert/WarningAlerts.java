@@ -79,7 +79,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
                   new Command("explain " + w.group(), "shows why no other node takes it"));
           case OWNER_UNREACHABLE ->
               AlertContent.of(
-                  Severity.CRITICAL,
+                  Severity.WARNING,
                   subject,
                   "Check the instances in the cloud console. The group moves as soon as another node can run it.",
                   new Command("explain " + w.group(), "shows why no other node takes it"));
@@ -97,7 +97,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
                   new Command("history", "shows what that apply changed"));
           case NOT_REACHED ->
               AlertContent.of(
-                  Severity.CRITICAL,
+                  Severity.WARNING,
                   subject,
                   "Clients probably get no answer. Look at the owner's firewall, its security group, and the address that the service listens on.",
                   new Command("status", "shows whether the group has moved, and is reached again"),
@@ -113,12 +113,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
               AlertContent.of(
                   Severity.CRITICAL,
                   subject,
-                  w.resource() == null
-                      ? "This has lasted too long for a restart or a failover. This alert is repeated daily."
-                      : """
-                      No node qualifies for the whole group, but nothing was stopped.
-                      This alert is repeated daily.\
-                      """,
+                  "This has lasted too long for a restart or a failover. This alert is repeated daily.",
                   new Command("explain " + w.group(), "shows what would start it"));
           case ADDRESS_CONTESTED ->
               AlertContent.of(
@@ -204,10 +199,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
   /** Returns the condition of a warning, for a sentence that has named the group already. */
   private static String phrase(Warning w) {
     return switch (w.kind()) {
-      case GROUP_DOWN ->
-          w.resource() == null && !w.detail().isEmpty()
-              ? "still not running: " + w.detail()
-              : w.title();
+      case GROUP_DOWN -> w.detail();
       case OWNER_UNREACHABLE -> w.node() + " is unreachable, and no other node can take over";
       case CANNOT_FAIL_OVER -> "it cannot fail over";
       case CANNOT_LEAVE -> "it cannot leave " + w.node() + ", which is about to be terminated";

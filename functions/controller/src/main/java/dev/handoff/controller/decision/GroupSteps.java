@@ -70,9 +70,6 @@ public final class GroupSteps {
       groups.put(group.name(), step.next());
       for (ClusterEvent event : step.events()) {
         withEvents = withEvents.withEvent(snapshot.now(), event);
-        if (event instanceof ClusterEvent.DriftFound drift) {
-          withEvents = Warnings.drifted(withEvents, drift, snapshot.now());
-        }
       }
       if (step instanceof Step.GiveUp giveUp) {
         constraints.add(OperatorConstraint.startFailed(group, giveUp.node(), snapshot.now()));

@@ -1,5 +1,6 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.events.Beat;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -138,11 +139,9 @@ record PlannedMoves(
     if (!(verdict instanceof LivenessVerdict.Alive owner) || owner.heardBy() != null) {
       return false;
     }
-    Assignment now = record.group(group.name());
-    var node = new Eligibility(record, group, owner.beat());
-    return now.isOnlyWith(owner.beat().node(), owner.beat().boot())
-        && RequiredResources.servesWithout(group, now.inactive())
-        && new ReportedState(owner.beat(), group).serves()
-        && group.services().stream().filter(s -> group.requires(s.name())).allMatch(node::isUp);
+    Beat beat = owner.beat();
+    return new Eligibility(record, group, beat).serves()
+        && record.group(group.name()).isOnlyWith(beat.node(), beat.boot())
+        && new ReportedState(beat, group).serves();
   }
 }

@@ -80,10 +80,18 @@ public final class Standings {
           setBack(record, name, failed.node(), now);
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
           FailedMoves.withdrawn(record, name, to);
-      case ClusterEvent.OwnerChanged served ->
-          record.withNode(served.to(), record.node(served.to()).withoutSetbacks(name));
+      case ClusterEvent.OwnerChanged served -> arrived(served, group, record);
       default -> record;
     };
+  }
+
+  private static ClusterRecord arrived(
+      ClusterEvent.OwnerChanged served, GroupSpec group, ClusterRecord record) {
+    NodeRecord owner = record.node(served.to()).withoutSetbacks(group.name());
+    Cause cause = served.cause();
+    boolean isOnTrial = group.outside() != null && !cause.isUnplanned() && !cause.movesOnlyAddresses();
+    Standing standing = owner.standing(group.name()).cameFrom(isOnTrial ? served.from() : null);
+    return record.withNode(served.to(), owner.withStanding(group.name(), standing));
   }
 
   /** A service that runs everywhere needs no pause: the node shows by running it that it can. */

@@ -1,5 +1,6 @@
 package dev.handoff.controller.eligibility;
 
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.eligibility.Obstacle.Kind;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -138,6 +139,26 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         .spec()
         .constraints()
         .contains(new Constraint.OnNode(group.name(), node, Score.MINUS_INFINITY));
+  }
+
+  /** Whether the spec or an operator keeps the group off a node, however healthy that is. */
+  public static boolean isBarred(ClusterRecord record, GroupSpec group, String node) {
+    return isForbidden(record, group, node)
+        || record.node(node).standby()
+        || record.constraints().stream()
+            .anyMatch(c -> c.kind() == OperatorConstraint.Kind.BAN && c.group().equals(group.name()) && c.isOn(node));
+  }
+
+  /**
+   * Whether the node is ordered to run the group, and says that each required service {@linkplain
+   * #isUp is up}. Whoever has to know whether an owner serves asks this; {@code Serving} adds the
+   * addresses, the age of the beat and the check from outside.
+   */
+  public boolean serves() {
+    Assignment now = assignment();
+    return now.ordersStart(node(), beat.boot())
+        && RequiredResources.servesWithout(group, now.inactive())
+        && group.services().stream().filter(s -> group.requires(s.name())).allMatch(this::isUp);
   }
 
   /**

@@ -17,7 +17,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.warning.Reachability;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -87,7 +87,7 @@ final class CloudCalls {
       boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
       // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
       // for the failing outside check, and clients would wait for the schedule.
-      boolean due = all || (!locatedAll && Reachability.isInDoubt(record, group, readings));
+      boolean due = all || (!locatedAll && Reachability.isInDoubt(record, group, readings, ports.time().now()));
       boolean others = assignment.owner() != null && (moving ? places.isEmpty() : due);
       if (own ? moving : others) {
         wanted.addAll(assignment.addresses(group));

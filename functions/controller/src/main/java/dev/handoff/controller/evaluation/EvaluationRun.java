@@ -57,11 +57,12 @@ public final class EvaluationRun {
   /** A slow topic would prolong a shorter pause too much, so no alert is sent before one. */
   private static final Duration PAUSE_FOR_ALERTS = Duration.ofSeconds(2);
 
-  /** How long an alert may wait for an address to arrive. */
-  private static final Duration MAX_ALERT_DELAY = Duration.ofSeconds(10);
 
   /** After an answer of the cloud that has taken longer, the beats are read again. */
   private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
+
+  /** Each round may ask a slow cloud, and lose against another evaluation meanwhile. */
+  private static final Duration MAX_TIME_FOR_CONFLICTS = Duration.ofMinutes(1);
 
   /** A handover takes about five rounds. Many more indicate a decision loop. */
   private static final int MAX_ROUNDS = 100;
@@ -177,6 +178,10 @@ public final class EvaluationRun {
     knownVersion = version;
     ClusterRecord current = worthIt ? next : record;
     orders.send(current, version, readings);
+    // The cloud hangs, so the next calls will take half a minute. A page does not wait for them.
+    if (decision.progressed() && Warnings.hasPage(current)) {
+      flush.deliver(new Reading.Found(version, current));
+    }
     cloud.execute(record, current, decision);
     if (needsAnotherRound(current, version, decision)) {
       return null;
@@ -203,8 +208,7 @@ public final class EvaluationRun {
     if (trigger != Trigger.BEAT || record.outbox().isEmpty() || record.deletion() != null) {
       return false;
     }
-    Instant oldest = record.outbox().getFirst().at();
-    return Duration.between(oldest, ports.time().now()).abs().compareTo(MAX_ALERT_DELAY) < 0
+    return !flush.isOverdue(record)
         && record.groups().values().stream().anyMatch(EvaluationRun::awaitsCloud);
   }
 
@@ -264,7 +268,8 @@ public final class EvaluationRun {
   }
 
   private @Nullable Outcome afterConflict() {
-    return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;
+    boolean isLate = ports.time().nanos() - start > MAX_TIME_FOR_CONFLICTS.toNanos();
+    return ++conflicts > ClusterStore.MAX_CONFLICTS || (isLate && conflicts > 1) ? new Outcome.Overtaken() : null;
   }
 
   private ClusterRecord heldAsBehind(ClusterRecord record) {

@@ -28,6 +28,9 @@ public final class OutboxFlush {
   /** No alert is begun later in a claim. The rest is for that call, and for the release. */
   private static final Duration SENDING = CLAIM.dividedBy(2);
 
+  /** How long an alert may wait for an address to arrive, or for another evaluation to send it. */
+  private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+
   /** A release that is given up repeats alerts, so it outlasts many racing evaluations. */
   private static final int MAX_RELEASE_CONFLICTS = 50;
 
@@ -96,6 +99,27 @@ public final class OutboxFlush {
    * @return the newest record that is known to be stored
    */
   Reading.Found deliver(Reading.Found found) {
+    Reading.Found stored = tryToDeliver(found);
+    // Each evaluation waits for a cloud that hangs, and another one commits meanwhile. If each left
+    // the outbox to that other one, nobody would ever send it.
+    if (overtaken
+        && isOverdue(stored.record())
+        && ports.store().read(cluster) instanceof Reading.Found newer
+        && newer.version() > stored.version()
+        && newer.record().incarnation().equals(stored.record().incarnation())) {
+      stored = tryToDeliver(newer);
+      overtaken = true;
+    }
+    return stored;
+  }
+
+  /** Whether an entry has waited for so long that nothing may delay it further. */
+  boolean isOverdue(ClusterRecord record) {
+    return record.outbox().stream()
+        .anyMatch(entry -> Duration.between(entry.at(), ports.time().now()).abs().compareTo(MAX_DELAY) >= 0);
+  }
+
+  private Reading.Found tryToDeliver(Reading.Found found) {
     overtaken = false;
     ClusterRecord record = found.record();
     if (!relay.journal(record) || isClaimedByAnother(record)) {

@@ -1,5 +1,6 @@
 package dev.handoff.controller.explain;
 
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.controller.explain.Answer.NodeLine;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
@@ -111,7 +112,7 @@ public final class Explain {
     if (assignment().hold() != null) {
       why.add("On hold: " + assignment().hold().describe(group.name(), now) + ".");
     }
-    preview.warnings().stream().flatMap(warning -> ofLink(warning).stream()).forEach(why::add);
+    Conditions.of(preview).stream().flatMap(warning -> ofLink(warning).stream()).forEach(why::add);
     record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group.name()))
         .forEach(constraint -> why.add(describeConstraint(constraint)));

@@ -252,7 +252,8 @@ final class HandoverStart {
   /**
    * Returns by how long the fault came before the beat that reports it. A proxy hangs, and clients
    * have waited since the first of its three checks. Or a node shuts down, and sends its last beat
-   * only when its server has finished a long download.
+   * only when its server has finished a long download. Or a firewall drops clients, and the check
+   * from outside has to fail for a while.
    */
   private static Duration timeToNotice(HandoverContext c, Cause cause) {
     Optional<Duration> time =
@@ -264,6 +265,10 @@ final class HandoverStart {
                   .map(ResourceReport::failingFor);
           case Cause.NodeLeft left ->
               c.verdict(left.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
+          case Cause.NotReached(String node) ->
+              Optional.ofNullable(c.record().node(node).standing(c.group().name()).unreachedSince())
+                  .filter(c.now()::isAfter)
+                  .map(since -> Duration.between(since, c.now()));
           default -> Optional.empty();
         };
     return time.orElse(Duration.ZERO);

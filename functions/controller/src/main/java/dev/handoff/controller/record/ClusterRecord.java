@@ -1,5 +1,7 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.Warning;
+import java.util.Objects;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -403,9 +405,24 @@ public record ClusterRecord(
     return with(alerting.withOutbox(marked, alerting.claimedAt()));
   }
 
-  /** Whether the records are equal apart from newer beats and deliveries. */
+  /** Whether the records are equal apart from newer beats and what is reported. */
   public boolean hasSameDecisionsAs(ClusterRecord earlier) {
-    return withoutOutbox().equalsIgnoringBeats(earlier.withoutOutbox());
+    return with(earlier.alerting).equalsIgnoringBeats(earlier);
+  }
+
+  /** Whether a group has never started, and a node's beacon has yet to report. */
+  public boolean awaitsBeacons(String group) {
+    return group(group).isNew()
+        && (spec.nodes().isEmpty()
+            || spec.nodes().stream().anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.UNSEEN));
+  }
+
+  /** Whether a group is down, and an evaluation will have to page if that lasts. */
+  public boolean awaitsPage() {
+    return deletion == null
+        && warnings().stream()
+            .filter(active -> active.raised() == null && active.warning().kind() == Warning.Kind.GROUP_DOWN)
+            .anyMatch(active -> !awaitsBeacons(Objects.requireNonNull(active.warning().group())));
   }
 
   /**
@@ -433,10 +450,6 @@ public record ClusterRecord(
         && incident(Incidents.ofGroup(name))
             .filter(open -> moving.handover().begun().isAfter(open.since().plusSeconds(30)))
             .isPresent();
-  }
-
-  private ClusterRecord withoutOutbox() {
-    return with(alerting.withOutbox(List.of(), null));
   }
 
   /** Whether nothing but the newest beats differs: no reason to write between two schedules. */

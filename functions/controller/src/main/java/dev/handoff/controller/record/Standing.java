@@ -13,20 +13,26 @@ import org.jspecify.annotations.Nullable;
  * @param pausedUntil until then a group that serves does not move there; null: there is no setback
  * @param reachedBy the id of the group's check from outside that has passed while the node was its
  *     owner, in any boot; null: none has
+ * @param unreachedSince when an evaluation first saw that check fail on this owner, without a break
+ *     since; null: it does not fail
+ * @param cameFrom the node from which a planned move has brought the group, until the check passes
+ *     here; otherwise null
  */
 public record Standing(
     @Nullable Instant readySince,
     int setbacks,
     @Nullable Instant pausedUntil,
-    @Nullable String reachedBy) {
+    @Nullable String reachedBy,
+    @Nullable Instant unreachedSince,
+    @Nullable String cameFrom) {
 
-  public static final Standing NONE = new Standing(null, 0, null, null);
+  public static final Standing NONE = new Standing(null, 0, null, null, null, null);
 
   /** With the default window of an hour, the longest pause is 32 hours. */
   private static final int MAX_DOUBLINGS = 5;
 
   public Standing readySince(@Nullable Instant since) {
-    return new Standing(since, setbacks, pausedUntil, reachedBy);
+    return new Standing(since, setbacks, pausedUntil, reachedBy, unreachedSince, cameFrom);
   }
 
   public boolean isPaused(Instant now) {
@@ -38,12 +44,12 @@ public record Standing(
     Duration pause = firstPause.multipliedBy(1L << Math.min(setbacks, MAX_DOUBLINGS));
     return isPaused(now)
         ? this
-        : new Standing(readySince, setbacks + 1, now.plus(pause), reachedBy);
+        : new Standing(readySince, setbacks + 1, now.plus(pause), reachedBy, unreachedSince, cameFrom);
   }
 
   /** Returns a copy without setbacks. */
   public Standing forgiven() {
-    return new Standing(readySince, 0, null, reachedBy);
+    return new Standing(readySince, 0, null, reachedBy, unreachedSince, cameFrom);
   }
 
   /**
@@ -51,10 +57,18 @@ public record Standing(
    * successor drops clients. If the pass were forgotten, nobody would be told.
    */
   public Standing ofNewBoot() {
-    return new Standing(null, 0, null, reachedBy);
+    return new Standing(null, 0, null, reachedBy, null, null);
   }
 
   public Standing reachedBy(String check) {
-    return new Standing(readySince, setbacks, pausedUntil, check);
+    return new Standing(readySince, setbacks, pausedUntil, check, null, null);
+  }
+
+  public Standing unreachedSince(@Nullable Instant since) {
+    return new Standing(readySince, setbacks, pausedUntil, reachedBy, since, cameFrom);
+  }
+
+  public Standing cameFrom(@Nullable String node) {
+    return new Standing(readySince, setbacks, pausedUntil, reachedBy, unreachedSince, node);
   }
 }

@@ -6,7 +6,6 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Warning;
 import dev.handoff.placement.Explanation;
@@ -39,7 +38,8 @@ public final class PlacementPreview {
   /** By group; empty until one is needed. One run of placement explains them all. */
   private final Map<String, Explanation> explanations = new HashMap<>();
 
-  PlacementPreview(ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
+  /** Runs placement on a record that knows these verdicts already. */
+  public PlacementPreview(ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     this.verdicts = verdicts;
     this.now = now;
     this.wanted = Placed.of(asked, verdicts, now);
@@ -177,15 +177,11 @@ public final class PlacementPreview {
     return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).map(Beat::boot);
   }
 
-  /** Returns the conditions for a warning that hold now, also those not yet alerted. */
-  public List<Warning> warnings() {
-    Stream<Warning> series =
-        record.warnings().stream()
-            .filter(active -> active.raised() != null && !active.occurrences().isEmpty())
-            .map(ActiveWarning::warning);
-    Stream<Warning> ofFailovers = new FailoverWarnings(record, verdicts, now).conditions().stream();
-    return Stream.of(Conditions.of(record, verdicts, Map.of(), now).stream(), ofFailovers, series)
-        .flatMap(each -> each)
-        .toList();
+  public Map<String, LivenessVerdict> verdicts() {
+    return verdicts;
+  }
+
+  public Instant now() {
+    return now;
   }
 }

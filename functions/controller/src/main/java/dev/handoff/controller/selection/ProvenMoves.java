@@ -209,7 +209,6 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
     Beat beat = beat(assignment.owner()).orElse(null);
     if (beat == null
         || !group.isManaged()
-        || !assignment.ordersStart(beat.node(), beat.boot())
         || !(handover == null
             || assignment.isMovingAhead()
             || handover.cause().movesOnlyAddresses())) {
@@ -221,7 +220,7 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
             .allMatch(o -> o.kind() == Obstacle.Kind.FAILED && owner.doubt(now).isEmpty());
     return mayStay
         && !new ProbeBans(record.spec(), group).excludes(beat)
-        && group.services().stream().filter(s -> group.requires(s.name())).allMatch(owner::isUp);
+        && owner.serves();
   }
 
   private Optional<String> missing(GroupSpec group, String node) {

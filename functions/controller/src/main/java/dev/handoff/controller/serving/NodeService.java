@@ -1,5 +1,6 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RequiredResources;
@@ -142,6 +143,9 @@ record NodeService(
   }
 
   private ServiceStatus failed(Service service, ResourceReport report) {
+    if (new Eligibility(record, group, beat).isUp(service)) {
+      return unknown("fails a monitor with on-fail: ignore on", service);
+    }
     if (has(Progress.STOP_FAILED)) {
       return unknown("could not be stopped on", service);
     }

@@ -1,5 +1,9 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.controller.record.Fallback;
+import java.util.ArrayList;
+import dev.handoff.controller.liveness.Liveness;
+import java.util.Optional;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -13,7 +17,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
-import dev.handoff.controller.warning.Reachability;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.Address;
@@ -81,8 +85,7 @@ public final class Serving {
   /** Returns whether a group of the spec can fail over, and to which nodes. */
   public Takeover takeover(GroupSpec group) {
     if (takeovers == null) {
-      Evidence evidence = new Evidence(record, readings, Map.of(), Duration.ZERO, now);
-      takeovers = new Takeovers(record, PlacementPreview.of(evidence), this::isOverdue);
+      takeovers = new Takeovers(record, PlacementPreview.of(evidence()), this::isOverdue);
     }
     return takeovers.of(group);
   }
@@ -102,18 +105,30 @@ public final class Serving {
 
   /** Returns the judgement of one group of the spec. */
   public ServiceStatus of(GroupSpec group) {
+    return judge(group, group.with(RequiredResources.of(group)).addresses());
+  }
+
+  /**
+   * Like {@link #of}, but overlooks routes that have arrived at their NAT gateways. They stay there
+   * while a healthy owner proves itself, and their clients get through meanwhile.
+   */
+  public ServiceStatus withoutFallback(GroupSpec group) {
+    Fallback fallback = record.group(group.name()).fallback();
+    List<Address> addresses = new ArrayList<>(group.with(RequiredResources.of(group)).addresses());
+    if (fallback != null && fallback.state() == Fallback.State.ARRIVED) {
+      addresses.removeAll(group.fallbackRoutes());
+    }
+    return judge(group, addresses);
+  }
+
+  private ServiceStatus judge(GroupSpec group, List<Address> addresses) {
     ServiceStatus status =
-        group.with(RequiredResources.of(group)).addresses().stream()
+        addresses.stream()
             .map(address -> behind(address, group))
             .max(BEST_FIRST)
             .orElseGet(() -> anywhere(group));
-    ActiveWarning unreached =
-        ActiveWarning.raised(record, Warning.Kind.NOT_REACHED, group.name()).orElse(null);
-    if (unreached != null && status.isServed()) {
-      status =
-          ServiceStatus.notServed(
-                  status.node(), "its outside-check fails: " + unreached.warning().detail())
-              .from(unreached.since());
+    if (status.isServed()) {
+      status = unreached(group).orElse(status);
     }
     if (status.since() == null) {
       status = status.from(since(group, status));
@@ -126,6 +141,20 @@ public final class Serving {
       return status.as(Outage.INTENDED);
     }
     return isProgressing(group) ? status.as(Outage.TRANSIENT) : status;
+  }
+
+  private Optional<ServiceStatus> unreached(GroupSpec group) {
+    String owner = record.group(group.name()).owner();
+    Instant since = owner == null ? null : record.node(owner).standing(group.name()).unreachedSince();
+    return since == null
+        ? Optional.empty()
+        : new Reachability(record, group, Liveness.judge(evidence()), now)
+            .finding()
+            .map(how -> ServiceStatus.notServed(owner, "its outside-check fails: " + how).from(since));
+  }
+
+  private Evidence evidence() {
+    return new Evidence(record, readings, Map.of(), Duration.ZERO, now);
   }
 
   private ServiceStatus behind(Address address, GroupSpec group) {

@@ -1,5 +1,8 @@
 package dev.handoff.controller.warning;
 
+import dev.handoff.controller.selection.PlacementPreview;
+import java.util.stream.Stream;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.Sequencing;
@@ -49,30 +52,40 @@ public final class Conditions {
     this.record = record;
   }
 
+  /** Returns the conditions that {@code status} and {@code explain} show, also those not yet alerted. */
+  public static List<Warning> of(PlacementPreview preview) {
+    ClusterRecord record = preview.record();
+    Stream<Warning> series =
+        record.warnings().stream()
+            .filter(active -> active.raised() != null && !active.occurrences().isEmpty())
+            .map(ActiveWarning::warning);
+    return Stream.concat(of(record, preview.verdicts(), Map.of(), preview.now()).stream(), series).toList();
+  }
+
   /**
-   * Returns the conditions that hold now, however short they have lasted.
+   * Returns the conditions that hold now, however short they have lasted. {@link Outages} adds the
+   * groups that are down.
    *
    * @param places by address name; one that was not located keeps the condition that it had
    */
-  public static List<Warning> of(
+  static List<Warning> of(
       ClusterRecord record,
       Map<String, LivenessVerdict> verdicts,
       Map<String, Place> places,
       Instant now) {
     Conditions conditions = new Conditions(record);
     conditions.ofOperators(now);
-    record.spec().groups().forEach(conditions::ofGroup);
     if (!record.maintenance()) {
       record.spec().groups().forEach(group -> conditions.ofLastNode(group, verdicts, now));
       record.spec().groups().forEach(group -> conditions.untilRecovered(group, verdicts, now));
-      record.spec().groups().forEach(group -> conditions.ofSettled(group, verdicts));
     }
     record.spec().groups().forEach(group -> conditions.ofAddresses(group, places));
-    record
-        .spec()
-        .groups()
-        .forEach(group ->
-            new Reachability(record, group, verdicts).condition().ifPresent(conditions.found::add));
+    for (GroupSpec group : record.spec().groups()) {
+      new Reachability(record, group, verdicts, now)
+          .finding()
+          .map(detail -> new Warning(Kind.NOT_REACHED, group.name(), null, null, detail))
+          .ifPresent(conditions.found::add);
+    }
     verdicts.values().stream()
         .flatMap(verdict -> verdict.heard().stream())
         .filter(beat -> !record.isInTransit(beat.node()))
@@ -80,6 +93,7 @@ public final class Conditions {
     if (record.spec().beat().link() != null) {
       conditions.ofLink(verdicts);
     }
+    conditions.found.addAll(new FailoverWarnings(record, verdicts, now).conditions());
     return conditions.found;
   }
 
@@ -151,54 +165,6 @@ public final class Conditions {
     if (!calls.isEmpty() && group.isManaged()) {
       found.add(
           new Warning(Kind.FAILOVER_DENIED, group.name(), null, null, String.join("; ", calls)));
-    }
-  }
-
-  private void ofGroup(GroupSpec group) {
-    Assignment now = record.group(group.name());
-    String owner = now.owner();
-    List<String> reasons =
-        switch (now.phase()) {
-          case Phase.Stopped stopped ->
-              stopped.reasons().isEmpty() ? List.of("no node has started it") : stopped.reasons();
-          case Phase.PartiallyActive partial -> partial.reasons();
-          case Phase.Releasing _ ->
-              List.of(
-                  "it waits for "
-                      + Sequencing.stopsFirst(record, group.name())
-                          .orElse(String.join(", ", now.otherHolders()))
-                      + " to stop");
-          case Phase.Waiting waiting ->
-              List.of("it starts after " + waiting.first() + ", which does not run");
-          case Phase.Moving _ when !now.otherHolders().isEmpty() ->
-              List.of(
-                  String.join(", ", now.otherHolders())
-                      + " may still run it; if that machine is off, remove it from the spec");
-          case Phase.Moving moving
-              when now.isMovingAhead()
-                  || moving.handover().cause() instanceof Cause.CalledOff
-                  || moving.handover().cause() instanceof Cause.MoveFailed ->
-              List.of(
-                  "%s still runs it, but the cloud has not confirmed that its addresses are at %s"
-                      .formatted(owner, now.destination()));
-          case Phase.Moving _, Phase.Starting _ ->
-              List.of("its handover to " + now.destination() + " has not finished");
-          case Phase.Settled _ when owner != null && record.node(owner).isKnownToBeGone() ->
-              List.of(owner + " is offline");
-          case Phase.Settled _ ->
-              now.awaitingProbes().stream()
-                  .map(service -> service + " may still run on another node")
-                  .toList();
-        };
-    List<String> lacking = lackingResources(group, now);
-    if (!reasons.isEmpty() && !lacking.isEmpty()) {
-      // No node qualifies for a service that runs everywhere, but it is not stopped and may serve.
-      boolean onlyBlocked =
-          now.phase() instanceof Phase.PartiallyActive
-              && RequiredResources.leftRunning(group, lacking).containsAll(lacking);
-      String blocked = onlyBlocked ? lacking.getFirst() : null;
-      found.add(
-          new Warning(Kind.GROUP_DOWN, group.name(), blocked, null, String.join("; ", reasons)));
     }
   }
 
@@ -276,76 +242,6 @@ public final class Conditions {
     if (!recovered) {
       found.add(open);
     }
-  }
-
-  /** The record says where a group should run. Only the owner's report says that it does. */
-  private void ofSettled(GroupSpec group, Map<String, LivenessVerdict> verdicts) {
-    Assignment assignment = record.group(group.name());
-    LivenessVerdict owner = assignment.owner() == null ? null : verdicts.get(assignment.owner());
-    Beat beat = owner == null ? null : owner.heard().orElse(null);
-    boolean known =
-        found.stream()
-            .anyMatch(w ->
-                group.name().equals(w.group())
-                    && (w.kind() == Kind.GROUP_DOWN || w.kind() == Kind.FAILS_EVERYWHERE));
-    if (beat == null || known || assignment.phase().handoverUnderWay() != null) {
-      return;
-    }
-    if (knowsNoServiceOf(group, beat)) {
-      String why = beat.node() + " refuses the plan with its services";
-      found.add(new Warning(Kind.GROUP_DOWN, group.name(), null, null, why));
-      return;
-    }
-    if (new ReportedState(beat, group).progress() == Progress.ACTIVE) {
-      return;
-    }
-    group.with(RequiredResources.of(group)).services().stream()
-        .map(Service::name)
-        .filter(name -> !assignment.inactive().contains(name))
-        .filter(name -> group.options(name).managed())
-        .flatMap(name -> beat.resource(name).stream())
-        .filter(report -> report.state() != State.RUNNING && report.state() != State.UNKNOWN)
-        .findFirst()
-        .ifPresent(report ->
-            found.add(
-                new Warning(Kind.GROUP_DOWN, group.name(), null, null, whyDown(beat, report))));
-  }
-
-  /**
-   * A spec gives a group its first service, which the owner's beacon is too old to read. The owner
-   * then reports the group as active, because its former plan asks for nothing.
-   */
-  private boolean knowsNoServiceOf(GroupSpec group, Beat beat) {
-    List<String> wanted =
-        RequiredResources.of(group).stream()
-            .filter(Service.class::isInstance)
-            .map(Resource::name)
-            .toList();
-    return beat.beacon().refusesPlan()
-        && !beat.reportsUnknownService(record.spec())
-        && lackingResources(group, record.group(group.name())).stream().anyMatch(wanted::contains)
-        && wanted.stream().allMatch(name -> beat.resource(name).isEmpty());
-  }
-
-  private static String whyDown(Beat beat, ResourceReport report) {
-    String state = report.resource() + " is " + Kebab.of(report.state()) + " on " + beat.node();
-    if (beat.beacon().isIsolated()) {
-      return state + ", which has isolated itself";
-    }
-    return report.detail() == null ? state : state + ": " + report.detail();
-  }
-
-  /** A resource that the spec stops also stops those after it. */
-  private List<String> lackingResources(GroupSpec group, Assignment now) {
-    if (!group.managed() || record.spec().stopsAll()) {
-      return List.of();
-    }
-    return group.resources().stream()
-        .map(Resource::name)
-        .takeWhile(name -> group.options(name).targetRole() == TargetRole.STARTED)
-        .filter(name ->
-            !(now.phase() instanceof Phase.PartiallyActive) || now.inactive().contains(name))
-        .toList();
   }
 
   private void ofNode(Beat beat) {

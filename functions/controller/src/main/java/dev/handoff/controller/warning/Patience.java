@@ -37,6 +37,9 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
    */
   private static final Duration ONE_SCHEDULE = Duration.ofSeconds(50);
 
+  /** The spec may be applied before the beacons are installed, and no client is waiting yet. */
+  private static final Duration INSTALLATION = Duration.ofMinutes(10);
+
   /** Whether an alert is due: the first one, or the daily reminder. */
   boolean isOver(ActiveWarning active) {
     if (active.raised() != null) {
@@ -53,6 +56,7 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
     return switch (warning.kind()) {
       case FAILURE_NOT_HANDLED,
           NEVER_PASSED,
+          NOT_REACHED,
           FAILS_EVERYWHERE,
           OWNER_UNREACHABLE,
           MAINTENANCE_ENDING,
@@ -63,16 +67,12 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
       case MOVE_FAILED -> lasted.test(ONE_SCHEDULE);
       // Terraform may take a tag away and put it back, so two dry runs have to agree.
       case FAILOVER_DENIED -> lasted.test(Duration.ofSeconds(30));
-      // By then an owner that has died is known to be silent, and its failover says more.
-      case NOT_REACHED -> lasted.test(record.spec().beat().timeout());
       case LINK_DOWN -> lasted.test(Duration.ofMinutes(5));
       case ADDRESS_CONTESTED -> active.occurrences().size() >= Warnings.CONTESTED_AFTER;
       case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START -> lasted.test(restart.plusSeconds(30));
       case GROUP_DOWN ->
           lasted.test(
-              active.isAnnounced()
-                  ? restart.plusMinutes(10)
-                  : ofOutage(Objects.requireNonNull(warning.group()), restart));
+              record.awaitsBeacons(Objects.requireNonNull(warning.group())) ? INSTALLATION : ONE_SCHEDULE);
       // A failure-timeout or a reboot usually ends it within the longer time.
       case CANNOT_FAIL_OVER ->
           lasted.test(active.isAnnounced() ? Duration.ofMinutes(15) : ONE_SCHEDULE);
@@ -83,56 +83,21 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
     };
   }
 
-  /** An outage is alerted quickly, unless its timeouts are still running. */
-  private Duration ofOutage(String group, Duration restart) {
-
-    Phase phase = record.group(group).phase();
-    if (phase instanceof Phase.Releasing && record.spec().fence() != Fencing.NONE) {
-      return ONE_SCHEDULE.multipliedBy(2); // The hold that comes first says more.
-    }
-    if (phase instanceof Phase.Waiting waiting) {
-      return record
-              .spec()
-              .groupOf(waiting.first())
-              .filter(first -> isStartingOrStopping(first.name()))
-              .isPresent()
-          ? restart.plusMinutes(10)
-          : ONE_SCHEDULE;
-    }
-    return isStartingOrStopping(group) ? restart.plus(ONE_SCHEDULE) : ONE_SCHEDULE;
-  }
-
   /** A lifecycle hook holds the instance while its successor boots. A spot notice does not. */
   private boolean mayWaitForSuccessor(@Nullable String node) {
     return node != null && record.noticeOf(node) == Notice.LIFECYCLE && !record.maintenance();
   }
 
-  /** Whether a person has been told the reason for a condition, or has caused it. */
+  /** Whether a person has been told why a group cannot fail over, or has caused that. */
   boolean isAnnounced(Warning warning) {
     GroupSpec group =
         Optional.ofNullable(warning.group()).flatMap(record.spec()::group).orElse(null);
-    if (group == null) {
-      return false;
-    }
-    return switch (warning.kind()) {
-      case GROUP_DOWN ->
-          isKnownToBeDown(group.name())
-              || record.warnings().stream()
-                  .anyMatch(other -> other.raised() != null && announces(other.warning(), warning));
-      case CANNOT_FAIL_OVER ->
-          record.spec().nodes().stream()
-              .map(NodeSpec::name)
-              .filter(node -> !node.equals(record.group(group.name()).owner()))
-              .allMatch(node -> isKnownToBeOut(group, node));
-      default -> false;
-    };
-  }
-
-  /** Whether the alert of one warning tells people that the group of the other is down. */
-  static boolean announces(Warning alerted, Warning other) {
-    return other.kind() == Kind.GROUP_DOWN
-        && Objects.equals(alerted.group(), other.group())
-        && (alerted.kind() == Kind.FAILS_EVERYWHERE || alerted.kind() == Kind.OWNER_UNREACHABLE);
+    return warning.kind() == Kind.CANNOT_FAIL_OVER
+        && group != null
+        && record.spec().nodes().stream()
+            .map(NodeSpec::name)
+            .filter(node -> !node.equals(record.group(group.name()).owner()))
+            .allMatch(node -> isKnownToBeOut(group, node));
   }
 
   /** The alert of a failover names the failure. One on a standby has no alert of its own. */
@@ -148,31 +113,5 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
         new Eligibility(record, group, beat).obstacles().stream().map(Obstacle::kind).toList();
     return kinds.contains(Obstacle.Kind.INTENDED)
         || (kinds.contains(Obstacle.Kind.FAILED) && !kinds.contains(Obstacle.Kind.NOT_READY));
-  }
-
-  /** Whether a critical alert has said that the group is down, or it has never been started. */
-  private boolean isKnownToBeDown(String group) {
-    Assignment assignment = record.group(group);
-    Hold hold = assignment.hold();
-    return switch (assignment.phase()) {
-          // A group that has never started has had no alert about its stop. Only whoever is still
-          // installing the beacons knows that it does not run.
-          case Phase.Stopped _ ->
-              !assignment.isNew()
-                  || record.spec().nodes().stream()
-                      .anyMatch(node -> record.node(node.name()).presence() == Presence.UNSEEN);
-          case Phase.PartiallyActive _ -> true;
-          case Phase.Moving moving -> moving.refusal() != null;
-          case Phase.Releasing _, Phase.Waiting _, Phase.Starting _, Phase.Settled _ -> false;
-        }
-        || (hold != null && !(hold instanceof Hold.MoveLimitReached));
-  }
-
-  private boolean isStartingOrStopping(String group) {
-    return verdicts.values().stream()
-        .flatMap(verdict -> verdict.heard().flatMap(beat -> beat.group(group)).stream())
-        .map(GroupReport::progress)
-        .anyMatch(progress ->
-            progress == GroupReport.Progress.STARTING || progress == GroupReport.Progress.STOPPING);
   }
 }

@@ -1,5 +1,9 @@
 package dev.handoff.controller.warning;
 
+import dev.handoff.controller.decision.Decision;
+import dev.handoff.controller.decision.Snapshot;
+import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
@@ -32,11 +36,35 @@ public final class Warnings {
   private Warnings() {}
 
   /**
-   * Returns the record with its warnings updated, and with the events for their changes.
-   *
-   * @param conditions those that hold now; see {@link Conditions}
+   * Returns the decided record with its warnings updated, and with the events for their changes.
+   * While the whole cluster is on hold, only its outages are judged.
    */
-  public static ClusterRecord update(
+  public static ClusterRecord update(Snapshot snapshot, Decision decision) {
+    Instant now = snapshot.now();
+    ClusterRecord record = decision.next();
+    for (Step step : decision.steps().values()) {
+      for (ClusterEvent event : step.events()) {
+        record = event instanceof ClusterEvent.DriftFound drift ? drifted(record, drift, now) : record;
+      }
+    }
+    Map<String, LivenessVerdict> verdicts = decision.verdicts();
+    Serving serving = new Serving(record, snapshot.evidence().readings(), snapshot.places(), now);
+    List<Warning> conditions = new ArrayList<>(new Outages(record, serving, verdicts).conditions());
+    if (record.hold() == null) {
+      conditions.addAll(Conditions.of(record, verdicts, snapshot.places(), now));
+    }
+    return update(record, conditions, verdicts, now);
+  }
+
+  /** Returns whether the outbox has a page about an outage. */
+  public static boolean hasPage(ClusterRecord record) {
+    return record.outbox().stream()
+        .anyMatch(entry ->
+            entry.details() instanceof ClusterEvent.WarningRaised(Warning warning, _)
+                && warning.kind() == Kind.GROUP_DOWN);
+  }
+
+  private static ClusterRecord update(
       ClusterRecord record,
       List<Warning> conditions,
       Map<String, LivenessVerdict> verdicts,
@@ -52,7 +80,6 @@ public final class Warnings {
         tracked.putIfAbsent(key, new ActiveWarning(warning, now, null, List.of())));
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
-    List<Warning> cleared = new ArrayList<>();
     Patience patience =
         new Patience(record.withWarnings(List.copyOf(tracked.values())), verdicts, now);
     tracked.replaceAll((_, active) ->
@@ -69,7 +96,9 @@ public final class Warnings {
           active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
       Warning warning = recent ? active.warning() : current.get(active.warning().key());
       String node = active.warning().node();
-      if (warning != null && patience.isOver(active)) {
+      if (record.hold() != null && active.warning().kind() != Kind.GROUP_DOWN) {
+        kept.add(active);
+      } else if (warning != null && patience.isOver(active)) {
         next =
             next.withEvent(
                 now,
@@ -79,16 +108,8 @@ public final class Warnings {
         kept.add(active);
       } else if (active.raised() != null) {
         next = next.withEvent(now, new ClusterEvent.WarningCleared(active.warning()));
-        cleared.add(active.warning());
       }
     }
-    // A cleanup ends the alert that has said that a group is down, but the group still waits for
-    // another one. People have just been told of a recovery, so the outage counts as a new one.
-    kept.replaceAll(active ->
-        active.raised() == null
-                && cleared.stream().anyMatch(ended -> Patience.announces(ended, active.warning()))
-            ? new ActiveWarning(active.warning(), now, null, List.of())
-            : active);
     return next.withWarnings(kept);
   }
 
@@ -106,7 +127,7 @@ public final class Warnings {
   }
 
   /** Returns the record with one more drift of an address counted. */
-  public static ClusterRecord drifted(
+  private static ClusterRecord drifted(
       ClusterRecord record, ClusterEvent.DriftFound drift, Instant now) {
     String detail =
         "its last place was: " + Objects.requireNonNullElse(drift.foundAt(), "unassigned");

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
@@ -49,6 +50,9 @@ final class DroppedClients {
       switch (event) {
         case ClusterEvent.WarningRaised(Warning warning, _) when isAbout(warning, group) ->
             warned.add(group);
+        case ClusterEvent.HandoverBegun(String of, _, _, _, Cause.NotReached(String node))
+            when of.equals(group) ->
+            nodes.put(node, truth.node(node).lastBoot());
         case ClusterEvent.WarningCleared(Warning warning) when isAbout(warning, group) ->
             warned.remove(group);
         case ClusterEvent.OperatorActed(OperatorCommand.Cleanup(String target, String node), _)

@@ -32,6 +32,9 @@ final class OutsideCauses {
   private final Map<Site, Long> unservedNanos = new HashMap<>();
   private final Map<String, Departure> departures = new HashMap<>();
 
+  /** By group, the node that it has left if its last handover was planned. */
+  private final Map<String, String> origins = new HashMap<>();
+
   /** A failure counts as a cause for so long. */
   OutsideCauses(long recentNanos) {
     this.recentNanos = recentNanos;
@@ -58,6 +61,8 @@ final class OutsideCauses {
           departures.clear();
       case ClusterEvent.HandoverBegun(String group, _, String to, _, _) ->
           departures.computeIfPresent(group, (_, left) -> left.node().equals(to) ? null : left);
+      case ClusterEvent.OwnerChanged done ->
+          origins.compute(done.group(), (_, _) -> done.cause().isUnplanned() ? null : done.from());
       default -> {}
     }
   }
@@ -86,8 +91,10 @@ final class OutsideCauses {
     if (event
         instanceof
         ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NotReached(String node))) {
+      // A planned move is taken back if the check has passed on the node that the group came from.
       Site site = new Site(group, node);
-      demandCause(event, site, site, truth, violations);
+      Site proven = passed.contains(site) ? site : new Site(group, origins.getOrDefault(group, node));
+      demandCause(event, site, proven, truth, violations);
       Departure last = departures.put(group, new Departure(node, view.boot(node)));
       if (ledger
           .spec()

@@ -35,12 +35,10 @@ final class PermittedWaits {
 
   /**
    * Returns why the group need not be served by a spare node now; null: it has to be.
-   *
-   * @param alerted whether a critical alert about the group is open
    */
   @Nullable Excuse excuse(
-      GroupSpec group, String spare, boolean alerted, GroundTruth truth, long nowNanos) {
-    if (alerted && mayRunElsewhere(group, spare, truth, nowNanos)) {
+      GroupSpec group, String spare, GroundTruth truth, long nowNanos) {
+    if (mayRunElsewhere(group, spare, truth, nowNanos)) {
       return Excuse.MAY_RUN_ELSEWHERE;
     }
     boolean keptDown =

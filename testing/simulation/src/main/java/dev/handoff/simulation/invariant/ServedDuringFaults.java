@@ -115,7 +115,7 @@ final class ServedDuringFaults implements Invariant {
       long spareNanos = wait.spareSinceNanos.computeIfAbsent(spare, _ -> nowNanos);
       boolean late = Math.max(ableNanos, spareNanos) < dueNanos;
       Excuse excuse =
-          stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, known, truth, nowNanos);
+          stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, truth, nowNanos);
       if (excuse != null) {
         wait.excusedNanos.put(spare, nowNanos);
         if (late) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.warning.Reachability;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;

@@ -1,5 +1,7 @@
-package dev.handoff.controller.warning;
+package dev.handoff.controller.eligibility;
 
+import java.time.Instant;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ActiveWarning;
@@ -26,19 +28,21 @@ import java.util.stream.Stream;
 /**
  * Judges what the other nodes have found with the {@link OutsideCheck} of one group.
  *
- * <p>A failure is alerted once the check has passed on any owner, so it also confirms each
- * handover. It moves the group only if it has passed on the present owner.
+ * <p>A failure counts once the check has passed on any owner, so it also confirms each handover. It
+ * is a finding about one owner, made by another node, and ends when either of them is gone. It moves
+ * the group if the check has passed on the present owner, or if a planned move can be taken back.
  */
 public record Reachability(
-    ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
 
   /**
    * Returns the record with the checks that have passed, and with the move that a failure asks for.
    */
-  public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+  public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord next = record;
     for (GroupSpec group : record.spec().groups()) {
-      next = new Reachability(next, group, verdicts).updated();
+      next = new Reachability(next, group, verdicts, now).withTimeOfFailure();
+      next = new Reachability(next, group, verdicts, now).updated();
     }
     return next;
   }
@@ -52,20 +56,40 @@ public record Reachability(
   }
 
   /**
-   * Whether a node reports that a group's shared address no longer answers, and nobody has been
-   * told yet. Something else may have moved that address.
+   * Whether a node reports that a group's shared address no longer answers, and that is news.
+   * Something else may have moved that address.
    */
   public static boolean isInDoubt(
-      ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
+      ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings, Instant now) {
     String owner = record.group(group.name()).owner();
     return owner != null
         && group.sharedAddress().isPresent()
         && hasPassed(record, group, owner)
-        && ActiveWarning.raised(record, Warning.Kind.NOT_REACHED, group.name()).isEmpty()
+        && !hasLasted(record, group, owner, now)
         && readings.values().stream()
             .anyMatch(reading ->
                 reading instanceof NodeReading.Heard(Beat beat, _)
                     && beat.outside(group, owner).filter(r -> !r.passes()).isPresent());
+  }
+
+  /** By then an owner that has died is known to be silent, and its failover says more. */
+  private static boolean hasLasted(ClusterRecord record, GroupSpec group, String owner, Instant now) {
+    Instant since = record.node(owner).standing(group.name()).unreachedSince();
+    return since != null && !now.isBefore(since.plus(record.spec().beat().timeout()));
+  }
+
+  private ClusterRecord withTimeOfFailure() {
+    ClusterRecord next = record;
+    for (NodeSpec node : record.spec().nodes()) {
+      NodeRecord known = record.node(node.name());
+      Standing standing = known.standing(group.name());
+      boolean fails = node.name().equals(assignment().owner()) && failure().isPresent();
+      if (fails != (standing.unreachedSince() != null)) {
+        Standing noted = standing.unreachedSince(fails ? now : null);
+        next = next.withNode(node.name(), known.withStanding(group.name(), noted));
+      }
+    }
+    return next;
   }
 
   private ClusterRecord updated() {
@@ -84,9 +108,8 @@ public record Reachability(
     }
     boolean blamed =
         check.onFail() == OutsideCheck.OnFail.MOVE
-            && alerted().isPresent()
-            && failure().isPresent()
-            && hasPassed(record, group, owner);
+            && finding().isPresent()
+            && (hasPassed(record, group, owner) || mayReturnFrom(owner));
     // The group has had to return to a node that it left long ago, and that serves well now. When
     // the only other node comes back, the old mark would move the group before any check has run.
     if (!blamed) {
@@ -96,25 +119,33 @@ public record Reachability(
     boolean moves = record.constraints().stream().noneMatch(this::isMark);
     var mark =
         new OperatorConstraint(group.name(), owner, OperatorConstraint.Kind.NOT_REACHED, null);
-    return moves
-        ? record.withConstraints(
-            Stream.concat(record.constraints().stream(), Stream.of(mark)).toList())
-        : record;
+    return moves ? record.withConstraints(Stream.concat(withoutMovesTo(owner), Stream.of(mark)).toList()) : record;
   }
 
-  /** Returns the condition, if it holds now. Once alerted, it lasts until the check passes. */
-  Optional<Warning> condition() {
-    if (group.outside() == null || !hasEverPassed() || passes()) {
-      return Optional.empty();
-    }
-    return failure()
-        .map(detail -> new Warning(Warning.Kind.NOT_REACHED, group.name(), null, null, detail))
-        .or(this::alerted);
+  /** An operator's move that has failed is withdrawn, or a cleanup would repeat it. */
+  private Stream<OperatorConstraint> withoutMovesTo(String owner) {
+    return record.constraints().stream()
+        .filter(c -> !(c.kind().isMove() && c.group().equals(group.name()) && c.isOn(owner)));
   }
 
-  private Optional<Warning> alerted() {
-    return ActiveWarning.raised(record, Warning.Kind.NOT_REACHED, group.name())
-        .map(ActiveWarning::warning);
+  /**
+   * A planned move has taken the group to a node whose firewall drops clients. It goes back, unless
+   * it was sent away from the former owner for a reason that still holds. A drain is no obstacle
+   * for placement, which would rather use a draining node than none.
+   */
+  private boolean mayReturnFrom(String owner) {
+    String former = record.node(owner).standing(group.name()).cameFrom();
+    return former != null
+        && hasPassed(record, group, former)
+        && record.noticeOf(former) == null
+        && verdicts.get(former) instanceof LivenessVerdict.Alive alive
+        && new Eligibility(record, group, alive.beat()).obstacles().isEmpty();
+  }
+
+  /** Returns how the check fails, once that has lasted for {@code beat.timeout}; otherwise empty. */
+  public Optional<String> finding() {
+    String owner = assignment().owner();
+    return owner != null && hasLasted(record, group, owner, now) ? failure() : Optional.empty();
   }
 
   private boolean hasEverPassed() {
@@ -127,6 +158,9 @@ public record Reachability(
   }
 
   private Optional<String> failure() {
+    if (!hasEverPassed() || passes()) {
+      return Optional.empty();
+    }
     return reports().entrySet().stream()
         .filter(report -> !report.getValue().passes() && ownerReportsHealthy())
         .map(report ->

@@ -1,5 +1,6 @@
-package dev.handoff.controller.selection;
+package dev.handoff.controller.warning;
 
+import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the groups that are served, but that no other node could take if they had to leave. */
-public final class FailoverWarnings {
+final class FailoverWarnings {
 
   private final ClusterRecord record;
   private final Map<String, LivenessVerdict> verdicts;
@@ -29,7 +30,7 @@ public final class FailoverWarnings {
   /** The preview; null until it is needed, because creating it runs placement. */
   private @Nullable PlacementPreview preview;
 
-  public FailoverWarnings(
+  FailoverWarnings(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     this.record = record;
     this.verdicts = verdicts;
@@ -37,7 +38,7 @@ public final class FailoverWarnings {
   }
 
   /** Returns the conditions that hold now, however short they have lasted. */
-  public List<Warning> conditions() {
+  List<Warning> conditions() {
     return record.spec().groups().stream()
         .filter(group -> group.managed() && !record.spec().stopsAll())
         .filter(group -> RequiredResources.of(group).size() == group.resources().size())

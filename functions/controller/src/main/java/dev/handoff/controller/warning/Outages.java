@@ -1,0 +1,86 @@
+package dev.handoff.controller.warning;
+
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.Warning;
+import dev.handoff.events.spec.GroupSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The one rule for paging: <em>a group that should be served, and has not been for 50 s, raises
+ * {@code group-down}</em>. It asks neither what else was sent nor what the controller is doing about
+ * the outage. So the other alerts only explain, and a mistake in them silences nothing.
+ */
+record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdict> verdicts) {
+
+  /** Returns a condition for each group that is down now. */
+  List<Warning> conditions() {
+    return record.spec().groups().stream()
+        .filter(this::shouldBeServed)
+        .flatMap(group ->
+            whyDown(group).stream()
+                .map(why -> new Warning(Warning.Kind.GROUP_DOWN, group.name(), null, null, why)))
+        .toList();
+  }
+
+  private boolean shouldBeServed(GroupSpec group) {
+    return group.isManaged()
+        && !record.maintenance()
+        && !isBarredEverywhere(group);
+  }
+
+  /** A pool that has lost all its members has no node, and no operator has asked for that. */
+  private boolean isBarredEverywhere(GroupSpec group) {
+    List<NodeSpec> nodes = record.spec().nodes();
+    return !nodes.isEmpty()
+        && nodes.stream().allMatch(node -> Eligibility.isBarred(record, group, node.name()));
+  }
+
+  private Optional<String> whyDown(GroupSpec group) {
+    ServiceStatus status = serving.withoutFallback(group);
+    Assignment assignment = record.group(group.name());
+    if (status.outage() == ServiceStatus.Outage.INTENDED) {
+      return Optional.empty();
+    }
+    // The status overlooks a new service, whose start usually follows within seconds.
+    if (status.isServed() || isVouchedFor(group, status)) {
+      return assignment.awaitingProbes().stream()
+          .map(service -> service + " has not started, because it may still run on another node")
+          .findFirst();
+    }
+    return Optional.of(Objects.requireNonNull(status.reason()));
+  }
+
+  /**
+   * What is not known counts as down, unless a live owner at rest says that it serves. Its clock may
+   * be wrong, a check may be unavailable, or only its peers may hear it. Each has its own warning.
+   */
+  private boolean isVouchedFor(GroupSpec group, ServiceStatus status) {
+    Assignment assignment = record.group(group.name());
+    String owner = assignment.owner();
+    return status.state() == ServiceStatus.State.UNKNOWN
+        && owner != null
+        && owner.equals(status.node())
+        && assignment.phase().handoverUnderWay() == null
+        && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
+        && hasBeatenSinceTheHold(owner)
+        && new Eligibility(record, group, alive.beat()).serves()
+        && alive.beat().group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent();
+  }
+
+  /** After a hold, a dead node counts as alive until it has had a whole timeout to report. */
+  private boolean hasBeatenSinceTheHold(String node) {
+    LastBeat last = record.node(node).lastBeat();
+    return last != null && !last.since().equals(record.graceSince());
+  }
+}

@@ -1,0 +1,137 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Warning;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A group that has not been served for 50 s pages once, whatever else happens. */
+class PagingTest {
+
+  private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+
+  private void passMinutes(int minutes) {
+    for (int i = 0; i < minutes; i++) {
+      cluster.schedule();
+    }
+  }
+
+  private List<Duration> outagesRaised() {
+    return cluster.events(ClusterEvent.WarningRaised.class).stream()
+        .filter(raised -> raised.warning().kind() == Warning.Kind.GROUP_DOWN)
+        .map(ClusterEvent.WarningRaised::lasted)
+        .toList();
+  }
+
+  private boolean wasCleared() {
+    return cluster.events(ClusterEvent.WarningCleared.class).stream()
+        .anyMatch(cleared -> cleared.warning().kind() == Warning.Kind.GROUP_DOWN);
+  }
+
+  @Test
+  void aUsualFailoverPagesNobody() {
+    cluster.node("node-a").leave();
+
+    cluster.evaluate();
+    passMinutes(3);
+
+    assertEquals(List.of(), cluster.pages());
+  }
+
+  @Test
+  void aFailoverThatWaitsForASilentCloudPagesWithinAMinute() {
+    cluster.addresses.outage("no answer");
+    cluster.node("node-a").leave();
+
+    cluster.evaluate();
+    passMinutes(1);
+
+    assertEquals(1, outagesRaised().size());
+    assertTrue(outagesRaised().getFirst().compareTo(Duration.ofMinutes(1)) < 0);
+  }
+
+  @Test
+  void anOutageThatAnotherAlertHasExplainedPagesOnce() {
+    cluster.addresses.refuse("node-b");
+    cluster.node("node-a").leave();
+
+    cluster.evaluate();
+    passMinutes(20);
+
+    assertFalse(cluster.events(ClusterEvent.AddressMoveRefused.class).isEmpty());
+    assertEquals(1, cluster.pages().size(), cluster.pages()::toString);
+    assertEquals(1, outagesRaised().size());
+  }
+
+  @Test
+  void thePageIsClearedOnlyWhenTheGroupIsServed() {
+    cluster.addresses.refuse("node-b");
+    cluster.node("node-a").leave();
+    passMinutes(3);
+
+    cluster.operate(new OperatorCommand.Cleanup("web", null));
+    passMinutes(1);
+    assertFalse(wasCleared());
+
+    cluster.addresses.heal();
+    passMinutes(1);
+    assertTrue(wasCleared());
+  }
+
+  @Test
+  void anOutageIsRaisedWhileEveryNodeIsUnreachable() {
+    cluster.node("node-a").die();
+    cluster.node("node-b").die();
+
+    passMinutes(4);
+
+    assertEquals(1, outagesRaised().size());
+  }
+
+  @Test
+  void aGroupThatOperatorsHaveLeftNoNodePagesNobody() {
+    cluster.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+
+    passMinutes(20);
+
+    assertEquals(List.of(), cluster.pages());
+  }
+
+  @Test
+  void aGroupWhoseOnlyPermittedNodeIsGonePages() {
+    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.node("node-a").leave();
+
+    passMinutes(2);
+
+    assertEquals(1, cluster.pages().size(), cluster.pages()::toString);
+  }
+
+  @Test
+  void anOutageInMaintenancePagesNobody() {
+    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.node("node-a").leave();
+
+    passMinutes(20);
+
+    assertEquals(List.of(), cluster.pages());
+  }
+
+  @Test
+  void aCheckThatCannotBeMadePagesNobody() {
+    cluster.node("node-a").reports(new ResourceReport("httpd", ResourceReport.State.UNKNOWN, 0, "no such command"));
+
+    passMinutes(20);
+
+    assertEquals(List.of(), cluster.pages());
+  }
+}
