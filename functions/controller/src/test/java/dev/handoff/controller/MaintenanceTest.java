@@ -1,5 +1,6 @@
 package dev.handoff.controller;
 
+import java.util.Locale;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -123,5 +124,18 @@ class MaintenanceTest {
         text.contains("is probably DOWN; node-a is unreachable")
             && text.contains("Maintenance is on: nothing is moved"),
         text);
+  }
+
+  @Test
+  void explainDoesNotDenyTheMoveThatItAnnouncesForADeadOwner() {
+    TestCluster pair = TestCluster.serving(Specs.twoNodes().spec());
+    pair.operate(new OperatorCommand.Maintenance(true));
+    pair.node("node-a").leave();
+    pair.schedule();
+
+    String answer = pair.explain("web").toString();
+
+    assertTrue(answer.contains("web goes to node-b"), answer);
+    assertFalse(answer.toLowerCase(Locale.ROOT).contains("no other node"), answer);
   }
 }

@@ -1,5 +1,7 @@
 package dev.handoff.controller;
 
+import dev.handoff.controller.history.HandoverFinder;
+import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -46,6 +48,24 @@ class ParkingTest {
 
     assertTrue(cluster.node("node-a").isActive("web"));
     assertNull(cluster.group().hold());
+  }
+
+  @Test
+  void theDurationOfAFailoverDoesNotCountTheTimeOfParking() {
+    TestCluster cluster = parkedOnNodeB();
+    cluster.after(Duration.ofMinutes(10));
+
+    cluster.node("node-b").leave();
+    cluster.evaluate();
+    cluster.advance(4);
+
+    Duration told =
+        HandoverFinder.of(cluster.journal.newest(cluster.spec.cluster(), 1000)).stream()
+            .flatMap(handover -> Stream.ofNullable(handover.course()))
+            .toList()
+            .getLast()
+            .total();
+    assertTrue(told.compareTo(Duration.ofSeconds(10)) < 0, told::toString);
   }
 
   @Test

@@ -159,7 +159,11 @@ public final class Explain {
       return "%s %s: no node may run the whole group (%s)."
           .formatted(name, state, explanation.whole().outcome().describe());
     }
-    String because = because(score(belongs));
+    // "No other node" would seem to mean all but the present owner, and so deny the move.
+    String because =
+        !belongs.equals(owner) && score(belongs).verdict() == Verdict.Chosen.ONLY_ONE_LEFT
+            ? "Only " + belongs + " can run it."
+            : because(score(belongs));
     return belongs.equals(owner)
         ? "%s stays on %s. %s".formatted(name, owner, because)
         : "%s %s, and should be on %s. %s"
@@ -194,6 +198,9 @@ public final class Explain {
 
   private String afterMaintenance() {
     String owner = assignment().owner();
+    if (!group.managed()) {
+      return group.name() + " stays as it is";
+    }
     if (belongs == null) {
       return owner == null ? group.name() + " stays stopped" : group.name() + " stops";
     }

@@ -71,7 +71,11 @@ final class WhatWouldMoveIt {
     Score here = score(node).total();
     List<NodeScore> others = others(node);
     if (others.isEmpty()) {
-      return List.of("it cannot move at present: no other node may run it");
+      // The owner has died in maintenance. The group has yet to move to the one node that is left.
+      return List.of(
+          node.equals(preview.record().group(group.name()).owner())
+              ? "it cannot move at present: no other node may run it"
+              : "once it is on %s, nothing: that is the only node that may run it".formatted(node));
     }
     if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached) {
       return List.of("a ban, a move or the loss of " + node);

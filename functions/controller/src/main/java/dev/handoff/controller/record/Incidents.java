@@ -93,6 +93,7 @@ public final class Incidents {
     }
     dropAfterMove(record, entry.details(), left);
     addShortConstraints(record, entry, left);
+    restartIfServed(record, entry, left);
     Incident incident =
         part(record, entry.details()).flatMap(part -> take(part, entry, left)).orElse(null);
     while (left.size() > MAX_INCIDENTS) {
@@ -184,6 +185,25 @@ public final class Incidents {
 
   private static String about(@Nullable String group) {
     return group == null ? CLUSTER : ofGroup(group);
+  }
+
+  /**
+   * A group is parked, or its addresses go ahead of a planned move. It serves all the while, and then
+   * its owner dies. The incident goes on, but the duration of the failover begins only now.
+   */
+  private static void restartIfServed(ClusterRecord record, JournalEntry entry, List<Incident> left) {
+    if (entry.details() instanceof ClusterEvent.HandoverBegun begun && !(begun.cause() instanceof Cause.CalledOff) && hasServedSoFar(record.group(begun.group()))) {
+      left.replaceAll(i ->
+          i.isOpen() && i.about().equals(ofGroup(begun.group()))
+              ? new Incident(i.about(), i.id(), entry.at(), i.times(), null)
+              : i);
+    }
+  }
+
+  private static boolean hasServedSoFar(Assignment group) {
+    Phase.Handover handover = group.phase().handoverUnderWay();
+    return group.phase() instanceof Phase.Settled
+        || (group.isMovingAhead() && handover != null && !handover.cause().isUnplanned());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.events.Hold;
 import dev.handoff.controller.record.Fallback;
 import java.util.ArrayList;
 import dev.handoff.controller.liveness.Liveness;
@@ -239,7 +240,11 @@ public final class Serving {
   /** Returns the last start or end of an incident that concerns the group. */
   private @Nullable Instant since(GroupSpec group, ServiceStatus status) {
     Set<String> subjects =
-        new HashSet<>(Set.of(Incidents.ofGroup(group.name()), Incidents.CLUSTER));
+        new HashSet<>(Set.of(Incidents.CLUSTER));
+    // A parked group has an open incident although it was served.
+    if (!(record.group(group.name()).hold() instanceof Hold.MoveLimitReached)) {
+      subjects.add(Incidents.ofGroup(group.name()));
+    }
     String node = status.node();
     if (node != null) {
       group.resources().forEach(r -> subjects.add(Incidents.ofResource(r.name(), node)));
