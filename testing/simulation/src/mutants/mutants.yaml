@@ -239,6 +239,9 @@ controller/liveness/Liveness:
     was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
     becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new LivenessVerdict.Silent(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
 controller/Controller:
+  - name: reports nothing in a round that calls the cloud
+    was: "decision.next().deletion() == null ?"
+    becomes: "decision.next().deletion() == null && decision.moves().isEmpty() ?"
   - name: never ends maintenance by its lifetime
     was: "if (until == null || now.isBefore(until)) {"
     becomes: "if (true) {"
@@ -413,7 +416,7 @@ controller/evaluation/OutboxFlush:
   - name: removes a destroyed cluster before its alerts are sent
     was: "cleared.isDestroyed() && cleared.outbox().isEmpty() && "
     becomes: "cleared.isDestroyed() && "
-controller/warning/Reachability:
+controller/eligibility/Reachability:
   - name: outside check - counts although it has never passed
     was: "!hasEverPassed() || "
     becomes: ""
@@ -424,3 +427,7 @@ beacon/loop/probe/OutsideChecks:
   - name: outside check - reports a failure as a pass
     was: "watch.failure));"
     becomes: "null));"
+controller/port/AttemptTimeout:
+  - name: never waits longer for a slow cloud
+    was: "return isExtended(nowNanos) ? LONGEST : usual;"
+    becomes: "return usual;"

@@ -70,7 +70,10 @@ final class FaultPlan {
   private static final double REFUSED = 0.1;
 
   private static final List<FaultKind> REFUSALS =
-      List.of(FaultKind.CLOUD_REFUSES, FaultKind.FENCE_FAILS);
+      List.of(FaultKind.CLOUD_REFUSES, FaultKind.CLOUD_REFUSES_ONE, FaultKind.FENCE_FAILS);
+
+  /** The share of scenarios whose owner dies while every call of the cloud is slow, or silent. */
+  private static final double IN_A_STORM = 0.15;
 
   /**
    * Faults that end a node's lease, and faults that may then delay its stop. By chance the two
@@ -124,6 +127,13 @@ final class FaultPlan {
       if (random.chance(REFUSED)) {
         faults.add(fault(random.pick(REFUSALS), atNanos).lasting(nanos));
       }
+      atNanos += nanos + beatNanos * random.between(20, 40);
+    }
+    if (random.chance(IN_A_STORM)) {
+      long nanos = Bounds.outage(spec).plus(Bounds.SLOW_CLOUD).toNanos() + 20 * beatNanos;
+      FaultKind cloud = random.pick(List.of(FaultKind.CLOUD_SLOW, FaultKind.CLOUD_DOWN));
+      faults.add(new Fault(cloud, atNanos, nanos, 0, 0, 1, random.next()));
+      faults.add(fault(FaultKind.NODE_CRASH, atNanos).lasting(nanos).on(0, Fault.OWNER));
       atNanos += nanos + beatNanos * random.between(20, 40);
     }
     return Duration.ofNanos(atNanos);

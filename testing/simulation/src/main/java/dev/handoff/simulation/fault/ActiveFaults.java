@@ -1,5 +1,6 @@
 package dev.handoff.simulation.fault;
 
+import java.util.Objects;
 import dev.handoff.simulation.world.SeededRandom;
 import java.util.EnumMap;
 import java.util.Map;
@@ -26,6 +27,11 @@ public final class ActiveFaults {
     }
     Fault fault = inForce.get(kind);
     return fault != null && random.chance(fault.strength());
+  }
+
+  /** Returns the fault of a kind that is in force. */
+  public Fault of(FaultKind kind) {
+    return Objects.requireNonNull(inForce.get(kind));
   }
 
   /** Whether a fault of such a kind is in force. */

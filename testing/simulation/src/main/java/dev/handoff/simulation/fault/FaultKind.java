@@ -58,6 +58,7 @@ public enum FaultKind {
   FOREIGN_START("has a stopped service that is started externally"),
   FOREIGN_RESTART("has a unit that is restarted externally"),
   DISK_FAILS("has a disk that loses the beacon's files and accepts no new ones"),
+  NO_PROCESSES("beats, but can start no process, and has a service that dies"),
   SHARED_DEPENDENCY("and all other nodes lose a database that a service needs"),
 
   // The store, as the functions see it.
@@ -70,12 +71,13 @@ public enum FaultKind {
 
   // The cloud's addresses.
   CLOUD_THROTTLES("the cloud throttles calls"),
-  CLOUD_SLOW("the cloud takes seconds"),
+  CLOUD_SLOW("the cloud takes up to nine seconds"),
   CLOUD_LOSES_REPLIES("the cloud applies a call, but its reply is lost"),
   CLOUD_LATE("the cloud applies a call after it has timed out"),
   CLOUD_PARTIAL("the cloud switches one of several tables"),
   CLOUD_STALE("the cloud shows addresses where they were a while ago"),
   CLOUD_REFUSES("the cloud refuses to move addresses"),
+  CLOUD_REFUSES_ONE("the cloud refuses to move one of the addresses"),
   CLOUD_DOWN("the cloud does not answer"),
   CLOUD_UNASSIGNS("the cloud accepts a move, but leaves the public IP unassigned"),
   ETAGS_CHANGE("a concurrent change invalidates an ETag"),
@@ -154,13 +156,18 @@ public enum FaultKind {
 
   /**
    * Returns whether the fault may keep the controller from seeing an outage, or from reporting it.
-   * A cloud that only fails to do what it is asked does not.
+   * No alert needs the cloud's API, so only a wrong answer of it does.
    */
   public boolean delaysAnAlert() {
     return switch (this) {
-      case CLOUD_LOSES_REPLIES,
+      case CLOUD_THROTTLES,
+          CLOUD_SLOW,
+          CLOUD_DOWN,
+          CLOUD_LATE,
+          CLOUD_LOSES_REPLIES,
           CLOUD_PARTIAL,
           CLOUD_REFUSES,
+          CLOUD_REFUSES_ONE,
           CLOUD_UNASSIGNS,
           ETAGS_CHANGE,
           FENCE_FAILS,

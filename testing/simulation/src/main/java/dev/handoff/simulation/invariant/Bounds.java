@@ -16,6 +16,9 @@ public final class Bounds {
   /** Between two schedules. */
   public static final Duration SCHEDULE = Duration.ofMinutes(1);
 
+  /** What a handover may take longer while each call of the cloud needs up to nine seconds. */
+  public static final Duration SLOW_CLOUD = Duration.ofMinutes(2);
+
   /** The maximum duration of an evaluation, plus that of a call in flight. */
   private static final Duration EVALUATION = Duration.ofSeconds(20).plusSeconds(11);
 
@@ -26,7 +29,7 @@ public final class Bounds {
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   /** For so long a call that was given up may still take effect, as the controller counts. */
-  private static final Duration LATE = Duration.ofSeconds(12);
+  private static final Duration LATE = Duration.ofSeconds(13);
 
   private Bounds() {}
 

@@ -15,6 +15,8 @@ final class CloudTrouble {
 
   private long untilNanos;
   private long alertsUntilNanos;
+  private long blockedUntilNanos;
+  private long slowUntilNanos = -1;
 
   void observe(Fact fact, long nowNanos) {
     if (fact instanceof Fact.FaultBegan began && began.fault().kind().isGlobal()) {
@@ -26,8 +28,14 @@ final class CloudTrouble {
       if (fault.kind().delaysAHandover()) {
         untilNanos = Math.max(untilNanos, endNanos);
       }
+      if (fault.kind() == FaultKind.CLOUD_SLOW) {
+        slowUntilNanos = Math.max(slowUntilNanos, endNanos);
+      } else if (fault.kind().delaysAHandover()) {
+        blockedUntilNanos = Math.max(blockedUntilNanos, endNanos);
+      }
     } else if (fact instanceof Fact.Restored) {
       untilNanos = Math.max(untilNanos, nowNanos);
+      blockedUntilNanos = Math.max(blockedUntilNanos, nowNanos);
       alertsUntilNanos = Math.max(alertsUntilNanos, nowNanos);
     }
   }
@@ -43,6 +51,15 @@ final class CloudTrouble {
   /** Returns when the last trouble has ended, or will. */
   long untilNanos() {
     return untilNanos;
+  }
+
+  /** Like {@link #untilNanos}, but a cloud that is only slow still does its work. */
+  long blockedUntilNanos() {
+    return blockedUntilNanos;
+  }
+
+  boolean wasSlowSince(long sinceNanos) {
+    return slowUntilNanos >= sinceNanos;
   }
 
   /** Until when the faults that delay an alert have an effect. */

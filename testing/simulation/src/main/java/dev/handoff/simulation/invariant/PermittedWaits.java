@@ -75,7 +75,7 @@ final class PermittedWaits {
     boolean stuck = node.anythingUnkillable().holds() || node.isImpaired();
     return group.exclusiveServices().stream()
         .map(NodeGroundTruth::instance)
-        .anyMatch(service -> node.hasLeftRunning(service) || (stuck && node.runs(service)));
+        .anyMatch(service -> node.hasLeftRunning(service) || (stuck && node.runs(service)) || (node.isUnkillable(service) && node.notSeenDown().contains(service)));
   }
 
   /** Whether a silent node has not confirmed the isolation of the spec. */

@@ -106,9 +106,9 @@ final class ServedDuringFaults implements Invariant {
               .formatted(request.address(), untold));
     }
 
-    Duration bound = Bounds.failover(intent.spec(), group);
+    Duration bound = Bounds.failover(intent.spec(), group).plus(trouble.wasSlowSince(request.sinceNanos()) ? Bounds.SLOW_CLOUD : Duration.ZERO);
     long dueNanos = nowNanos - bound.toNanos();
-    long ableNanos = Math.max(seenNanos, Math.max(trouble.untilNanos(), reappliedNanos));
+    long ableNanos = Math.max(seenNanos, Math.max(trouble.blockedUntilNanos(), reappliedNanos));
     boolean stays = request.dropped() && !dropped.mustLeave(group, request.node(), truth);
     wait.spareSinceNanos.keySet().retainAll(request.spares());
     for (String spare : request.spares()) {

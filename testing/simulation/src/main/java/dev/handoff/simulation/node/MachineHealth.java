@@ -56,7 +56,7 @@ public final class MachineHealth {
 
   private boolean wouldStart(Service spec) {
     SimulatedService service = machine.host().service(spec);
-    return service.startFails + service.startHangs + service.flaps + service.dependencyLost == 0
+    return machine.host().processesRefused + service.startFails + service.startHangs + service.flaps + service.dependencyLost == 0
         && !(service.runs && service.stopFails > 0);
   }
 
@@ -77,6 +77,7 @@ public final class MachineHealth {
     boolean probes = machine.hasProbes() && host.gatewaysLost + host.probesBlind > 0;
     return isInContact()
         && !probes
+        && host.processesRefused == 0
         && machine.link().transport().newerPlans == 0
         && services.stream().allMatch(service -> host.service(service).unknown == 0);
   }

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.node;
 
+import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.link.LinkReport;
@@ -270,6 +271,18 @@ public final class NodeFaultInjector {
         state.stopFails += step;
         machine.host().deliverKill(state);
         machine.truth().unkillable(service.name(), state.stopFails > 0, queue.nowNanos());
+      }
+      case NO_PROCESSES -> {
+        machine.host().processesRefused += step;
+        all.stream().map(NodeGroundTruth::instance).forEach(machine.truth()::markFaulted);
+        if (step > 0) {
+          machine.host().crash(service);
+        }
+        // What needs a program to stop it cannot be stopped, and nothing shows that it has.
+        for (Service each : all) {
+          boolean stays = machine.host().needsAProcess(each) || machine.host().service(each).stopFails > 0;
+          machine.truth().unkillable(NodeGroundTruth.instance(each), stays, queue.nowNanos());
+        }
       }
       case CHECK_UNKNOWN -> state.unknown += step;
       default -> throw new IllegalArgumentException(fault.kind() + " is not a node fault");

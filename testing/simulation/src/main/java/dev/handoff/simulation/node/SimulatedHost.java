@@ -27,6 +27,8 @@ final class SimulatedHost {
   /** The beacon watches the main process of a unit, and sees its exit within this time. */
   private static final Duration WATCH = Duration.ofMillis(200);
 
+  private static final TaskResult NO_PROCESS = new TaskResult.Failed("simulated: cannot fork");
+
   private final Machine machine;
   private final OutsideAnswers outside;
   private final SeededRandom random;
@@ -35,6 +37,9 @@ final class SimulatedHost {
   // Active faults of probes. They are counters, because faults may overlap.
   int gatewaysLost;
   int probesBlind;
+
+  /** Active faults by which no process can be started. */
+  int processesRefused;
 
   /** Tasks under way, and what killing each does. */
   private final Map<Long, Runnable> tasks = new HashMap<>();
@@ -57,6 +62,14 @@ final class SimulatedHost {
 
   SimulatedService service(Service spec) {
     return service(NodeGroundTruth.instance(spec));
+  }
+
+  /** Whether the stop or the inspection of a service fails now, because it needs a program. */
+  boolean needsAProcess(Service spec) {
+    return processesRefused > 0
+        && (spec.kind() instanceof Kind.Systemd
+            || spec.kind() instanceof Kind.Command
+            || spec.kind() instanceof Kind.Ocf);
   }
 
   boolean runsAnything() {
@@ -107,7 +120,7 @@ final class SimulatedHost {
           InspectionResult seen =
               service.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
           InspectionResult found =
-              service.unknown > 0 ? new InspectionResult.Unclear("simulated: state unknown") : seen;
+              service.unknown > 0 || needsAProcess(action.service()) ? new InspectionResult.Unclear("simulated: state unknown") : seen;
           boolean down = found instanceof InspectionResult.IsStopped;
           if (!down) {
             machine.truth().seenDown(service.name, false);
@@ -130,6 +143,13 @@ final class SimulatedHost {
   void start(Action.Start action) {
     SimulatedService service = service(action.service());
     long task = action.task();
+    if (processesRefused > 0 && !(action.service().kind() instanceof Kind.InterfaceAddress)) {
+      machine.truth().markFaulted(service.name);
+      machine.truth().fails(service.name, true);
+      Runnable fails = () -> machine.feed(new Event.StartEnded(task, NO_PROCESS));
+      begin(task, STEP.toNanos(), fails, fails);
+      return;
+    }
     machine.truth().startedFromOutside(service.name, false);
     machine.truth().seenDown(service.name, false);
     machine.truth().starts(action.service());
@@ -193,8 +213,13 @@ final class SimulatedHost {
 
   void stop(Action.Stop action) {
     SimulatedService service = service(action.service());
-    noteStop(service);
     long task = action.task();
+    if (needsAProcess(action.service())) {
+      Runnable fails = () -> machine.feed(new Event.StopEnded(task, NO_PROCESS));
+      begin(task, STEP.toNanos(), fails, fails);
+      return;
+    }
+    noteStop(service);
     Runnable gone =
         () -> {
           runs(service, false);

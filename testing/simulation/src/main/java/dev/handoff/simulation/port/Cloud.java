@@ -1,5 +1,7 @@
 package dev.handoff.simulation.port;
 
+import dev.handoff.controller.port.AttemptTimeout;
+import java.time.Duration;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -24,6 +26,9 @@ public final class Cloud {
       Comparator.comparingLong(JournalEntry::number)
           .thenComparingLong(entry -> entry.at().toEpochMilli());
 
+  /** Functions take turns in so many processes, each of which learns by itself of a slow cloud. */
+  private static final int PROCESSES = 3;
+
   private final Provider provider;
   private final EventQueue queue;
   private final ActiveFaults faults;
@@ -31,6 +36,7 @@ public final class Cloud {
   private final RecordStore records;
   private final AddressBook addresses;
   private final Power power;
+  private final Map<Long, AttemptTimeout> timeouts = new HashMap<>();
   private final InstanceBook instances = new InstanceBook();
   private final Map<String, Mailbox> mailboxes = new HashMap<>();
   private final Map<String, NavigableSet<JournalEntry>> journal = new HashMap<>();
@@ -93,6 +99,12 @@ public final class Cloud {
 
   public InstanceBook instances() {
     return instances;
+  }
+
+  /** Returns the timeout of the process that runs a function. */
+  AttemptTimeout timeoutOf(long function) {
+    Duration usual = Duration.ofSeconds(provider == Provider.AWS ? 3 : 2);
+    return timeouts.computeIfAbsent(function % PROCESSES, _ -> new AttemptTimeout(usual));
   }
 
   Power power() {

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.port;
 
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.simulation.fault.FaultKind;
@@ -77,6 +78,10 @@ public final class Invocation {
 
   long number() {
     return number;
+  }
+
+  AttemptTimeout timeout() {
+    return cloud.timeoutOf(number);
   }
 
   SeededRandom random() {

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.port;
 
+import dev.handoff.simulation.fault.Fault;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Moved;
@@ -30,11 +31,10 @@ import java.util.function.Function;
  */
 final class SimulatedAddresses implements Addresses {
 
-  private static final Duration LATE = Duration.ofSeconds(12);
+  private static final Duration LATE = Duration.ofSeconds(13);
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(8).toNanos();
   private static final long QUICK_NANOS = Duration.ofMillis(40).toNanos();
   private static final long USUAL_NANOS = Duration.ofMillis(400).toNanos();
-  private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
   private static final long BACKOFF_NANOS = Duration.ofMillis(100).toNanos();
   private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -48,8 +48,7 @@ final class SimulatedAddresses implements Addresses {
 
   @Override
   public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-    function.enter("locate", QUICK_NANOS, maxLatencyNanos());
-    boolean down = function.strikes(FaultKind.CLOUD_DOWN);
+    boolean down = !CloudAttempt.read(function, true);
     List<Located> located = new ArrayList<>();
     for (Address address : addresses) {
       boolean stale = function.strikes(FaultKind.CLOUD_STALE);
@@ -60,7 +59,6 @@ final class SimulatedAddresses implements Addresses {
                   ? new Place.Unreadable("simulated: the cloud does not answer")
                   : book.place(spec, address, stale)));
     }
-    function.leave("locate", QUICK_NANOS, USUAL_NANOS);
     return located;
   }
 
@@ -73,14 +71,27 @@ final class SimulatedAddresses implements Addresses {
       boolean refused =
           !isOci()
               && !(address instanceof Address.PrivateIp)
-              && function.strikes(FaultKind.CLOUD_REFUSES);
+              && isRefused(spec, address);
       answers.add(refused ? new Moved.Refused(address, "simulated: refused") : located.asDryRun());
     }
     return answers;
   }
 
-  private long maxLatencyNanos() {
-    return function.strikes(FaultKind.CLOUD_SLOW) ? SLOW_NANOS : USUAL_NANOS;
+  private boolean isRefused(ClusterSpec spec, Address address) {
+    if (function.strikes(FaultKind.CLOUD_REFUSES_ONE)) {
+      List<Address> all = spec.addresses().toList();
+      Fault fault = function.cloud().faults().of(FaultKind.CLOUD_REFUSES_ONE);
+      if (address.equals(all.get(fault.choose(all.size())))) {
+        return true;
+      }
+    }
+    return function.strikes(FaultKind.CLOUD_REFUSES);
+  }
+
+  /** Reads one address once, and returns whether the cloud shows it at this place. */
+  private boolean isShownAt(ClusterSpec spec, Address address, Place place) {
+    return CloudAttempt.read(function, false)
+        && book.place(spec, address, function.strikes(FaultKind.CLOUD_STALE)).equals(place);
   }
 
   /**
@@ -149,18 +160,25 @@ final class SimulatedAddresses implements Addresses {
     }
     // Like our adapters, which always read a private IP first, and every address on Oracle Cloud.
     boolean readsFirst = !fromAnotherNode || isOci() || address instanceof Address.PrivateIp;
-    if (readsFirst
-        && book.place(spec, address, function.strikes(FaultKind.CLOUD_STALE))
-            .equals(new Place.AtNode(target.name()))) {
-      return new Moved.Accepted(address);
+    Place wanted = new Place.AtNode(target.name());
+    FunctionView permitted = first;
+    if (readsFirst) {
+      if (isShownAt(spec, address, wanted)) {
+        return new Moved.Accepted(address);
+      }
+      permitted = permission(current).orElse(null);
+      if (permitted == null) {
+        return new Moved.NotCurrent(address);
+      }
     }
     String group = group(spec, address);
     return attempts(
         spec,
         address,
         networkInterface,
+        wanted,
         current,
-        first,
+        permitted,
         view -> new Fact.MoveRequested(spec.cluster(), group, address.name(), target.name(), view));
   }
 
@@ -177,6 +195,7 @@ final class SimulatedAddresses implements Addresses {
                       spec,
                       route,
                       gateway,
+                      new Place.AtFallback(gateway),
                       current,
                       first,
                       view ->
@@ -201,39 +220,37 @@ final class SimulatedAddresses implements Addresses {
       ClusterSpec spec,
       Address address,
       String target,
+      Place wanted,
       BooleanSupplier current,
       FunctionView first,
       Function<FunctionView, Fact> request) {
     long startNanos = function.cloud().queue().nowNanos();
     long backoffNanos = BACKOFF_NANOS;
-    boolean indeterminate = false;
     FunctionView permitted = first;
     while (true) {
-      function.enter("move", QUICK_NANOS, maxLatencyNanos());
+      CloudAttempt call = new CloudAttempt(function, "move");
       function.cloud().history().emit(request.apply(permitted));
-      Attempt attempt = attempt(spec, address, target);
-      function.leave("move", QUICK_NANOS, USUAL_NANOS);
-      switch (attempt) {
-        case DONE -> {
-          return new Moved.Accepted(address);
-        }
-        case REFUSED -> {
-          return new Moved.Refused(address, "simulated: refused");
-        }
-        case SILENT -> indeterminate = true;
-        case TURNED_AWAY -> {}
+      Attempt attempt = attempt(spec, address, target, call);
+      if (!call.end(attempt != Attempt.SILENT)) {
+        return isShownAt(spec, address, wanted)
+            ? new Moved.Accepted(address)
+            : new Moved.Unknown(address, "simulated: no answer");
+      }
+      if (attempt == Attempt.DONE) {
+        return new Moved.Accepted(address);
+      }
+      if (attempt == Attempt.REFUSED) {
+        return new Moved.Refused(address, "simulated: refused");
       }
       long pauseNanos = function.random().between(backoffNanos / 2, backoffNanos);
       if (function.cloud().queue().nowNanos() - startNanos + pauseNanos >= TIMEOUT_NANOS) {
-        return new Moved.Unknown(address, "simulated: timed out, indeterminate: " + indeterminate);
+        return new Moved.Unknown(address, "simulated: turned away until the time was up");
       }
       function.sleep(pauseNanos);
       backoffNanos = Math.min(backoffNanos * 2, MAX_BACKOFF_NANOS);
       Optional<FunctionView> still = permission(current);
       if (still.isEmpty()) {
-        return indeterminate
-            ? new Moved.Unknown(address, "simulated: superseded, result unknown")
-            : new Moved.NotCurrent(address);
+        return new Moved.NotCurrent(address);
       }
       permitted = still.get();
     }
@@ -246,7 +263,7 @@ final class SimulatedAddresses implements Addresses {
     SILENT
   }
 
-  private Attempt attempt(ClusterSpec spec, Address address, String networkInterface) {
+  private Attempt attempt(ClusterSpec spec, Address address, String networkInterface, CloudAttempt call) {
     if (!book.exists(address)) {
       return Attempt.REFUSED;
     }
@@ -257,14 +274,14 @@ final class SimulatedAddresses implements Addresses {
     if (function.strikes(FaultKind.ETAGS_CHANGE)) {
       return Attempt.TURNED_AWAY;
     }
-    if (function.strikes(FaultKind.CLOUD_REFUSES)) {
+    if (isRefused(spec, address)) {
       return Attempt.REFUSED;
     }
     if (function.strikes(FaultKind.CLOUD_DOWN)) {
       return Attempt.SILENT;
     }
     if (function.strikes(FaultKind.CLOUD_LOSES_REPLIES)) {
-      effect.run();
+      call.onceServed(effect);
       return Attempt.SILENT;
     }
     if (function.strikes(FaultKind.CLOUD_LATE)) {
@@ -280,10 +297,10 @@ final class SimulatedAddresses implements Addresses {
       return unassignThenAssign(spec, address, networkInterface);
     }
     if (function.random().chance(0.5)) {
-      effect.run();
+      call.onceServed(effect);
     } else {
-      // Accepted at once, effective a little later.
-      function.later(Duration.ofMillis(100), Duration.ofSeconds(5), effect);
+      // Accepted, and effective a little later.
+      call.onceServed(() -> function.later(Duration.ofMillis(100), Duration.ofSeconds(5), effect));
     }
     return Attempt.DONE;
   }
@@ -331,7 +348,7 @@ final class SimulatedAddresses implements Addresses {
   }
 
   private Moved released(ClusterSpec spec, Address address) {
-    function.enter("release", QUICK_NANOS, maxLatencyNanos());
+    function.enter("release", QUICK_NANOS, USUAL_NANOS);
     if (!book.exists(address) || function.strikes(FaultKind.CLOUD_REFUSES)) {
       return new Moved.Refused(address, "simulated: refused");
     }
@@ -348,6 +365,6 @@ final class SimulatedAddresses implements Addresses {
 
   @Override
   public Duration lateBound() {
-    return LATE;
+    return function.timeout().lateBound(LATE, function.cloud().queue().nowNanos());
   }
 }

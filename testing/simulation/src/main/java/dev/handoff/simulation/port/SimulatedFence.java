@@ -10,9 +10,6 @@ import java.time.Duration;
 /** The power switch as a function sees it: off is what the cloud confirms, later. */
 final class SimulatedFence implements Fence {
 
-  private static final long QUICK_NANOS = Duration.ofMillis(40).toNanos();
-  private static final long USUAL_NANOS = Duration.ofMillis(400).toNanos();
-
   private final Invocation function;
 
   SimulatedFence(Invocation function) {
@@ -21,12 +18,16 @@ final class SimulatedFence implements Fence {
 
   @Override
   public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
-    function.enter("power-off", QUICK_NANOS, USUAL_NANOS);
+    CloudAttempt call = new CloudAttempt(function, "power-off");
     if (!current.getAsBoolean()) {
       return new Fenced.NotYet("the call was withdrawn");
     }
     if (node.instance() == null) {
       return new Fenced.Refused("node " + node.name() + " has no instance");
+    }
+    if (function.strikes(FaultKind.CLOUD_DOWN)) {
+      call.end(false);
+      return new Fenced.NotYet("simulated: no answer");
     }
     if (function.strikes(FaultKind.FENCE_FAILS)) {
       return function.random().chance(0.5)
@@ -39,7 +40,6 @@ final class SimulatedFence implements Fence {
         .emit(new Fact.PowerOffRequested(function.cluster(), node.name(), function.view()));
     function.cloud().power().off(function.cluster(), node.name());
     boolean off = function.cloud().power().isOff(function.cluster(), node.name());
-    function.leave("power-off", QUICK_NANOS, USUAL_NANOS);
-    return off ? new Fenced.Off() : new Fenced.NotYet("it is stopping");
+    return call.end(true) && off ? new Fenced.Off() : new Fenced.NotYet("it is stopping");
   }
 }
