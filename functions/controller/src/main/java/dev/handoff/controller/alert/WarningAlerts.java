@@ -199,7 +199,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
   /** Returns the condition of a warning, for a sentence that has named the group already. */
   private static String phrase(Warning w) {
     return switch (w.kind()) {
-      case GROUP_DOWN -> w.detail();
+      case GROUP_DOWN -> "still not served: " + w.detail();
       case OWNER_UNREACHABLE -> w.node() + " is unreachable, and no other node can take over";
       case CANNOT_FAIL_OVER -> "it cannot fail over";
       case CANNOT_LEAVE -> "it cannot leave " + w.node() + ", which is about to be terminated";
@@ -219,7 +219,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
     // After "is served", the present tense would read like a contradiction.
     String title =
         switch (w.kind()) {
-          case GROUP_DOWN -> "it did not run";
+          case GROUP_DOWN -> "it was not served";
           case CANNOT_FAIL_OVER -> "it could not fail over";
           default -> w.title();
         };

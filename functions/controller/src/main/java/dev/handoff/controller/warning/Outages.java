@@ -1,5 +1,8 @@
 package dev.handoff.controller.warning;
 
+import static java.util.stream.Collectors.joining;
+import java.util.stream.Stream;
+import dev.handoff.controller.record.Phase;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.controller.eligibility.Eligibility;
@@ -58,7 +61,22 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
           .map(service -> service + " has not started, because it may still run on another node")
           .findFirst();
     }
-    return Optional.of(Objects.requireNonNull(status.reason()));
+    Stream<String> seen = Stream.of(Objects.requireNonNull(status.reason()));
+    return Optional.of(Stream.concat(seen, awaited(assignment).stream()).collect(joining("; ")));
+  }
+
+  /** Says what the group waits for, because the person on call may get no other alert. */
+  private static List<String> awaited(Assignment group) {
+    List<String> holders = group.otherHolders();
+    return switch (group.phase()) {
+      case Phase.Stopped stopped -> stopped.reasons();
+      case Phase.PartiallyActive partial -> partial.reasons();
+      case Phase.Waiting waiting -> List.of("it starts after " + waiting.first());
+      case Phase.Releasing _, Phase.Moving _ when !holders.isEmpty() ->
+          List.of("it waits until " + String.join(", ", holders) + " has stopped it");
+      case Phase.Moving _ -> List.of("the cloud has not confirmed the move to " + group.destination());
+      case Phase.Releasing _, Phase.Starting _, Phase.Settled _ -> List.of();
+    };
   }
 
   /**
