@@ -1,6 +1,5 @@
 package dev.handoff.aws;
 
-import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
@@ -15,6 +14,7 @@ import dev.handoff.aws.ec2.Ec2Pools;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.sns.SnsNotifier;
 import dev.handoff.controller.evaluation.Ports;
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Dispatcher;

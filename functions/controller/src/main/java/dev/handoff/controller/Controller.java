@@ -9,6 +9,7 @@ import dev.handoff.controller.decision.ProbeChanges;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.decision.Standings;
 import dev.handoff.controller.deletion.DeletionSteps;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Liveness;
@@ -25,7 +26,6 @@ import dev.handoff.controller.selection.MoveFacts;
 import dev.handoff.controller.selection.MoveLimit;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.TargetSelection;
-import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -33,10 +33,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.Warning;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -92,7 +89,9 @@ public final class Controller {
         record.maintenance() || unreadable(verdicts)
             ? new Decision(record, verdicts, Map.of())
             : place(snapshot, record, verdicts);
-    return deletion == null ? decision : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
+    return deletion == null
+        ? decision
+        : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
   }
 
   /** Records what the beats report, and ends what has expired. */

@@ -39,7 +39,8 @@ class LateBeatTest {
     cluster.advance(2);
 
     assertEquals(2, cluster.group().epoch());
-    assertEquals(reported, heard().orders());
+    assertEquals(reported.boot(), heard().orders().boot());
+    assertEquals(reported.orders(), heard().orders().orders());
     assertTrue(cluster.node("node-a").isActive("web"));
   }
 

@@ -1,6 +1,5 @@
 package dev.handoff.controller;
 
-import java.util.Locale;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,6 +10,7 @@ import dev.handoff.controller.explain.Answer;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Maintenance works as in Pacemaker: no node starts or stops anything. */
@@ -133,7 +133,8 @@ class MaintenanceTest {
     pair.node("node-a").leave();
     pair.schedule();
 
-    String answer = pair.explain("web").toString();
+    var explained = pair.explain("web");
+    String answer = explained.why() + " " + explained.movers();
 
     assertTrue(answer.contains("web goes to node-b"), answer);
     assertFalse(answer.toLowerCase(Locale.ROOT).contains("no other node"), answer);

@@ -1,7 +1,5 @@
 package dev.handoff.controller;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.handoff.controller.port.Fence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +11,7 @@ import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.Fence;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
@@ -26,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -146,12 +146,19 @@ class MeanwhileTest {
         };
     Ports ports =
         new Ports(
-            real.store(), real.channel(), real.addresses(), real.journal(), real.notifier(), fence, paused);
+            real.store(),
+            real.channel(),
+            real.addresses(),
+            real.journal(),
+            real.notifier(),
+            fence,
+            paused);
 
     Outcome outcome = new Evaluation(ports).run(fencing.spec.cluster(), Trigger.BEAT);
 
     assertFalse(fencing.fence.isOff("node-a"));
-    assertTrue(outcome.toString().contains("the read of its beat took too long"), outcome::toString);
+    assertTrue(
+        outcome.toString().contains("the read of its beat took too long"), outcome::toString);
   }
 
   @Test

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
+import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -128,7 +128,9 @@ class PagingTest {
 
   @Test
   void aCheckThatCannotBeMadePagesNobody() {
-    cluster.node("node-a").reports(new ResourceReport("httpd", ResourceReport.State.UNKNOWN, 0, "no such command"));
+    cluster
+        .node("node-a")
+        .reports(new ResourceReport("httpd", ResourceReport.State.UNKNOWN, 0, "no such command"));
 
     passMinutes(20);
 

@@ -1,7 +1,5 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.port.ClusterStore;
-import dev.handoff.controller.record.OperatorConstraint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Trigger;
+import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Pools.Hook;
 import dev.handoff.controller.port.Pools.Result;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;

@@ -118,10 +118,19 @@ class PurityTest {
       noClasses()
           .that()
           .resideInAnyPackage(
-              "..change..", "..decision..", "..deletion..", "..eligibility..", "..handover..", "..liveness..", "..pool..", "..record..", "..selection..")
+              "..change..",
+              "..decision..",
+              "..deletion..",
+              "..eligibility..",
+              "..handover..",
+              "..liveness..",
+              "..pool..",
+              "..record..",
+              "..selection..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("..alert..", "..explain..", "..history..", "..serving..", "..warning..")
+          .resideInAnyPackage(
+              "..alert..", "..explain..", "..history..", "..serving..", "..warning..")
           .because("a mistake in what people are told must not change what is done");
 
   private static boolean isImpure(JavaAccess<?> access) {

@@ -1,5 +1,6 @@
 package dev.handoff.controller;
 
+import dev.handoff.controller.record.ClusterRecord;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -173,14 +174,14 @@ class SilenceTest {
   }
 
   @Test
-  void doesNothingWhileBeatsCannotBeRead() {
+  void decidesNothingWhileBeatsCannotBeRead() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    long commits = cluster.store.commits();
+    ClusterRecord before = cluster.record();
 
     cluster.channel.outage("the table is gone");
     cluster.evaluate(Trigger.SCHEDULE);
 
-    assertEquals(commits, cluster.store.commits());
+    assertTrue(cluster.record().hasSameDecisionsAs(before));
     assertEquals("node-a", cluster.owner());
   }
 

@@ -1,6 +1,5 @@
 package dev.handoff.controller;
 
-import dev.handoff.events.Alert;
 import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Outcome;
@@ -23,6 +22,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;

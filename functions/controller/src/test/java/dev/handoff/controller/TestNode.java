@@ -309,6 +309,7 @@ final class TestNode {
     outside.removeIf(
         old -> old.group().equals(report.group()) && Objects.equals(old.peer(), report.peer()));
     outside.add(report);
+    changed = true;
   }
 
   void forgets(String attribute) {

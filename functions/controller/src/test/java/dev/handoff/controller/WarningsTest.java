@@ -1,7 +1,6 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,22 +11,15 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.memory.MemoryClusterStore;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
-import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.warning.Warnings;
-import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
 import dev.handoff.events.spec.Lifetime;
-import dev.handoff.events.spec.Service;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Conditions that need a person are alerted when they last, repeated, and cleared. */
@@ -261,7 +253,7 @@ class WarningsTest {
     cluster.schedule();
     cluster.schedule();
 
-    assertEquals(List.of("web is not served: httpd is stopped on node-a"), raised());
+    assertEquals(List.of("web is not served: httpd is about to start on node-a"), raised());
     assertEquals(
         "critical", cluster.notifier.delivered().getLast().alert().attributes().get("severity"));
   }

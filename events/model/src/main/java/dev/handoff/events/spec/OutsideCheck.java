@@ -22,7 +22,7 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
 
   /** What follows if the check fails while the owner reports that the group runs. */
   public enum OnFail {
-    /** A critical alert. */
+    /** The group counts as not served, which pages if it lasts. */
     ALERT,
     /** That alert, and one move. */
     MOVE

@@ -1,7 +1,6 @@
 package dev.handoff.aws.ec2;
 
 import dev.handoff.controller.port.AttemptTimeout;
-import org.jspecify.annotations.Nullable;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.dispatch.address.ChangeResult;
@@ -16,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.ec2.Ec2Client;
@@ -73,7 +73,8 @@ public final class Ec2Calls {
   }
 
   /**
-   * Wraps two clients, between which an {@link AttemptTimeout} chooses. Neither may retry by itself.
+   * Wraps two clients, between which an {@link AttemptTimeout} chooses. Neither may retry by
+   * itself.
    *
    * @param quick has the limit {@link Ec2Timeouts#attempt}
    * @param patient has the limit {@link AttemptTimeout#LONGEST}
@@ -280,7 +281,8 @@ public final class Ec2Calls {
   <R extends Ec2Request> ChangeResult dryRun(R request, BiConsumer<Ec2Client, R> call) {
     Retries retries = new Retries(limits.read(), limits.read(), BACKOFF, true);
     ChangeResult result =
-        retry(action(request) + " (dry run)", () -> call.accept(ec2(), request), retries, () -> true);
+        retry(
+            action(request) + " (dry run)", () -> call.accept(ec2(), request), retries, () -> true);
     return result.isRefusedWith("DryRunOperation") ? new ChangeResult.Done() : result;
   }
 
@@ -302,7 +304,8 @@ public final class Ec2Calls {
    * @param afterTimeout whether a short attempt that has timed out is followed by a long one. A
    *     change is not: it has probably reached EC2, so its caller looks it up first
    */
-  private record Retries(Duration limit, Duration throttledLimit, BackoffStrategy backoff, boolean afterTimeout) {
+  private record Retries(
+      Duration limit, Duration throttledLimit, BackoffStrategy backoff, boolean afterTimeout) {
     static final Retries NONE = new Retries(Duration.ZERO, Duration.ZERO, BACKOFF, false);
   }
 

@@ -1,12 +1,12 @@
 package dev.handoff.aws.ec2;
 
-import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.Ec2Client;

@@ -75,7 +75,8 @@ public final class Ec2WarmUp {
       privateIps.unassign(new Address.PrivateIp(ID, ip, null), ID, () -> true);
       privateIps.assign(new Address.PrivateIp(ID, ip, null), ID, () -> true);
     }
-    new Ec2Fence(calls, _ -> Optional.empty()).powerOff(new NodeSpec(ID, ID, ID, Map.of()), () -> true);
+    new Ec2Fence(calls, _ -> Optional.empty())
+        .powerOff(new NodeSpec(ID, ID, ID, Map.of()), () -> true);
   }
 
   private static void loadMembers(SdkPojo structure) {

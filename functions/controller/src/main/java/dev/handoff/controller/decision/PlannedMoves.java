@@ -1,6 +1,5 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.events.Beat;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -11,7 +10,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;

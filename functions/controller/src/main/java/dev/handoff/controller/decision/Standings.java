@@ -89,7 +89,8 @@ public final class Standings {
       ClusterEvent.OwnerChanged served, GroupSpec group, ClusterRecord record) {
     NodeRecord owner = record.node(served.to()).withoutSetbacks(group.name());
     Cause cause = served.cause();
-    boolean isOnTrial = group.outside() != null && !cause.isUnplanned() && !cause.movesOnlyAddresses();
+    boolean isOnTrial =
+        group.outside() != null && !cause.isUnplanned() && !cause.movesOnlyAddresses();
     Standing standing = owner.standing(group.name()).cameFrom(isOnTrial ? served.from() : null);
     return record.withNode(served.to(), owner.withStanding(group.name(), standing));
   }

@@ -1,6 +1,5 @@
 package dev.handoff.controller.eligibility;
 
-import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.eligibility.Obstacle.Kind;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -8,6 +7,7 @@ import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.PlanVersions;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
@@ -146,7 +146,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     return isForbidden(record, group, node)
         || record.node(node).standby()
         || record.constraints().stream()
-            .anyMatch(c -> c.kind() == OperatorConstraint.Kind.BAN && c.group().equals(group.name()) && c.isOn(node));
+            .anyMatch(c ->
+                c.kind() == OperatorConstraint.Kind.BAN
+                    && c.group().equals(group.name())
+                    && c.isOn(node));
   }
 
   /**

@@ -1,10 +1,7 @@
 package dev.handoff.controller.eligibility;
 
-import java.time.Instant;
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
@@ -14,9 +11,10 @@ import dev.handoff.controller.record.Standing;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.OutsideReport;
-import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.OutsideCheck;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +27,9 @@ import java.util.stream.Stream;
  * Judges what the other nodes have found with the {@link OutsideCheck} of one group.
  *
  * <p>A failure counts once the check has passed on any owner, so it also confirms each handover. It
- * is a finding about one owner, made by another node, and ends when either of them is gone. It moves
- * the group if the check has passed on the present owner, or if a planned move can be taken back.
+ * is a finding about one owner, made by another node, and ends when either of them is gone. It
+ * moves the group if the check has passed on the present owner, or if a planned move can be taken
+ * back.
  */
 public record Reachability(
     ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
@@ -38,7 +37,8 @@ public record Reachability(
   /**
    * Returns the record with the checks that have passed, and with the move that a failure asks for.
    */
-  public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  public static ClusterRecord update(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord next = record;
     for (GroupSpec group : record.spec().groups()) {
       next = new Reachability(next, group, verdicts, now).withTimeOfFailure();
@@ -73,7 +73,8 @@ public record Reachability(
   }
 
   /** By then an owner that has died is known to be silent, and its failover says more. */
-  private static boolean hasLasted(ClusterRecord record, GroupSpec group, String owner, Instant now) {
+  private static boolean hasLasted(
+      ClusterRecord record, GroupSpec group, String owner, Instant now) {
     Instant since = record.node(owner).standing(group.name()).unreachedSince();
     return since != null && !now.isBefore(since.plus(record.spec().beat().timeout()));
   }
@@ -119,7 +120,9 @@ public record Reachability(
     boolean moves = record.constraints().stream().noneMatch(this::isMark);
     var mark =
         new OperatorConstraint(group.name(), owner, OperatorConstraint.Kind.NOT_REACHED, null);
-    return moves ? record.withConstraints(Stream.concat(withoutMovesTo(owner), Stream.of(mark)).toList()) : record;
+    return moves
+        ? record.withConstraints(Stream.concat(withoutMovesTo(owner), Stream.of(mark)).toList())
+        : record;
   }
 
   /** An operator's move that has failed is withdrawn, or a cleanup would repeat it. */
@@ -142,7 +145,9 @@ public record Reachability(
         && new Eligibility(record, group, alive.beat()).obstacles().isEmpty();
   }
 
-  /** Returns how the check fails, once that has lasted for {@code beat.timeout}; otherwise empty. */
+  /**
+   * Returns how the check fails, once that has lasted for {@code beat.timeout}; otherwise empty.
+   */
   public Optional<String> finding() {
     String owner = assignment().owner();
     return owner != null && hasLasted(record, group, owner, now) ? failure() : Optional.empty();

@@ -1,9 +1,9 @@
 package dev.handoff.controller.evaluation;
 
-import java.time.Duration;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses;
@@ -17,12 +17,12 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,7 +87,10 @@ final class CloudCalls {
       boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
       // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
       // for the failing outside check, and clients would wait for the schedule.
-      boolean due = all || (!locatedAll && Reachability.isInDoubt(record, group, readings, ports.time().now()));
+      boolean due =
+          all
+              || (!locatedAll
+                  && Reachability.isInDoubt(record, group, readings, ports.time().now()));
       boolean others = assignment.owner() != null && (moving ? places.isEmpty() : due);
       if (own ? moving : others) {
         wanted.addAll(assignment.addresses(group));
@@ -181,7 +184,8 @@ final class CloudCalls {
     for (String node : decision.powerOffs()) {
       spec.node(node)
           .ifPresent(machine -> {
-            BooleanSupplier due = () -> isStillToBeFenced(record, node, decision.verdicts().get(node));
+            BooleanSupplier due =
+                () -> isStillToBeFenced(record, node, decision.verdicts().get(node));
             fences.put(node, ports.fence().powerOff(machine, due));
           });
     }

@@ -1,11 +1,11 @@
 package dev.handoff.controller.evaluation;
 
-import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.Controller;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.orders.NodeOrders;
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -19,7 +19,6 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +55,6 @@ public final class EvaluationRun {
 
   /** A slow topic would prolong a shorter pause too much, so no alert is sent before one. */
   private static final Duration PAUSE_FOR_ALERTS = Duration.ofSeconds(2);
-
 
   /** After an answer of the cloud that has taken longer, the beats are read again. */
   private static final Duration SLOW_ANSWER = Duration.ofSeconds(1);
@@ -269,7 +267,9 @@ public final class EvaluationRun {
 
   private @Nullable Outcome afterConflict() {
     boolean isLate = ports.time().nanos() - start > MAX_TIME_FOR_CONFLICTS.toNanos();
-    return ++conflicts > ClusterStore.MAX_CONFLICTS || (isLate && conflicts > 1) ? new Outcome.Overtaken() : null;
+    return ++conflicts > ClusterStore.MAX_CONFLICTS || (isLate && conflicts > 1)
+        ? new Outcome.Overtaken()
+        : null;
   }
 
   private ClusterRecord heldAsBehind(ClusterRecord record) {

@@ -116,7 +116,8 @@ public final class OutboxFlush {
   /** Whether an entry has waited for so long that nothing may delay it further. */
   boolean isOverdue(ClusterRecord record) {
     return record.outbox().stream()
-        .anyMatch(entry -> Duration.between(entry.at(), ports.time().now()).abs().compareTo(MAX_DELAY) >= 0);
+        .anyMatch(entry ->
+            Duration.between(entry.at(), ports.time().now()).abs().compareTo(MAX_DELAY) >= 0);
   }
 
   private Reading.Found tryToDeliver(Reading.Found found) {

@@ -1,6 +1,5 @@
 package dev.handoff.controller.explain;
 
-import dev.handoff.controller.warning.Conditions;
 import dev.handoff.controller.explain.Answer.NodeLine;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
@@ -13,6 +12,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.text.Durations;

@@ -1,7 +1,7 @@
 package dev.handoff.controller.port;
 
-import java.util.function.BooleanSupplier;
 import dev.handoff.events.spec.NodeSpec;
+import java.util.function.BooleanSupplier;
 
 /** Powers machines off. */
 public interface Fence {

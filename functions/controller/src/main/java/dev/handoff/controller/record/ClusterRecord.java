@@ -1,7 +1,5 @@
 package dev.handoff.controller.record;
 
-import dev.handoff.events.Warning;
-import java.util.Objects;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -9,6 +7,7 @@ import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Orders;
+import dev.handoff.events.Warning;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -414,14 +414,16 @@ public record ClusterRecord(
   public boolean awaitsBeacons(String group) {
     return group(group).isNew()
         && (spec.nodes().isEmpty()
-            || spec.nodes().stream().anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.UNSEEN));
+            || spec.nodes().stream()
+                .anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.UNSEEN));
   }
 
   /** Whether a group is down, and an evaluation will have to page if that lasts. */
   public boolean awaitsPage() {
     return deletion == null
         && warnings().stream()
-            .filter(active -> active.raised() == null && active.warning().kind() == Warning.Kind.GROUP_DOWN)
+            .filter(active ->
+                active.raised() == null && active.warning().kind() == Warning.Kind.GROUP_DOWN)
             .anyMatch(active -> !awaitsBeacons(Objects.requireNonNull(active.warning().group())));
   }
 

@@ -188,11 +188,14 @@ public final class Incidents {
   }
 
   /**
-   * A group is parked, or its addresses go ahead of a planned move. It serves all the while, and then
-   * its owner dies. The incident goes on, but the duration of the failover begins only now.
+   * A group is parked, or its addresses go ahead of a planned move. It serves all the while, and
+   * then its owner dies. The incident goes on, but the duration of the failover begins only now.
    */
-  private static void restartIfServed(ClusterRecord record, JournalEntry entry, List<Incident> left) {
-    if (entry.details() instanceof ClusterEvent.HandoverBegun begun && !(begun.cause() instanceof Cause.CalledOff) && hasServedSoFar(record.group(begun.group()))) {
+  private static void restartIfServed(
+      ClusterRecord record, JournalEntry entry, List<Incident> left) {
+    if (entry.details() instanceof ClusterEvent.HandoverBegun begun
+        && !(begun.cause() instanceof Cause.CalledOff)
+        && hasServedSoFar(record.group(begun.group()))) {
       left.replaceAll(i ->
           i.isOpen() && i.about().equals(ofGroup(begun.group()))
               ? new Incident(i.about(), i.id(), entry.at(), i.times(), null)

@@ -44,7 +44,8 @@ public record Standing(
     Duration pause = firstPause.multipliedBy(1L << Math.min(setbacks, MAX_DOUBLINGS));
     return isPaused(now)
         ? this
-        : new Standing(readySince, setbacks + 1, now.plus(pause), reachedBy, unreachedSince, cameFrom);
+        : new Standing(
+            readySince, setbacks + 1, now.plus(pause), reachedBy, unreachedSince, cameFrom);
   }
 
   /** Returns a copy without setbacks. */

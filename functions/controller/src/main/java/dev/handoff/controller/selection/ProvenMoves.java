@@ -218,9 +218,7 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
     boolean mayStay =
         owner.obstacles().stream()
             .allMatch(o -> o.kind() == Obstacle.Kind.FAILED && owner.doubt(now).isEmpty());
-    return mayStay
-        && !new ProbeBans(record.spec(), group).excludes(beat)
-        && owner.serves();
+    return mayStay && !new ProbeBans(record.spec(), group).excludes(beat) && owner.serves();
   }
 
   private Optional<String> missing(GroupSpec group, String node) {

@@ -1,35 +1,33 @@
 package dev.handoff.controller.serving;
 
-import dev.handoff.events.Hold;
-import dev.handoff.controller.record.Fallback;
-import java.util.ArrayList;
-import dev.handoff.controller.liveness.Liveness;
-import java.util.Optional;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
-import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.events.Beat;
-import dev.handoff.events.Warning;
+import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -146,12 +144,14 @@ public final class Serving {
 
   private Optional<ServiceStatus> unreached(GroupSpec group) {
     String owner = record.group(group.name()).owner();
-    Instant since = owner == null ? null : record.node(owner).standing(group.name()).unreachedSince();
+    Instant since =
+        owner == null ? null : record.node(owner).standing(group.name()).unreachedSince();
     return since == null
         ? Optional.empty()
         : new Reachability(record, group, Liveness.judge(evidence()), now)
             .finding()
-            .map(how -> ServiceStatus.notServed(owner, "its outside-check fails: " + how).from(since));
+            .map(how ->
+                ServiceStatus.notServed(owner, "its outside-check fails: " + how).from(since));
   }
 
   private Evidence evidence() {
@@ -239,8 +239,7 @@ public final class Serving {
 
   /** Returns the last start or end of an incident that concerns the group. */
   private @Nullable Instant since(GroupSpec group, ServiceStatus status) {
-    Set<String> subjects =
-        new HashSet<>(Set.of(Incidents.CLUSTER));
+    Set<String> subjects = new HashSet<>(Set.of(Incidents.CLUSTER));
     // A parked group has an open incident although it was served.
     if (!(record.group(group.name()).hold() instanceof Hold.MoveLimitReached)) {
       subjects.add(Incidents.ofGroup(group.name()));

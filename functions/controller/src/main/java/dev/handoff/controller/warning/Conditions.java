@@ -1,11 +1,7 @@
 package dev.handoff.controller.warning;
 
-import dev.handoff.controller.selection.PlacementPreview;
-import java.util.stream.Stream;
-import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.eligibility.Eligibility;
-import dev.handoff.controller.handover.Holders.ReportedState;
-import dev.handoff.controller.handover.Sequencing;
+import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ActiveWarning;
@@ -16,21 +12,16 @@ import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.Beat;
-import dev.handoff.events.Cause;
-import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
@@ -41,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the conditions for a warning in the record and in the newest beats. */
 public final class Conditions {
@@ -52,14 +44,18 @@ public final class Conditions {
     this.record = record;
   }
 
-  /** Returns the conditions that {@code status} and {@code explain} show, also those not yet alerted. */
+  /**
+   * Returns the conditions that {@code status} and {@code explain} show, also those not yet
+   * alerted.
+   */
   public static List<Warning> of(PlacementPreview preview) {
     ClusterRecord record = preview.record();
     Stream<Warning> series =
         record.warnings().stream()
             .filter(active -> active.raised() != null && !active.occurrences().isEmpty())
             .map(ActiveWarning::warning);
-    return Stream.concat(of(record, preview.verdicts(), Map.of(), preview.now()).stream(), series).toList();
+    return Stream.concat(of(record, preview.verdicts(), Map.of(), preview.now()).stream(), series)
+        .toList();
   }
 
   /**

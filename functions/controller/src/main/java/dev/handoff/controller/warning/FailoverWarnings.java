@@ -1,6 +1,5 @@
 package dev.handoff.controller.warning;
 
-import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
@@ -8,6 +7,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
@@ -30,8 +30,7 @@ final class FailoverWarnings {
   /** The preview; null until it is needed, because creating it runs placement. */
   private @Nullable PlacementPreview preview;
 
-  FailoverWarnings(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+  FailoverWarnings(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     this.record = record;
     this.verdicts = verdicts;
     this.now = now;

@@ -1,28 +1,29 @@
 package dev.handoff.controller.warning;
 
 import static java.util.stream.Collectors.joining;
-import java.util.stream.Stream;
-import dev.handoff.controller.record.Phase;
-import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.GroupReport.Progress;
+
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The one rule for paging: <em>a group that should be served, and has not been for 50 s, raises
- * {@code group-down}</em>. It asks neither what else was sent nor what the controller is doing about
- * the outage. So the other alerts only explain, and a mistake in them silences nothing.
+ * {@code group-down}</em>. It asks neither what else was sent nor what the controller is doing
+ * about the outage. So the other alerts only explain, and a mistake in them silences nothing.
  */
 record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdict> verdicts) {
 
@@ -37,9 +38,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
   }
 
   private boolean shouldBeServed(GroupSpec group) {
-    return group.isManaged()
-        && !record.maintenance()
-        && !isBarredEverywhere(group);
+    return group.isManaged() && !record.maintenance() && !isBarredEverywhere(group);
   }
 
   /** A pool that has lost all its members has no node, and no operator has asked for that. */
@@ -74,14 +73,16 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
       case Phase.Waiting waiting -> List.of("it starts after " + waiting.first());
       case Phase.Releasing _, Phase.Moving _ when !holders.isEmpty() ->
           List.of("it waits until " + String.join(", ", holders) + " has stopped it");
-      case Phase.Moving _ -> List.of("the cloud has not confirmed the move to " + group.destination());
+      case Phase.Moving _ ->
+          List.of("the cloud has not confirmed the move to " + group.destination());
       case Phase.Releasing _, Phase.Starting _, Phase.Settled _ -> List.of();
     };
   }
 
   /**
-   * What is not known counts as down, unless a live owner at rest says that it serves. Its clock may
-   * be wrong, a check may be unavailable, or only its peers may hear it. Each has its own warning.
+   * What is not known counts as down, unless a live owner at rest says that it serves. Its clock
+   * may be wrong, a check may be unavailable, or only its peers may hear it. Each has its own
+   * warning.
    */
   private boolean isVouchedFor(GroupSpec group, ServiceStatus status) {
     Assignment assignment = record.group(group.name());
@@ -93,7 +94,11 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
         && hasBeatenSinceTheHold(owner)
         && new Eligibility(record, group, alive.beat()).serves()
-        && alive.beat().group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent();
+        && alive
+            .beat()
+            .group(group.name())
+            .filter(g -> g.progress() == Progress.ACTIVE)
+            .isPresent();
   }
 
   /** After a hold, a dead node counts as alive until it has had a whole timeout to report. */

@@ -4,17 +4,11 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
-import dev.handoff.events.GroupReport;
-import dev.handoff.events.Hold;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
-import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
@@ -72,7 +66,9 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
       case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START -> lasted.test(restart.plusSeconds(30));
       case GROUP_DOWN ->
           lasted.test(
-              record.awaitsBeacons(Objects.requireNonNull(warning.group())) ? INSTALLATION : ONE_SCHEDULE);
+              record.awaitsBeacons(Objects.requireNonNull(warning.group()))
+                  ? INSTALLATION
+                  : ONE_SCHEDULE);
       // A failure-timeout or a reboot usually ends it within the longer time.
       case CANNOT_FAIL_OVER ->
           lasted.test(active.isAnnounced() ? Duration.ofMinutes(15) : ONE_SCHEDULE);

@@ -3,10 +3,10 @@ package dev.handoff.controller.warning;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.Warning;
@@ -44,7 +44,8 @@ public final class Warnings {
     ClusterRecord record = decision.next();
     for (Step step : decision.steps().values()) {
       for (ClusterEvent event : step.events()) {
-        record = event instanceof ClusterEvent.DriftFound drift ? drifted(record, drift, now) : record;
+        record =
+            event instanceof ClusterEvent.DriftFound drift ? drifted(record, drift, now) : record;
       }
     }
     Map<String, LivenessVerdict> verdicts = decision.verdicts();

@@ -1,12 +1,12 @@
 package dev.handoff.controller.memory;
 
-import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Machines that can be powered off. */
 public final class MemoryFence implements Fence {

@@ -46,7 +46,12 @@ class ClusterRecordTest {
   }
 
   @Test
-  void newEntryChangesTheDecisions() {
-    assertFalse(reported.hasSameDecisionsAs(before));
+  void anEntryAloneDoesNotChangeTheDecisions() {
+    assertTrue(reported.hasSameDecisionsAs(before));
+  }
+
+  @Test
+  void maintenanceChangesTheDecisions() {
+    assertFalse(before.withMaintenance(true, null).hasSameDecisionsAs(before));
   }
 }

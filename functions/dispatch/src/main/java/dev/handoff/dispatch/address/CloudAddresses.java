@@ -1,6 +1,5 @@
 package dev.handoff.dispatch.address;
 
-import java.util.function.Supplier;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -198,7 +198,8 @@ public final class CloudAddresses implements Addresses {
 
     private Moved conclude(ClusterSpec spec, A address, ChangeResult result, Place wanted) {
       // An attempt takes effect, but its answer is late or lost, and a retry may be refused because
-      // the work is done. Only a read can show that. If it fails too, the controller repeats the call.
+      // the work is done. Only a read can show that. If it fails too, the controller repeats the
+      // call.
       boolean mayBeDone = result.outcomeUnknown() && !(result instanceof ChangeResult.NotCurrent);
       return mayBeDone && calls.locateOnce(spec, address).equals(wanted)
           ? new Moved.Accepted(address)

@@ -1,8 +1,8 @@
 package dev.handoff.oci.attempt;
 
 import dev.handoff.controller.port.AttemptTimeout;
-import dev.handoff.oci.client.OciClients;
 import dev.handoff.controller.port.Time;
+import dev.handoff.oci.client.OciClients;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -29,12 +29,14 @@ public final class RetryPolicy {
 
   /** Starts a read-only operation. */
   public RetryScope reading() {
-    return new RetryScope(time, timeout, limits.read(), Integer.MAX_VALUE, RetryPolicy::mayNotChange);
+    return new RetryScope(
+        time, timeout, limits.read(), Integer.MAX_VALUE, RetryPolicy::mayNotChange);
   }
 
   /** Starts a best-effort read without retries. */
   public RetryScope readingOnce() {
-    return new RetryScope(time, timeout, Duration.ZERO, Integer.MAX_VALUE, RetryPolicy::mayNotChange);
+    return new RetryScope(
+        time, timeout, Duration.ZERO, Integer.MAX_VALUE, RetryPolicy::mayNotChange);
   }
 
   /** Returns the limit for an attempt that begins now. It is longer while the cloud is slow. */

@@ -1,7 +1,7 @@
 package dev.handoff.oci.attempt;
 
-import dev.handoff.controller.port.AttemptTimeout;
 import com.oracle.bmc.model.BmcException;
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.address.ChangeResult;
 import java.io.UncheckedIOException;
@@ -28,12 +28,18 @@ public final class RetryScope {
   private boolean outcomeUnknown;
   private boolean changed;
 
-  RetryScope(Time time, AttemptTimeout timeout, Duration limit, int maxAttempts, BooleanSupplier current) {
+  RetryScope(
+      Time time, AttemptTimeout timeout, Duration limit, int maxAttempts, BooleanSupplier current) {
     this(time, timeout, time.nanos(), limit, maxAttempts, current);
   }
 
   private RetryScope(
-      Time time, AttemptTimeout timeout, long startNanos, Duration limit, int maxAttempts, BooleanSupplier current) {
+      Time time,
+      AttemptTimeout timeout,
+      long startNanos,
+      Duration limit,
+      int maxAttempts,
+      BooleanSupplier current) {
     this.time = time;
     this.timeout = timeout;
     this.startNanos = startNanos;

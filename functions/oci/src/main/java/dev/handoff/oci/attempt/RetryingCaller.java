@@ -1,7 +1,7 @@
 package dev.handoff.oci.attempt;
 
-import dev.handoff.controller.port.AttemptTimeout;
 import com.oracle.bmc.model.BmcException;
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Time;
 import java.io.IOException;

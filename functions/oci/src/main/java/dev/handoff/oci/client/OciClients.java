@@ -38,6 +38,7 @@ import org.apache.http.impl.client.DefaultHttpRequestRetryHandler;
 public final class OciClients implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
   /** The usual limit for an answer. */
   public static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 

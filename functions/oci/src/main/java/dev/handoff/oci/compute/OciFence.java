@@ -1,8 +1,5 @@
 package dev.handoff.oci.compute;
 
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
-import java.util.function.Function;
 import com.oracle.bmc.core.Compute;
 import com.oracle.bmc.core.model.Instance;
 import com.oracle.bmc.core.model.Instance.LifecycleState;
@@ -16,6 +13,9 @@ import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.RetryPolicy;
 import dev.handoff.oci.attempt.RetryScope;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Powers instances off with {@code STOP}, which bypasses the guest. {@code SOFTSTOP} would wait 15
@@ -57,8 +57,7 @@ public final class OciFence implements Fence {
       case OciResult.Refused<Instance> refused -> new Fenced.Refused(refused.detail());
       case OciResult.Stale<Instance>(String detail) -> new Fenced.NotYet(detail);
       case OciResult.GivenUp<Instance>(String detail) -> new Fenced.NotYet(detail);
-      case OciResult.NotCurrent<Instance> _ ->
-          new Fenced.NotYet("the call was withdrawn");
+      case OciResult.NotCurrent<Instance> _ -> new Fenced.NotYet("the call was withdrawn");
     };
   }
 

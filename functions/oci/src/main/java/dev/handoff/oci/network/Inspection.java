@@ -90,7 +90,9 @@ public final class Inspection {
   private List<NetworkFinding> privateIp(Address.PrivateIp address, Map<String, Vnic> seen) {
     List<NetworkFinding> findings = new ArrayList<>(oneSubnet(address.displayName(), seen));
     IpObjects objects =
-        address.address().contains(":") ? new Ipv6Objects(() -> network) : new Ipv4Objects(() -> network);
+        address.address().contains(":")
+            ? new Ipv6Objects(() -> network)
+            : new Ipv4Objects(() -> network);
     if (seen.isEmpty() || !findings.isEmpty()) {
       return findings;
     }

@@ -1,6 +1,5 @@
 package dev.handoff.oci.network;
 
-import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.CreatePrivateIpDetails;
 import com.oracle.bmc.core.model.PrivateIp;
@@ -17,6 +16,7 @@ import com.oracle.bmc.core.responses.UpdatePrivateIpResponse;
 import dev.handoff.oci.attempt.RetryingCaller;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Private IPs. */
@@ -66,36 +66,45 @@ final class Ipv4Objects implements IpObjects {
 
   private IpObject update(IpObject ip, UpdatePrivateIpDetails details) {
     UpdatePrivateIpResponse updated =
-        network.get().updatePrivateIp(
-            UpdatePrivateIpRequest.builder()
-                .privateIpId(ip.id())
-                .updatePrivateIpDetails(details)
-                .ifMatch(ip.etag())
-                .build());
+        network
+            .get()
+            .updatePrivateIp(
+                UpdatePrivateIpRequest.builder()
+                    .privateIpId(ip.id())
+                    .updatePrivateIpDetails(details)
+                    .ifMatch(ip.etag())
+                    .build());
     return object(updated.getPrivateIp(), updated.getEtag());
   }
 
   @Override
   public IpObject detach(IpObject ip) {
     PrivateIpVnicDetachResponse detached =
-        network.get().privateIpVnicDetach(
-            PrivateIpVnicDetachRequest.builder().privateIpId(ip.id()).ifMatch(ip.etag()).build());
+        network
+            .get()
+            .privateIpVnicDetach(
+                PrivateIpVnicDetachRequest.builder()
+                    .privateIpId(ip.id())
+                    .ifMatch(ip.etag())
+                    .build());
     return object(detached.getPrivateIp(), detached.getEtag());
   }
 
   @Override
   public IpObject create(String vnic, String address, String token) {
     CreatePrivateIpResponse created =
-        network.get().createPrivateIp(
-            CreatePrivateIpRequest.builder()
-                .createPrivateIpDetails(
-                    CreatePrivateIpDetails.builder()
-                        .vnicId(vnic)
-                        .ipAddress(address)
-                        .lifetime(CreatePrivateIpDetails.Lifetime.Reserved)
-                        .build())
-                .opcRetryToken(token)
-                .build());
+        network
+            .get()
+            .createPrivateIp(
+                CreatePrivateIpRequest.builder()
+                    .createPrivateIpDetails(
+                        CreatePrivateIpDetails.builder()
+                            .vnicId(vnic)
+                            .ipAddress(address)
+                            .lifetime(CreatePrivateIpDetails.Lifetime.Reserved)
+                            .build())
+                    .opcRetryToken(token)
+                    .build());
     return object(created.getPrivateIp(), created.getEtag());
   }
 

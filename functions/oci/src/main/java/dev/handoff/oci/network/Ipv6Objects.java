@@ -1,6 +1,5 @@
 package dev.handoff.oci.network;
 
-import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.CreateIpv6Details;
 import com.oracle.bmc.core.model.Ipv6;
@@ -17,6 +16,7 @@ import com.oracle.bmc.core.responses.UpdateIpv6Response;
 import dev.handoff.oci.attempt.RetryingCaller;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** IPv6 addresses; none of them is primary. */
@@ -62,36 +62,42 @@ final class Ipv6Objects implements IpObjects {
 
   private IpObject update(IpObject ip, UpdateIpv6Details details) {
     UpdateIpv6Response updated =
-        network.get().updateIpv6(
-            UpdateIpv6Request.builder()
-                .ipv6Id(ip.id())
-                .updateIpv6Details(details)
-                .ifMatch(ip.etag())
-                .build());
+        network
+            .get()
+            .updateIpv6(
+                UpdateIpv6Request.builder()
+                    .ipv6Id(ip.id())
+                    .updateIpv6Details(details)
+                    .ifMatch(ip.etag())
+                    .build());
     return object(updated.getIpv6(), updated.getEtag());
   }
 
   @Override
   public IpObject detach(IpObject ip) {
     Ipv6VnicDetachResponse detached =
-        network.get().ipv6VnicDetach(
-            Ipv6VnicDetachRequest.builder().ipv6Id(ip.id()).ifMatch(ip.etag()).build());
+        network
+            .get()
+            .ipv6VnicDetach(
+                Ipv6VnicDetachRequest.builder().ipv6Id(ip.id()).ifMatch(ip.etag()).build());
     return object(detached.getIpv6(), detached.getEtag());
   }
 
   @Override
   public IpObject create(String vnic, String address, String token) {
     CreateIpv6Response created =
-        network.get().createIpv6(
-            CreateIpv6Request.builder()
-                .createIpv6Details(
-                    CreateIpv6Details.builder()
-                        .vnicId(vnic)
-                        .ipAddress(address)
-                        .lifetime(CreateIpv6Details.Lifetime.Reserved)
-                        .build())
-                .opcRetryToken(token)
-                .build());
+        network
+            .get()
+            .createIpv6(
+                CreateIpv6Request.builder()
+                    .createIpv6Details(
+                        CreateIpv6Details.builder()
+                            .vnicId(vnic)
+                            .ipAddress(address)
+                            .lifetime(CreateIpv6Details.Lifetime.Reserved)
+                            .build())
+                    .opcRetryToken(token)
+                    .build());
     return object(created.getIpv6(), created.getEtag());
   }
 

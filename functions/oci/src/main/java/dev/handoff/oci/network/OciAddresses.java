@@ -1,8 +1,5 @@
 package dev.handoff.oci.network;
 
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Time;
@@ -10,6 +7,9 @@ import dev.handoff.dispatch.address.CloudAddresses;
 import dev.handoff.dispatch.address.ForeignKind;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.RetryPolicy;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A VCN's private IPs, reserved public IPs and routes. Each change first checks that this

@@ -1,6 +1,5 @@
 package dev.handoff.oci.network;
 
-import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.RouteRule;
 import com.oracle.bmc.core.model.Vnic;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Points routes to the primary private IP of a VNIC. Updates all tables of a route in parallel,

@@ -1,6 +1,5 @@
 package dev.handoff.oci.network;
 
-import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.GetPublicIpByPrivateIpIdDetails;
 import com.oracle.bmc.core.model.PublicIp;
@@ -24,6 +23,7 @@ import dev.handoff.oci.attempt.RetryScope;
 import dev.handoff.oci.attempt.RetryingCaller;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   private final IpObjects privateIps;
   private final OciPrivateIps carriers;
 
-  PublicIps(Supplier<VirtualNetwork> network, Vnics vnics, OciPrivateIps carriers, RetryPolicy retries) {
+  PublicIps(
+      Supplier<VirtualNetwork> network, Vnics vnics, OciPrivateIps carriers, RetryPolicy retries) {
     super(retries);
     this.network = network;
     this.vnics = vnics;
@@ -213,15 +214,17 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         "UpdatePublicIp",
         () -> {
           var updated =
-              network.get().updatePublicIp(
-                  UpdatePublicIpRequest.builder()
-                      .publicIpId(read.ip().getId())
-                      .updatePublicIpDetails(
-                          UpdatePublicIpDetails.builder()
-                              .privateIpId(target == null ? NONE : target)
-                              .build())
-                      .ifMatch(read.etag())
-                      .build());
+              network
+                  .get()
+                  .updatePublicIp(
+                      UpdatePublicIpRequest.builder()
+                          .publicIpId(read.ip().getId())
+                          .updatePublicIpDetails(
+                              UpdatePublicIpDetails.builder()
+                                  .privateIpId(target == null ? NONE : target)
+                                  .build())
+                          .ifMatch(read.etag())
+                          .build());
           return new Read(updated.getPublicIp(), updated.getEtag());
         });
   }
@@ -233,7 +236,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         scope.read(
             "GetPublicIpByPrivateIpId",
             () ->
-                network.get()
+                network
+                    .get()
                     .getPublicIpByPrivateIpId(
                         GetPublicIpByPrivateIpIdRequest.builder()
                             .getPublicIpByPrivateIpIdDetails(

@@ -1,6 +1,5 @@
 package dev.handoff.oci.network;
 
-import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.RouteRule;
 import com.oracle.bmc.core.model.UpdateRouteTableDetails;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Updates whole route tables by read-modify-write, conditional on the ETag. On a conflict, it
@@ -97,13 +97,15 @@ final class RouteTables {
         "UpdateRouteTable",
         () -> {
           UpdateRouteTableResponse updated =
-              network.get().updateRouteTable(
-                  UpdateRouteTableRequest.builder()
-                      .rtId(table)
-                      .updateRouteTableDetails(
-                          UpdateRouteTableDetails.builder().routeRules(edited.get()).build())
-                      .ifMatch(read.etag())
-                      .build());
+              network
+                  .get()
+                  .updateRouteTable(
+                      UpdateRouteTableRequest.builder()
+                          .rtId(table)
+                          .updateRouteTableDetails(
+                              UpdateRouteTableDetails.builder().routeRules(edited.get()).build())
+                          .ifMatch(read.etag())
+                          .build());
           return updated.getRouteTable().getRouteRules();
         });
   }

@@ -112,7 +112,9 @@ public final class TrialUpdates {
 
   private List<Permission> privateIp(ClusterSpec spec, Address.PrivateIp address) {
     IpObjects objects =
-        address.address().contains(":") ? new Ipv6Objects(() -> network) : new Ipv4Objects(() -> network);
+        address.address().contains(":")
+            ? new Ipv6Objects(() -> network)
+            : new Ipv4Objects(() -> network);
     Optional<String> vnic =
         spec.nodes().stream()
             .map(NodeSpec::networkInterface)

@@ -1,6 +1,5 @@
 package dev.handoff.oci.network;
 
-import java.util.function.Supplier;
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.PrivateIp;
 import com.oracle.bmc.core.model.Vnic;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** Reads the nodes' VNICs and caches their immutable attributes. */
 final class Vnics {

@@ -29,8 +29,7 @@ class OciFenceTest extends FenceContract {
   private final Instances instances = new Instances();
   private final LocalOci server = LocalOci.start(instances);
   private final OciClients clients = LocalClients.of(server, "handoff");
-  private final Fence fence =
-      new OciFence(clients::compute, OciTimeouts.DEFAULT, new PausesOnly());
+  private final Fence fence = new OciFence(clients::compute, OciTimeouts.DEFAULT, new PausesOnly());
 
   @BeforeEach
   void heal() {
@@ -90,7 +89,8 @@ class OciFenceTest extends FenceContract {
   @Test
   void aMachineThatIsOffIsNotCalled() {
     assertEquals(new Fenced.Off(), fence.powerOff(node(instances.instance("STOPPED")), () -> true));
-    assertEquals(new Fenced.Off(), fence.powerOff(node(instances.instance("TERMINATED")), () -> true));
+    assertEquals(
+        new Fenced.Off(), fence.powerOff(node(instances.instance("TERMINATED")), () -> true));
     assertEquals(List.of(), server.faults().calls(OciFenceTest::isStop));
   }
 
@@ -139,12 +139,14 @@ class OciFenceTest extends FenceContract {
   void refusedWithoutPermission() {
     server.faults().always(OciFenceTest::isStop, Fault.FORBID);
 
-    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
+    String detail =
+        assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
     assertTrue(detail.contains("not permitted"), detail);
   }
 
   @Test
   void aNodeWithoutInstanceIsRefused() {
-    assertInstanceOf(Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
+    assertInstanceOf(
+        Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
   }
 }

@@ -78,7 +78,8 @@ class MovesOfEachKindTest {
       VirtualNetwork network = clients.virtualNetwork();
 
       List<Located> located =
-          OciAddresses.of(_ -> network, OciTimeouts.DEFAULT, new PausesOnly()).locate(world.spec, all);
+          OciAddresses.of(_ -> network, OciTimeouts.DEFAULT, new PausesOnly())
+              .locate(world.spec, all);
       List<NetworkFinding> findings =
           new Inspection(network, OciTimeouts.DEFAULT, new PausesOnly()).of(world.spec);
 
