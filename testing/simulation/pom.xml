@@ -84,11 +84,9 @@
       <id>mutants</id>
       <properties>
         <test.sources>src/mutants/java</test.sources>
-        <!-- The number of simulation seeds for each mutant. -->
-        <seeds>200</seeds>
-        <!-- If positive, the simulation alone searches for each mutant, for so long. -->
-        <cpu-seconds>0</cpu-seconds>
-        <!-- Selects mutants by part of their source or name. -->
+        <!-- For so long the simulation searches for each mutant. -->
+        <cpu-seconds>10</cpu-seconds>
+        <!-- Selects mutants by a regular expression that their source or name contains. -->
         <mutants></mutants>
       </properties>
       <dependencies>
@@ -131,7 +129,6 @@
                     <classpath/>
                     <argument>dev.handoff.simulation.mutation.MutationRun</argument>
                     <argument>${project.basedir}/../..</argument>
-                    <argument>${seeds}</argument>
                     <argument>${cpu-seconds}</argument>
                     <argument>${mutants}</argument>
                   </arguments>

@@ -272,8 +272,8 @@ controller/orders/NodeOrders:
     becomes: "false"
 controller/evaluation/EvaluationRun:
   - name: acts although it has lost the race
-    was: "return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;"
-    becomes: "version = found.version();"
+    was: "return afterConflict();\n        }\n        case Commit.TooLarge"
+    becomes: "version = found.version();\n        }\n        case Commit.TooLarge"
   - name: acts although it does not know whether its commit took effect
     was: "return new Outcome.Unavailable(unknown.detail());\n        }\n      }\n    }\n    knownVersion"
     becomes: "version = found.version();\n        }\n      }\n    }\n    knownVersion"

@@ -1,11 +1,10 @@
 package dev.handoff.beacon;
 
-import dev.handoff.beacon.host.state.FailureFile;
-import dev.handoff.events.Plan;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.KillTimer;
 import dev.handoff.beacon.host.address.AddressLifetimes;
+import dev.handoff.beacon.host.state.FailureFile;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.host.systemd.OwnUnit;
 import dev.handoff.beacon.link.LinkSocket;
@@ -20,6 +19,7 @@ import dev.handoff.beacon.metrics.MetricsSocket;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.GuardedTransport;
 import dev.handoff.beacon.transport.Transport;
+import dev.handoff.events.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.handoff.beacon;
 
-import java.util.concurrent.atomic.AtomicReference;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.Event;
@@ -12,6 +11,7 @@ import dev.handoff.config.PlanChecks;
 import dev.handoff.events.Plan;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -135,6 +135,7 @@ class OutsideCheckTest {
 
     cluster.node("node-a").leave();
     cluster.schedule();
+    cluster.advance(3);
 
     assertFalse(isAlerted(cluster));
     assertEquals("served by node-b", judgement(cluster));

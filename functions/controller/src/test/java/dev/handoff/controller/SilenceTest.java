@@ -1,11 +1,11 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.record.ClusterRecord;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Trigger;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;

@@ -1,6 +1,5 @@
 package dev.handoff.beacon.loop;
 
-import dev.handoff.beacon.loop.message.InspectionResult;
 import static dev.handoff.beacon.Plans.everywhere;
 import static dev.handoff.beacon.Plans.process;
 import static dev.handoff.beacon.Plans.service;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -308,7 +308,7 @@ class RecoveryTest {
 
   @Test
   void aRestartWhoseInspectionKeepsFailingIsCountedAgain() {
-    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(ThresholdTest.keepingTrying(Plans.of("1", WEB)));
     world.service("web").immortal = true;
     world.service("web").finding = new InspectionResult.Unclear("cannot fork");
     world.service("web").health = BAD;

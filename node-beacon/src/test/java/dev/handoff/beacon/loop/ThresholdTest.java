@@ -74,20 +74,21 @@ class ThresholdTest {
     assertFalse(world.steps().contains("start"), world::steps);
   }
 
+  static Plan keepingTrying(Plan plan) {
+    return new Plan(
+        plan.version(),
+        plan.cluster(),
+        plan.node(),
+        plan.beat(),
+        plan.isolation(),
+        plan.groups(),
+        plan.probes(),
+        List.of(ClusterOption.KEEP_TRYING),
+        plan.watch());
+  }
+
   private static LoopHarness crashAtTheThreshold(Service... services) {
-    Plan plan = Plans.of("1", 1, services);
-    LoopHarness world =
-        LoopHarness.active(
-            new Plan(
-                plan.version(),
-                plan.cluster(),
-                plan.node(),
-                plan.beat(),
-                plan.isolation(),
-                plan.groups(),
-                plan.probes(),
-                List.of(ClusterOption.KEEP_TRYING),
-                plan.watch()));
+    LoopHarness world = LoopHarness.active(keepingTrying(Plans.of("1", 1, services)));
     world.done.clear();
     world.crash("web");
     world.run(Duration.ofSeconds(1));

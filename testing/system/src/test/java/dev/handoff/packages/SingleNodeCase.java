@@ -75,7 +75,8 @@ abstract class SingleNodeCase {
 
   @AfterEach
   void removesTheBeaconsState() throws Exception {
-    node.sh("systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease* /run/handoff/fail*");
+    node.sh(
+        "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease* /run/handoff/fail*");
     node.sh("systemctl reset-failed");
     cloud.close();
   }

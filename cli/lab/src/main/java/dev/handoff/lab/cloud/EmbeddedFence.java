@@ -1,9 +1,9 @@
 package dev.handoff.lab.cloud;
 
-import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Powers the lab's machines off. */

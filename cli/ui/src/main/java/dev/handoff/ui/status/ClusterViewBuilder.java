@@ -1,6 +1,5 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.controller.warning.Conditions;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -19,6 +18,7 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeover;
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;

@@ -1,21 +1,21 @@
 package dev.handoff.beacon.host.driver;
 
-import dev.handoff.beacon.threads.Background;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.Programs;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether a stopped service could be started, before a failover depends on it. */
@@ -67,17 +67,19 @@ public final class StandbyChecks {
   }
 
   /**
-   * A check writes to a disk that hangs, so not even a kill ends it. It has failed all the same, and
-   * no further one begins until it has ended.
+   * A check writes to a disk that hangs, so not even a kill ends it. It has failed all the same,
+   * and no further one begins until it has ended.
    */
-  private TaskResult checkInTime(Service service, ServiceDriver driver) throws InterruptedException {
+  private TaskResult checkInTime(Service service, ServiceDriver driver)
+      throws InterruptedException {
     Future<TaskResult> check =
         running.compute(
             service.name(),
             (_, earlier) ->
                 earlier != null && !earlier.isDone()
                     ? earlier
-                    : Background.submit(() -> Task.within(TIMEOUT, task -> check(service, driver, task))));
+                    : Background.submit(
+                        () -> Task.within(TIMEOUT, task -> check(service, driver, task))));
     try {
       return check.get(TIMEOUT.plus(KILL_TIME).toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
@@ -118,8 +120,7 @@ public final class StandbyChecks {
   private TaskResult run(Service service, Task task) throws InterruptedException {
     return switch (commands.run(service.standbyCheck(), task)) {
       case CommandRun.Result.Exited r when r.code() == 0 -> new TaskResult.Ok(r.warning());
-      case CommandRun.Result.Exited _ when task.isKilled() ->
-          new TaskResult.Failed(TOO_SLOW);
+      case CommandRun.Result.Exited _ when task.isKilled() -> new TaskResult.Failed(TOO_SLOW);
       case CommandRun.Result.Exited r -> new TaskResult.Failed("standby-check " + r.describe());
       case CommandRun.Result.NotRun r ->
           new TaskResult.Failed("standby-check cannot be run: " + r.why());

@@ -4,7 +4,6 @@ import dev.handoff.beacon.host.exec.ConfinedPaths;
 import dev.handoff.beacon.host.exec.ProcessMark;
 import dev.handoff.beacon.host.exec.ServiceLog;
 import dev.handoff.beacon.host.exec.SupervisedPid;
-import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
@@ -42,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code keep-services}: if it exists at shutdown, the beacon leaves all services running,
  *       sends no leaving beat, and removes the file. Used to replace only the beacon;
  *   <li>{@code exclusive-units}: the units that systemd must not start at boot;
- *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer}
- *       and {@link FailureFile}. Under systemd they are in {@code /run/handoff};
+ *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer} and
+ *       {@link FailureFile}. Under systemd they are in {@code /run/handoff};
  *   <li>{@code metrics.sock}: serves the running beacon's metrics;
  *   <li>{@code lock}: held while a beacon runs.
  * </ul>

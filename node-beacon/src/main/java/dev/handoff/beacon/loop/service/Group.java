@@ -1,6 +1,5 @@
 package dev.handoff.beacon.loop.service;
 
-import java.util.Objects;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.spec.GroupSpec;
@@ -8,6 +7,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -161,7 +161,8 @@ public final class Group {
       // This service or an earlier one has failed, and its restart waits for this stop.
       FailureTracker failures = member.failures();
       if (failures.awaitsRestart() || aDependencyIsOut(i)) {
-        failures.restartFailed(Objects.requireNonNullElse(failures.problem(), "its stop fails"), nowNanos);
+        failures.restartFailed(
+            Objects.requireNonNullElse(failures.problem(), "its stop fails"), nowNanos);
       }
       member.reinspect(nowNanos);
     } else if (!wanted && member.isDown()) {

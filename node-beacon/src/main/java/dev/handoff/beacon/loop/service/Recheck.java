@@ -1,6 +1,5 @@
 package dev.handoff.beacon.loop.service;
 
-import dev.handoff.events.text.Durations;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Outbox;
@@ -8,6 +7,7 @@ import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -107,13 +107,14 @@ final class FaultInjector {
         planned
             .at(nowNanos)
             .lasting(Math.min(planned.lastingNanos(), scenario.safetyNanos() - nowNanos));
-    if (fault.node() != Fault.OWNER) {
+    if (fault.node() >= 0) {
       return fault;
     }
     RecordStore.Row row = cloud.records().row(spec.cluster());
     String owner = row == null ? null : row.record().group(spec.groups().getFirst().name()).owner();
     int index = spec.nodes().stream().map(NodeSpec::name).toList().indexOf(String.valueOf(owner));
-    return fault.on(fault.cluster(), Math.max(0, index));
+    int after = fault.node() == Fault.BACKUP ? 1 : 0;
+    return fault.on(fault.cluster(), (Math.max(0, index) + after) % spec.nodes().size());
   }
 
   /** Ends all faults now. */
@@ -223,6 +224,11 @@ final class FaultInjector {
                 ? Operators.wrong(spec, random)
                 : SpecVariants.draw(spec, random);
         operate(spec, new OperatorCommand.Apply(other));
+        yield () -> operate(spec, new OperatorCommand.Apply(spec));
+      }
+      case APPLY_INTERRUPTED -> {
+        ClusterSpec renamed = SpecVariants.withARename(spec, new SeededRandom(fault.choice()));
+        functions.applyFirstStep(new OperatorCommand.Apply(renamed), _ -> {});
         yield () -> operate(spec, new OperatorCommand.Apply(spec));
       }
       case REPLACED, BAD_IMAGE, SPOT_NOTICE, TERMINATED, LIVES_ON -> pool(fault).inject(fault);

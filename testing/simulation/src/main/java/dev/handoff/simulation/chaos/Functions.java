@@ -158,25 +158,34 @@ public final class Functions implements Machine.Controller {
 
   /** Runs an operator's command. A spec may take two steps, as with {@code handoff apply}. */
   public void operate(String cluster, OperatorCommand command, Consumer<Operator.Reply> answer) {
-    if (command instanceof OperatorCommand.Apply apply) {
-      newestApply.put(cluster, apply);
-      ClusterRecord record = recordThatWaits(cluster, apply.spec());
-      if (record != null && DropBeforeAdd.obstacle(record, apply.spec()).isEmpty()) {
-        var first = new OperatorCommand.Apply(DropBeforeAdd.firstStep(record, apply.spec()));
-        send(
-            cluster,
-            first,
-            reply -> {
-              if (reply instanceof Operator.Reply.Done) {
-                addOnceConfirmed(cluster, apply, answer);
-              } else {
-                answer.accept(reply);
-              }
-            });
-        return;
-      }
+    boolean hasTwoSteps =
+        command instanceof OperatorCommand.Apply apply
+            && applyFirstStep(
+                apply,
+                reply -> {
+                  if (reply instanceof Operator.Reply.Done) {
+                    addOnceConfirmed(cluster, apply, answer);
+                  } else {
+                    answer.accept(reply);
+                  }
+                });
+    if (!hasTwoSteps) {
+      send(cluster, command, answer);
     }
-    send(cluster, command, answer);
+  }
+
+  /**
+   * Sends the first of a spec's two steps. Returns false, and sends nothing, if it has only one.
+   */
+  boolean applyFirstStep(OperatorCommand.Apply apply, Consumer<Operator.Reply> answer) {
+    String cluster = apply.spec().cluster();
+    newestApply.put(cluster, apply);
+    ClusterRecord record = recordThatWaits(cluster, apply.spec());
+    if (record == null || DropBeforeAdd.obstacle(record, apply.spec()).isPresent()) {
+      return false;
+    }
+    send(cluster, new OperatorCommand.Apply(DropBeforeAdd.firstStep(record, apply.spec())), answer);
+    return true;
   }
 
   private void addOnceConfirmed(

@@ -7,9 +7,12 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.Service;
+import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,7 +103,7 @@ final class Operators {
       return spec.withLink(null);
     }
     GroupSpec group = random.pick(spec.groups());
-    return switch (random.below(7)) {
+    return switch (random.below(8)) {
       case 0 -> withNodes(spec, node -> new NodeSpec(node.name(), null, null, node.attributes()));
       case 1 -> withGroups(spec, g -> with(g, Operators::withMissingTarget));
       case 2 ->
@@ -125,11 +128,23 @@ final class Operators {
           spec.groups().size() > 1
               ? withGroups(spec, g -> g.equals(group) ? null : g)
               : forbidden(spec, group);
+      case 6 -> withGroups(spec, g -> with(g, Operators::withMistypedMonitors));
       default ->
           withGroups(
               spec,
               g -> with(g, resource -> resource.equals(g.resources().getLast()) ? null : resource));
     };
+  }
+
+  /** Monitors that ask a port on which nothing listens. */
+  private static Resource withMistypedMonitors(Resource resource) {
+    if (!(resource instanceof Service s)) {
+      return resource;
+    }
+    Monitor.Check typo = new Monitor.Check.Tcp("127.0.0.1", Machine.CLOSED_PORT);
+    List<Monitor> monitors = s.monitors().stream().map(monitor -> monitor.withCheck(typo)).toList();
+    return new Service(
+        s.name(), s.kind(), monitors, s.startTimeout(), s.stopTimeout(), s.runs(), s.port());
   }
 
   /** Allocations and tables that do not exist. */

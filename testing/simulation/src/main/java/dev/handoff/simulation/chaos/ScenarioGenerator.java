@@ -33,6 +33,9 @@ public final class ScenarioGenerator {
 
   private static final double POOLED = 0.2;
 
+  /** The share of pairs without a pool whose faults meet the assumptions of a promise. */
+  private static final double MODELLED = 0.35;
+
   private static final int CROWD = 1_000;
 
   private final long seed;
@@ -95,8 +98,25 @@ public final class ScenarioGenerator {
       plan.replaceMembers(scattered, beat.multipliedBy(random.between(20, 150)));
     }
     List<Fault> faults = plan.faults();
-    return new ChaosScenario(
-        seed, provider, specs, faults, length.toNanos(), lost(specs), random.chance(0.6));
+    ChaosScenario drawn =
+        new ChaosScenario(
+            seed, provider, specs, faults, length.toNanos(), lost(specs), random.chance(0.6));
+    return pooled ? drawn : ModelFaults.under(model(settings), drawn, random.fork("model"));
+  }
+
+  /** The promises are made for the pairs that most people run. */
+  private FaultModel model(SettingsKind settings) {
+    if (!settings.isAUsualPair() || !random.chance(MODELLED)) {
+      return FaultModel.ANYTHING;
+    }
+    return settings == SettingsKind.ISOLATION && random.chance(0.5)
+        ? FaultModel.ISOLATED
+        : random.pick(
+            List.of(
+                FaultModel.OWNER_IS_WELL,
+                FaultModel.SINGLE_FAULTS,
+                FaultModel.NO_TAKEOVER,
+                FaultModel.PASSING_FAULTS));
   }
 
   private List<ClusterSpec> specs(SettingsKind settings, int clusters) {

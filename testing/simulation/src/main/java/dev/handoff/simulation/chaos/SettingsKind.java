@@ -43,6 +43,11 @@ public enum SettingsKind {
     throw new IllegalStateException("the shares do not add up to " + SEEDS);
   }
 
+  /** Whether the cluster has two nodes and one group, with the default beats and monitors. */
+  boolean isAUsualPair() {
+    return this == DEFAULTS || this == INIT || this == ISOLATION;
+  }
+
   /** Whether beats are at most 5 s apart. */
   public boolean hasUsualBeats() {
     return this != SLOW && this != CALM;

@@ -71,7 +71,7 @@ final class Simulation {
       UnaryOperator<Ports> tamper) {
     this.scenario = scenario;
     this.random = new SeededRandom(scenario.seed()).fork("world");
-    this.history = new History(queue, recording, Invariants::all);
+    this.history = new History(queue, recording, scenario.model()::checkers);
     this.cloud =
         new Cloud(
             scenario.provider(),

@@ -59,6 +59,14 @@ final class SpecVariants {
     return variant.build();
   }
 
+  /** Returns the spec with new names for the resources of one group, which takes two steps. */
+  static ClusterSpec withARename(ClusterSpec spec, SeededRandom random) {
+    SpecVariants variant = new SpecVariants(spec);
+    int index = random.below(spec.groups().size());
+    variant.rename(index, spec.groups().get(index).name(), SpecVariants::renamed);
+    return variant.build();
+  }
+
   /** Returns a spec whose times no variant exceeds. */
   static ClusterSpec slowest(ClusterSpec spec) {
     SpecVariants variant = new SpecVariants(spec);

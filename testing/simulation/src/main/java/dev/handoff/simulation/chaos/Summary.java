@@ -55,6 +55,12 @@ public final class Summary {
             tally.alerts()));
     lines.add(
         String.format(
+            Locale.ROOT,
+            "group-down  %,d alerts, %,d of them while all clients were served",
+            tally.pages(),
+            tally.falsePages()));
+    lines.add(
+        String.format(
             Locale.ROOT, "faults      %,d of %d kinds", tally.faultCount(), tally.faults().size()));
     tally
         .faults()

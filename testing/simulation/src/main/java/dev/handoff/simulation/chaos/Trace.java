@@ -35,6 +35,7 @@ public final class Trace {
     List<String> lines = new ArrayList<>();
     lines.add("BROKEN      " + violation.invariant());
     lines.add("seed        " + smallest.seed());
+    lines.add("fault model " + smallest.model().key());
     lines.add("replay      " + replay(smallest.seed(), smallest.provider()));
     lines.add("in full     %s: %s".formatted(time(violation.atNanos()), cut(violation.message())));
     lines.add(

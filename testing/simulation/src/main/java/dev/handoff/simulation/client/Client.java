@@ -1,6 +1,8 @@
 package dev.handoff.simulation.client;
 
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -13,6 +15,7 @@ import dev.handoff.simulation.invariant.Intent;
 import dev.handoff.simulation.invariant.LostTime;
 import dev.handoff.simulation.invariant.OutageCause;
 import dev.handoff.simulation.node.Machine;
+import dev.handoff.simulation.node.MachineHealth;
 import dev.handoff.simulation.port.Cloud;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,13 +28,15 @@ import org.jspecify.annotations.Nullable;
  * The client of one address. It is served while the address points to a NAT gateway, or to a
  * machine on which all services of its group answer. It knows nothing of owners and phases.
  *
- * <p>It counts from its first answer on. It knows the services of the first spec only, so it does
- * not count while another spec is in force, or none.
+ * <p>It counts from its first answer on. It goes on through a change of the spec, and then also
+ * takes an answer from the services that the new spec puts behind its address.
  */
 public final class Client {
 
   /** A client asks so many times in each beat interval: every 100 ms with the defaults. */
   private static final int REQUESTS_PER_BEAT = 20;
+
+  private static final Duration PAGED_AFTER = Duration.ofSeconds(50);
 
   private final Cloud cloud;
   private final ClusterSpec spec;
@@ -45,6 +50,12 @@ public final class Client {
 
   /** Where the address points; null: that has to be looked up. */
   private @Nullable Place place;
+
+  /** The services behind the address in the newest spec that has not dropped one. */
+  private List<Service> newestServices;
+
+  /** Since when every request has got an answer; the maximum if the last one got none. */
+  private long servedSinceNanos = Long.MAX_VALUE;
 
   private boolean wasServed;
   private boolean specInForce;
@@ -66,6 +77,7 @@ public final class Client {
     this.spec = spec;
     this.group = group;
     this.services = group.services();
+    this.newestServices = services;
     this.address = address;
     this.machines = machines;
     this.truth = cloud.history().truth(spec.cluster());
@@ -80,12 +92,35 @@ public final class Client {
    */
   public static void startAll(Cloud cloud, ClusterSpec spec, Map<String, Machine> machines) {
     for (GroupSpec group : spec.groups()) {
+      List<Client> clients = new ArrayList<>();
       for (Address address : group.addresses()) {
         Client client = new Client(cloud, spec, group, address, machines);
         cloud.history().watch(spec.cluster(), client::observe);
         client.ask();
+        clients.add(client);
+      }
+      if (!clients.isEmpty()) {
+        cloud.history().watch(spec.cluster(), fact -> countPage(fact, group, clients, cloud));
       }
     }
+  }
+
+  /** A page is false if the group's clients have had answers for all the time that it is about. */
+  private static void countPage(Fact fact, GroupSpec group, List<Client> clients, Cloud cloud) {
+    if (fact instanceof Fact.Committed commit
+        && commit.events().stream().anyMatch(event -> pages(event, group))) {
+      long beganNanos = cloud.queue().nowNanos() - PAGED_AFTER.toNanos();
+      cloud
+          .history()
+          .tally()
+          .paged(clients.stream().allMatch(c -> c.servedSinceNanos <= beganNanos));
+    }
+  }
+
+  private static boolean pages(ClusterEvent event, GroupSpec group) {
+    return event instanceof ClusterEvent.WarningRaised raised
+        && raised.warning().kind() == Warning.Kind.GROUP_DOWN
+        && group.name().equals(raised.warning().group());
   }
 
   private void observe(Fact fact) {
@@ -101,22 +136,36 @@ public final class Client {
         blame.specChanged();
       }
       specInForce = inForce;
+      if (intent != null) {
+        intent.spec().groups().stream()
+            .filter(any -> any.addresses().stream().anyMatch(this::isOwn))
+            .filter(any -> any.services().size() >= services.size())
+            .forEach(any -> newestServices = any.services());
+      }
     }
+  }
+
+  private boolean isOwn(Address other) {
+    return other.displayName().equals(address.displayName());
+  }
+
+  private boolean answers(Machine machine) {
+    MachineHealth health = machine.health();
+    return (health.serves(services) || health.serves(newestServices)) && !health.dropsClients();
   }
 
   private void ask() {
     cloud.queue().after(period, this::ask);
     Machine target = place() instanceof Place.AtNode(String node) ? machines.get(node) : null;
-    boolean served =
-        target == null
-            ? place() instanceof Place.AtFallback
-            : target.health().serves(services) && !target.health().dropsClients();
+    boolean served = target == null ? place() instanceof Place.AtFallback : answers(target);
+    servedSinceNanos =
+        served ? Math.min(servedSinceNanos, cloud.queue().nowNanos()) : Long.MAX_VALUE;
     if (served) {
       endOutage();
       wasServed = true;
       server = target;
       blame.servedBy(target);
-    } else if (!specInForce) {
+    } else if (truth.intent() == null) {
       endOutage();
     } else if (wasServed) {
       lose(target);
@@ -156,7 +205,8 @@ public final class Client {
             .map(Machine::name)
             .filter(node -> !intent.maintenance() && !intent.mayBar(group.name(), node))
             .toList();
-    boolean unhindered = !spares.isEmpty() && !cloud.faults().any(FaultKind::delaysAHandover);
+    boolean unhindered =
+        specInForce && !spares.isEmpty() && !cloud.faults().any(FaultKind::delaysAHandover);
     boolean withOwner =
         outage.cause().isHandoffs()
             && (server == null || working.contains(server) || blame.hasSwitchedOff(server));

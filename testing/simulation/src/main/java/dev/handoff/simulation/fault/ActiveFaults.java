@@ -1,9 +1,9 @@
 package dev.handoff.simulation.fault;
 
-import java.util.Objects;
 import dev.handoff.simulation.world.SeededRandom;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** The active faults that have no single target, each with its current probability. */

@@ -6,7 +6,7 @@ package dev.handoff.simulation.fault;
  * @param atNanos when it begins, in nanoseconds of virtual time
  * @param lastingNanos its duration; zero for an instantaneous fault
  * @param cluster index of the affected cluster
- * @param node index of the affected node, for a node fault; or {@link #OWNER}
+ * @param node index of the affected node, for a node fault; or {@link #OWNER} or {@link #BACKUP}
  * @param strength probability or extent, from zero to one
  * @param choice a random number drawn with the plan, for any further choices
  * @param phases if positive, it begins only when a group of its cluster has changed its phase so
@@ -24,6 +24,9 @@ public record Fault(
 
   /** Stands for the node that owns the cluster's first group when the fault begins. */
   public static final int OWNER = -1;
+
+  /** Stands for the node after that one. */
+  public static final int BACKUP = -2;
 
   /** Creates a fault that begins at its time. */
   public Fault(

@@ -49,6 +49,7 @@ public enum FaultKind {
   SERVICE_CRASH("has a service that dies"),
   SERVICE_HANGS("has a service that gives no answer until it is restarted"),
   SERVICE_FAILS("has a service that answers wrongly until it is restarted"),
+  SERVICE_AILS("has a service that answers wrongly, and later recovers by itself"),
   SERVICE_FLAPS("has a service that dies soon after each start"),
   START_FAILS("has a service that does not start"),
   START_HANGS("has a service whose start never ends"),
@@ -103,6 +104,7 @@ public enum FaultKind {
   FORGOTTEN("an operator sets maintenance, standby or a ban without an end, and forgets it"),
   WRONG_SPEC("an operator applies a spec that is wrong"),
   SPEC_CHANGE("an operator changes the spec, and later changes it back"),
+  APPLY_INTERRUPTED("an operator's rename ends after its first step; later the old spec returns"),
   RESTORE("the record is restored from a backup"),
   RECREATE("an operator destroys and recreates the cluster"),
 
@@ -189,6 +191,16 @@ public enum FaultKind {
    */
   public boolean isOfFirewall() {
     return this == DROPS_CLIENTS || this == PORT_BLOCKED;
+  }
+
+  /** Returns whether the fault affects a node's services, and not its beacon or its network. */
+  public boolean isOfService() {
+    return compareTo(SERVICE_CRASH) >= 0 && isNodeFault();
+  }
+
+  /** Returns whether the fault is something that an operator does. */
+  public boolean isOfOperator() {
+    return compareTo(OPERATOR) >= 0 && compareTo(REPLACED) < 0;
   }
 
   /** Returns whether the fault affects only the peer link. */

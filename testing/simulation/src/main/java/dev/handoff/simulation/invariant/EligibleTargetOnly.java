@@ -1,19 +1,19 @@
 package dev.handoff.simulation.invariant;
 
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -72,7 +72,8 @@ final class EligibleTargetOnly implements Invariant {
     switch (event) {
       case ClusterEvent.OperatorActed(OperatorCommand.Standby(String node), _) ->
           barredNanos.put(node, nowNanos);
-      case ClusterEvent.OperatorActed(OperatorCommand.Ban(_, String node, _), _) when node != null ->
+      case ClusterEvent.OperatorActed(OperatorCommand.Ban(_, String node, _), _)
+          when node != null ->
           barredNanos.put(node, nowNanos);
       default -> {}
     }

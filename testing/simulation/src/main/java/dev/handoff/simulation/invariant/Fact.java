@@ -228,7 +228,7 @@ public sealed interface Fact {
     }
   }
 
-  /** The client is served again, or another spec is in force. */
+  /** The client is served again, or the cluster is gone. */
   record OutageEnded(String cluster, String address, Duration lasted) implements Fact {
     @Override
     public String line() {

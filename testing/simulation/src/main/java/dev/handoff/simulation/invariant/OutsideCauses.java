@@ -93,7 +93,8 @@ final class OutsideCauses {
         ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NotReached(String node))) {
       // A planned move is taken back if the check has passed on the node that the group came from.
       Site site = new Site(group, node);
-      Site proven = passed.contains(site) ? site : new Site(group, origins.getOrDefault(group, node));
+      Site proven =
+          passed.contains(site) ? site : new Site(group, origins.getOrDefault(group, node));
       demandCause(event, site, proven, truth, violations);
       Departure last = departures.put(group, new Departure(node, view.boot(node)));
       if (ledger

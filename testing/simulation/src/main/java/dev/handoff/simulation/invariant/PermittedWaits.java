@@ -33,11 +33,8 @@ final class PermittedWaits {
     this.hasWaitingClient = hasWaitingClient;
   }
 
-  /**
-   * Returns why the group need not be served by a spare node now; null: it has to be.
-   */
-  @Nullable Excuse excuse(
-      GroupSpec group, String spare, GroundTruth truth, long nowNanos) {
+  /** Returns why the group need not be served by a spare node now; null: it has to be. */
+  @Nullable Excuse excuse(GroupSpec group, String spare, GroundTruth truth, long nowNanos) {
     if (mayRunElsewhere(group, spare, truth, nowNanos)) {
       return Excuse.MAY_RUN_ELSEWHERE;
     }
@@ -75,7 +72,10 @@ final class PermittedWaits {
     boolean stuck = node.anythingUnkillable().holds() || node.isImpaired();
     return group.exclusiveServices().stream()
         .map(NodeGroundTruth::instance)
-        .anyMatch(service -> node.hasLeftRunning(service) || (stuck && node.runs(service)) || (node.isUnkillable(service) && node.notSeenDown().contains(service)));
+        .anyMatch(service ->
+            node.hasLeftRunning(service)
+                || (stuck && node.runs(service))
+                || (node.isUnkillable(service) && node.notSeenDown().contains(service)));
   }
 
   /** Whether a silent node has not confirmed the isolation of the spec. */

@@ -17,6 +17,8 @@ public final class RunStatistics {
   private long calls;
   private long failovers;
   private long alerts;
+  private long pages;
+  private long falsePages;
 
   void see(Fact fact) {
     switch (fact) {
@@ -86,6 +88,8 @@ public final class RunStatistics {
     calls += other.calls;
     failovers += other.failovers;
     alerts += other.alerts;
+    pages += other.pages;
+    falsePages += other.falsePages;
   }
 
   public Map<FaultKind, Long> faults() {
@@ -127,5 +131,19 @@ public final class RunStatistics {
 
   public long alerts() {
     return alerts;
+  }
+
+  /** Counts an alert {@code group-down}; it is false if the group's clients were served. */
+  public void paged(boolean falsely) {
+    pages++;
+    falsePages += falsely ? 1 : 0;
+  }
+
+  public long pages() {
+    return pages;
+  }
+
+  public long falsePages() {
+    return falsePages;
   }
 }

@@ -47,6 +47,9 @@ final class ServedDuringFaults implements Invariant {
       new PermittedWaits(group -> waits.values().stream().anyMatch(w -> w.group.equals(group)));
   private long evaluatedNanos;
 
+  /** When a client last waited under another spec than the first, for which there is no bound. */
+  private long otherSpecNanos;
+
   /** When the record was last restored, and when an operator has applied the spec after that. */
   private long restoredNanos;
 
@@ -80,6 +83,11 @@ final class ServedDuringFaults implements Invariant {
 
   private void check(Fact.Unanswered request, GroundTruth truth, Violations violations) {
     Intent intent = Objects.requireNonNull(truth.intent());
+    if (!intent.spec().declared().equals(truth.spec().declared())) {
+      waits.remove(request.address());
+      otherSpecNanos = violations.nowNanos();
+      return;
+    }
     GroupSpec group = intent.spec().group(request.group()).orElseThrow();
     long nowNanos = violations.nowNanos();
     Wait wait = waits.computeIfAbsent(request.address(), _ -> new Wait(group.name()));
@@ -96,7 +104,7 @@ final class ServedDuringFaults implements Invariant {
     if (known) {
       wait.knownNanos = nowNanos;
     }
-    long seenNanos = Math.max(request.sinceNanos(), wait.unseenNanos);
+    long seenNanos = Math.max(Math.max(request.sinceNanos(), otherSpecNanos), wait.unseenNanos);
 
     long untoldNanos = Math.max(Math.max(seenNanos, wait.knownNanos), trouble.alertsUntilNanos());
     Duration untold = Duration.ofNanos(nowNanos - untoldNanos);
@@ -106,7 +114,9 @@ final class ServedDuringFaults implements Invariant {
               .formatted(request.address(), untold));
     }
 
-    Duration bound = Bounds.failover(intent.spec(), group).plus(trouble.wasSlowSince(request.sinceNanos()) ? Bounds.SLOW_CLOUD : Duration.ZERO);
+    Duration bound =
+        Bounds.failover(intent.spec(), group)
+            .plus(trouble.wasSlowSince(request.sinceNanos()) ? Bounds.SLOW_CLOUD : Duration.ZERO);
     long dueNanos = nowNanos - bound.toNanos();
     long ableNanos = Math.max(seenNanos, Math.max(trouble.blockedUntilNanos(), reappliedNanos));
     boolean stays = request.dropped() && !dropped.mustLeave(group, request.node(), truth);
@@ -114,8 +124,7 @@ final class ServedDuringFaults implements Invariant {
     for (String spare : request.spares()) {
       long spareNanos = wait.spareSinceNanos.computeIfAbsent(spare, _ -> nowNanos);
       boolean late = Math.max(ableNanos, spareNanos) < dueNanos;
-      Excuse excuse =
-          stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, truth, nowNanos);
+      Excuse excuse = stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, truth, nowNanos);
       if (excuse != null) {
         wait.excusedNanos.put(spare, nowNanos);
         if (late) {

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** A machine with a beacon: the production loop, driven in virtual time. */
 public final class Machine {
 
+  /** A port on which no simulated service listens. */
+  public static final int CLOSED_PORT = 81;
+
   /** What calls the functions on behalf of nodes. */
   public interface Controller {
 
@@ -221,6 +224,9 @@ public final class Machine {
     disk = Map.of();
     clock.boot(queue.nowNanos(), random.between(1_000_000_000L, 20_000_000_000L));
     log("boots as " + boot);
+    cloud.history().truth(cluster).spec().groups().stream()
+        .flatMap(group -> group.services().stream())
+        .forEach(host::repairIfExternal);
     later(random.between(100_000_000L, 5_000_000_000L), this::startBeacon);
   }
 

@@ -56,7 +56,12 @@ public final class MachineHealth {
 
   private boolean wouldStart(Service spec) {
     SimulatedService service = machine.host().service(spec);
-    return machine.host().processesRefused + service.startFails + service.startHangs + service.flaps + service.dependencyLost == 0
+    return machine.host().processesRefused
+                + service.startFails
+                + service.startHangs
+                + service.flaps
+                + service.dependencyLost
+            == 0
         && !(service.runs && service.stopFails > 0);
   }
 

@@ -1,6 +1,5 @@
 package dev.handoff.simulation.node;
 
-import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.link.LinkReport;
@@ -8,6 +7,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.Mailbox;
@@ -260,7 +260,7 @@ public final class NodeFaultInjector {
           machine.host().restartFromOutside(service);
         }
       }
-      case SHARED_DEPENDENCY -> {
+      case SERVICE_AILS, SHARED_DEPENDENCY -> {
         machine.truth().markFaulted(service.name());
         state.dependencyLost += step;
       }
@@ -280,12 +280,16 @@ public final class NodeFaultInjector {
         }
         // What needs a program to stop it cannot be stopped, and nothing shows that it has.
         for (Service each : all) {
-          boolean stays = machine.host().needsAProcess(each) || machine.host().service(each).stopFails > 0;
+          boolean stays =
+              machine.host().needsAProcess(each) || machine.host().service(each).stopFails > 0;
           machine.truth().unkillable(NodeGroundTruth.instance(each), stays, queue.nowNanos());
         }
       }
       case CHECK_UNKNOWN -> state.unknown += step;
       default -> throw new IllegalArgumentException(fault.kind() + " is not a node fault");
+    }
+    if (step < 0) {
+      machine.host().repairIfExternal(service);
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
@@ -107,7 +108,32 @@ final class SimulatedHost {
     }
   }
 
+  /** Whatever runs an external service starts it at a boot, and restarts it after a fault. */
+  void repairIfExternal(Service spec) {
+    if (isExternal(spec) && machine.isOn()) {
+      SimulatedService service = service(spec);
+      machine.truth().starts(spec);
+      runs(service, true);
+      service.health = Health.GOOD;
+      machine.noteUp(service.name, true);
+    }
+  }
+
+  private static boolean isExternal(Service spec) {
+    return spec.kind() instanceof Kind.External;
+  }
+
+  private void answerAtOnce(long task, Event result) {
+    Runnable answer = () -> machine.feed(result);
+    begin(task, STEP.toNanos(), answer, answer);
+  }
+
   void inspect(Action.Inspect action) {
+    if (isExternal(action.service())) {
+      answerAtOnce(
+          action.task(), new Event.Inspected(action.task(), new InspectionResult.IsStopped()));
+      return;
+    }
     SimulatedService service = service(action.service());
     begin(
         action.task(),
@@ -120,7 +146,9 @@ final class SimulatedHost {
           InspectionResult seen =
               service.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
           InspectionResult found =
-              service.unknown > 0 || needsAProcess(action.service()) ? new InspectionResult.Unclear("simulated: state unknown") : seen;
+              service.unknown > 0 || needsAProcess(action.service())
+                  ? new InspectionResult.Unclear("simulated: state unknown")
+                  : seen;
           boolean down = found instanceof InspectionResult.IsStopped;
           if (!down) {
             machine.truth().seenDown(service.name, false);
@@ -143,11 +171,14 @@ final class SimulatedHost {
   void start(Action.Start action) {
     SimulatedService service = service(action.service());
     long task = action.task();
+    if (isExternal(action.service())) {
+      answerAtOnce(task, new Event.StartEnded(task, TaskResult.OK));
+      return;
+    }
     if (processesRefused > 0 && !(action.service().kind() instanceof Kind.InterfaceAddress)) {
       machine.truth().markFaulted(service.name);
       machine.truth().fails(service.name, true);
-      Runnable fails = () -> machine.feed(new Event.StartEnded(task, NO_PROCESS));
-      begin(task, STEP.toNanos(), fails, fails);
+      answerAtOnce(task, new Event.StartEnded(task, NO_PROCESS));
       return;
     }
     machine.truth().startedFromOutside(service.name, false);
@@ -214,9 +245,9 @@ final class SimulatedHost {
   void stop(Action.Stop action) {
     SimulatedService service = service(action.service());
     long task = action.task();
-    if (needsAProcess(action.service())) {
-      Runnable fails = () -> machine.feed(new Event.StopEnded(task, NO_PROCESS));
-      begin(task, STEP.toNanos(), fails, fails);
+    if (isExternal(action.service()) || needsAProcess(action.service())) {
+      TaskResult result = isExternal(action.service()) ? TaskResult.OK : NO_PROCESS;
+      answerAtOnce(task, new Event.StopEnded(task, result));
       return;
     }
     noteStop(service);
@@ -289,7 +320,14 @@ final class SimulatedHost {
         task,
         random.between(1_000_000, max.toNanos()),
         () -> {
-          TaskResult outcome = outcome(service);
+          boolean mistyped =
+              action.monitor().check() instanceof Monitor.Check.Tcp tcp
+                  && tcp.port() == Machine.CLOSED_PORT;
+          if (mistyped) {
+            machine.truth().markFaulted(service.name);
+          }
+          TaskResult outcome =
+              mistyped ? new TaskResult.Failed("connection refused") : outcome(service);
           if (!(outcome instanceof TaskResult.Unknown)) {
             machine.truth().fails(service.name, outcome instanceof TaskResult.Failed);
           }

@@ -1,7 +1,6 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.controller.port.AttemptTimeout;
-import java.time.Duration;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -9,6 +8,7 @@ import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.History;
 import dev.handoff.simulation.world.EventQueue;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

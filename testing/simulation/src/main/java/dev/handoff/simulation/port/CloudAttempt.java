@@ -4,7 +4,9 @@ import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 
-/** One attempt to call the cloud's API, under the same {@link AttemptTimeout} as our adapters use. */
+/**
+ * One attempt to call the cloud's API, under the same {@link AttemptTimeout} as our adapters use.
+ */
 final class CloudAttempt {
 
   private static final long QUICK_NANOS = Duration.ofMillis(40).toNanos();
@@ -32,7 +34,8 @@ final class CloudAttempt {
     int spread = (int) MOST_DELAY.minus(LEAST_DELAY).toMillis();
     delay =
         function.strikes(FaultKind.CLOUD_SLOW)
-            ? LEAST_DELAY.plusMillis(function.cloud().faults().of(FaultKind.CLOUD_SLOW).choose(spread))
+            ? LEAST_DELAY.plusMillis(
+                function.cloud().faults().of(FaultKind.CLOUD_SLOW).choose(spread))
             : Duration.ZERO;
   }
 
@@ -44,7 +47,10 @@ final class CloudAttempt {
   static boolean read(Invocation function, boolean repeats) {
     CloudAttempt attempt = new CloudAttempt(function, "locate");
     boolean answered = attempt.end(!function.strikes(FaultKind.CLOUD_DOWN));
-    return answered || (repeats && attempt.limit.compareTo(AttemptTimeout.LONGEST) < 0 && read(function, false));
+    return answered
+        || (repeats
+            && attempt.limit.compareTo(AttemptTimeout.LONGEST) < 0
+            && read(function, false));
   }
 
   /** Does something when the cloud gets to the request, even if the caller has given up by then. */

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.port;
 
-import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.evaluation.Ports;
+import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.FunctionView;

@@ -1,6 +1,5 @@
 package dev.handoff.simulation.port;
 
-import dev.handoff.simulation.fault.Fault;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Moved;
@@ -8,6 +7,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Fact;
@@ -69,9 +69,7 @@ final class SimulatedAddresses implements Addresses {
     for (Located located : locate(spec, addresses)) {
       Address address = located.address();
       boolean refused =
-          !isOci()
-              && !(address instanceof Address.PrivateIp)
-              && isRefused(spec, address);
+          !isOci() && !(address instanceof Address.PrivateIp) && isRefused(spec, address);
       answers.add(refused ? new Moved.Refused(address, "simulated: refused") : located.asDryRun());
     }
     return answers;
@@ -263,7 +261,8 @@ final class SimulatedAddresses implements Addresses {
     SILENT
   }
 
-  private Attempt attempt(ClusterSpec spec, Address address, String networkInterface, CloudAttempt call) {
+  private Attempt attempt(
+      ClusterSpec spec, Address address, String networkInterface, CloudAttempt call) {
     if (!book.exists(address)) {
       return Attempt.REFUSED;
     }

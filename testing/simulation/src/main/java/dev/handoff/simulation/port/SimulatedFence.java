@@ -1,11 +1,10 @@
 package dev.handoff.simulation.port;
 
-import java.util.function.BooleanSupplier;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
-import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /** The power switch as a function sees it: off is what the cloud confirms, later. */
 final class SimulatedFence implements Fence {

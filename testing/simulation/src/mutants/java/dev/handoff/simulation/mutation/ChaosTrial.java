@@ -3,38 +3,41 @@ package dev.handoff.simulation.mutation;
 import dev.handoff.simulation.chaos.Chaos;
 import dev.handoff.simulation.chaos.Report;
 import dev.handoff.simulation.chaos.Result;
+import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.Set;
 
 /**
- * Runs simulations until one violates an invariant. It runs in its own process, with the mutated
- * class first on the class path. Exit code 1 and the violation: caught; 0: survived.
+ * Runs simulations for a budget of CPU time. It runs in its own process, with the mutated class
+ * first on the class path. It prints a line for each violation, with the checker, the seed and the
+ * CPU seconds so far. Its last line is the number of seeds that it has played.
  */
 final class ChaosTrial {
 
   private ChaosTrial() {}
 
-  /** The arguments are the first seed, the number of seeds, and the limit of CPU seconds. */
+  /** The arguments are the first seed, the most seeds to play, and the budget in CPU seconds. */
   public static void main(String[] args) {
-    long limitSeconds = Long.parseLong(args[2]);
+    long budgetSeconds = Long.parseLong(args[2]);
     Report report =
         new Chaos(Set.of(), 1)
             .run(
                 Long.parseLong(args[0]),
                 Integer.parseInt(args[1]),
-                result -> result.violations().isEmpty() && cpuSeconds() < limitSeconds);
-    if (!report.broken().isEmpty()) {
-      Result first = report.broken().getFirst();
-      System.out.printf(
-          "%s after %d seeds and %d CPU seconds, seed %d%n",
-          first.violations().getFirst().invariant(),
-          report.worlds(),
-          cpuSeconds(),
-          first.scenario().seed());
-      System.out.flush();
-      Runtime.getRuntime().halt(1);
-    }
+                result -> {
+                  print(result);
+                  return cpuSeconds() < budgetSeconds;
+                });
+    System.out.println(report.worlds());
+    System.out.flush();
     Runtime.getRuntime().halt(0);
+  }
+
+  private static void print(Result result) {
+    for (Violation violation : result.violations()) {
+      System.out.printf(
+          "%s %d %d%n", violation.invariant(), result.scenario().seed(), cpuSeconds());
+    }
   }
 
   /** Counts the whole process, with its start and its compiler. */

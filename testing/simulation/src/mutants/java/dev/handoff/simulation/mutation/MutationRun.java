@@ -1,5 +1,7 @@
 package dev.handoff.simulation.mutation;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,157 +9,160 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Tries every mutant against the tests of its module, and the survivors against a number of
- * simulation seeds. Prints a line for each, and the survivors. The unchanged code must pass the
- * same checks first, because a check that always fails proves nothing.
+ * Records what finds each mutant. The simulation gets the same fresh seeds and the same budget for
+ * each, and every checker that objects is listed. If at most one does, the tests of the mutant's
+ * module are tried too. So the run also shows what each checker finds that nothing else does.
  *
- * <p>With a budget of CPU seconds, the simulation alone searches for each mutant, with fresh seeds.
+ * <p>The unchanged code is tried first, because a check that always fails proves nothing.
  *
- * <p>Arguments: the root of the sources, the number of seeds, the budget or zero, and, to try some
- * only, a part of their names or sources. Exit code 1 when a mutant survives, 2 when the code as it
- * is does not.
+ * <p>Arguments: the root of the sources, the budget in CPU seconds, and, to try some mutants only,
+ * a regular expression that their names or sources contain. Exit code 1 when a mutant survives, 2
+ * when a test fails without one.
  */
 final class MutationRun {
 
-  /** A mutant that makes the code hang counts as caught. */
+  /** A mutant that makes the code hang counts as found. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Tests of the beacon need it, as its POM has it; the JDK reads it only once. */
   private static final String HOST_HEADERS = "-Dsun.net.http.allowRestrictedHeaders=true";
 
   private static final long MAX_SEED = 1_000_000_000_000L;
+  private static final String TESTS = "tests";
 
-  /** The end of what {@link ChaosTrial} prints. */
-  private static final Pattern SEED = Pattern.compile("seed (\\d+)$");
+  /** What a process has printed. */
+  private record Output(boolean succeeded, List<String> lines) {}
 
-  /** A test or the simulation, and which part of it. */
-  private record Catcher(boolean isTest, String output) {}
+  /** A line of {@link ChaosTrial}. */
+  private record Objection(String checker, long seed, String cpuSeconds) {
+
+    static Stream<Objection> in(Output output) {
+      return output.lines().stream()
+          .map(line -> line.split(" ", -1))
+          .filter(words -> words.length == 3)
+          .map(words -> new Objection(words[0], Long.parseLong(words[1]), words[2]));
+    }
+  }
 
   private final Path root;
-  private final int seeds;
-  private final long cpuSeconds;
+  private final long budgetSeconds;
+  private final long firstSeed = ThreadLocalRandom.current().nextLong(MAX_SEED);
   private final String classPath = System.getProperty("java.class.path");
 
-  private MutationRun(Path root, int seeds, long cpuSeconds) {
+  /** How many seeds the unchanged code has played, and those that it did not pass. */
+  private int seeds = Integer.MAX_VALUE;
+
+  private Set<Long> brokenAnyway = Set.of();
+
+  private MutationRun(Path root, long budgetSeconds) {
     this.root = root;
-    this.seeds = seeds;
-    this.cpuSeconds = cpuSeconds;
+    this.budgetSeconds = budgetSeconds;
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
     Path root = Path.of(args[0]).toAbsolutePath().normalize();
-    MutationRun run = new MutationRun(root, Integer.parseInt(args[1]), Long.parseLong(args[2]));
-    String only = args.length > 3 ? args[3] : "";
+    MutationRun run = new MutationRun(root, Long.parseLong(args[1]));
+    Pattern only = Pattern.compile(args.length > 2 ? args[2] : "");
     List<Mutant> chosen =
         Mutant.read(root.resolve("testing/simulation/src/mutants/mutants.yaml")).stream()
-            .filter(mutant -> mutant.source().contains(only) || mutant.name().contains(only))
+            .filter(mutant -> only.matcher(mutant.source() + " " + mutant.name()).find())
             .toList();
-    List<Path> tested =
-        run.cpuSeconds > 0 ? List.of() : chosen.stream().map(run::module).distinct().toList();
-    for (Path module : tested) {
-      Catcher failed = run.control(module);
-      if (failed != null) {
-        System.out.printf(
-            "%s fails without any mutant: %s%n", root.relativize(module), failed.output());
-        System.exit(2);
-      }
+    if (!run.passesUnchanged(chosen.stream().map(Mutant::module).distinct().toList())) {
+      System.exit(2);
     }
-    System.exit(run.tryAll(chosen) ? 0 : 1);
+    System.exit(run.findsAll(chosen) ? 0 : 1);
   }
 
-  /** Returns the check that fails without a mutant; null: none. */
-  private @Nullable Catcher control(Path module) throws IOException, InterruptedException {
+  private boolean passesUnchanged(List<String> modules) throws IOException, InterruptedException {
     Path nothing = Files.createTempDirectory("control");
     try {
-      return catcher(nothing, module);
+      for (String module : modules) {
+        Output tests = test(nothing, module);
+        if (!tests.succeeded()) {
+          System.out.printf("%s fails without any mutant: %s%n", module, tests.lines().getLast());
+          return false;
+        }
+      }
+      Output control = simulate(nothing);
+      seeds = Integer.parseInt(control.lines().getLast());
+      brokenAnyway = Objection.in(control).map(Objection::seed).collect(Collectors.toSet());
+      System.out.printf("%d seeds from %d on, without %s%n%n", seeds, firstSeed, brokenAnyway);
+      return true;
     } finally {
       delete(nothing);
     }
   }
 
-  /** Whether all are caught. */
-  private boolean tryAll(List<Mutant> chosen) throws IOException, InterruptedException {
-    int byTests = 0;
-    int bySimulation = 0;
+  private boolean findsAll(List<Mutant> chosen) throws IOException, InterruptedException {
+    Map<String, Integer> foundAlone = new TreeMap<>();
+    int survivors = 0;
     for (Mutant mutant : chosen) {
-      Catcher catcher = trial(mutant);
-      if (catcher != null && catcher.isTest()) {
-        byTests++;
-      } else if (catcher != null) {
-        bySimulation++;
+      Map<String, String> finders = finders(mutant);
+      survivors += finders.isEmpty() ? 1 : 0;
+      if (finders.size() == 1) {
+        foundAlone.merge(finders.keySet().iterator().next(), 1, Integer::sum);
       }
+      String found =
+          finders.entrySet().stream()
+              .map(finder -> "%s (%s)".formatted(finder.getKey(), finder.getValue()))
+              .collect(joining(", "));
       System.out.printf(
           "| %s | %s | %s |%n",
-          mutant.source(), mutant.name(), catcher == null ? "**survives**" : catcher.output());
+          mutant.source(), mutant.name(), found.isEmpty() ? "**survives**" : found);
     }
-    int survive = chosen.size() - byTests - bySimulation;
     System.out.printf(
-        "%n%d mutants, %d caught by tests, %d by the simulation alone, %d survive%n",
-        chosen.size(), byTests, bySimulation, survive);
-    return survive == 0;
+        "%n%d mutants, %d survive; found by nothing else: %s%n",
+        chosen.size(), survivors, foundAlone);
+    return survivors == 0;
   }
 
-  private @Nullable Catcher trial(Mutant mutant) throws IOException, InterruptedException {
+  /** Returns what finds a mutant, each with the time that it took or the test that failed. */
+  private Map<String, String> finders(Mutant mutant) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("mutant");
     try {
       mutant.compile(root, classPath, folder);
-      return cpuSeconds > 0 ? search(folder) : catcher(folder, module(mutant));
+      Map<String, String> finders = new LinkedHashMap<>();
+      Objection.in(simulate(folder))
+          .filter(objection -> !brokenAnyway.contains(objection.seed()))
+          .forEach(o -> finders.putIfAbsent(o.checker(), o.cpuSeconds() + " s"));
+      if (finders.size() < 2) {
+        Output tests = test(folder, mutant.module());
+        if (!tests.succeeded()) {
+          finders.put(TESTS, tests.lines().getLast());
+        }
+      }
+      return finders;
     } finally {
       delete(folder);
     }
   }
 
-  /** Returns the check that fails with the classes of a folder; null: none. */
-  private @Nullable Catcher catcher(Path broken, Path module)
-      throws IOException, InterruptedException {
-    String tests = module.resolve("target/test-classes").toString();
-    String byTest = caught(broken, module, TestTrial.class, List.of(tests));
-    if (byTest != null) {
-      return new Catcher(true, byTest);
-    }
-    String bySimulation = simulate(broken, 1, seeds, Long.MAX_VALUE);
-    return bySimulation == null ? null : new Catcher(false, "simulation: " + bySimulation);
-  }
-
-  /** Returns the violation that fresh seeds find within the budget; null: none. */
-  private @Nullable Catcher search(Path broken) throws IOException, InterruptedException {
-    long first = ThreadLocalRandom.current().nextLong(MAX_SEED);
-    String found = simulate(broken, first, Integer.MAX_VALUE, cpuSeconds);
-    Matcher seed = SEED.matcher(String.valueOf(found));
-    if (!seed.find()) {
-      return null;
-    }
-    Path nothing = Files.createDirectory(broken.resolve("control"));
-    String control = simulate(nothing, Long.parseLong(seed.group(1)), 1, Long.MAX_VALUE);
-    if (control != null) {
-      System.out.println("the simulation fails without any mutant: " + control);
-      System.exit(2);
-    }
-    return new Catcher(false, "simulation: " + found);
-  }
-
-  private @Nullable String simulate(Path broken, long first, int count, long limitSeconds)
-      throws IOException, InterruptedException {
-    List<String> arguments = Stream.of(first, count, limitSeconds).map(String::valueOf).toList();
-    return caught(broken, root, ChaosTrial.class, arguments);
+  private Output simulate(Path broken) throws IOException, InterruptedException {
+    List<String> arguments =
+        Stream.of(firstSeed, seeds, budgetSeconds).map(String::valueOf).toList();
+    return run(broken, root, ChaosTrial.class, arguments);
   }
 
   /** Tests read files beside them, as Maven runs them. */
-  private Path module(Mutant mutant) {
-    return root.resolve(mutant.module());
+  private Output test(Path broken, String module) throws IOException, InterruptedException {
+    Path folder = root.resolve(module);
+    String tests = folder.resolve("target/test-classes").toString();
+    return run(broken, folder, TestTrial.class, List.of(tests));
   }
 
-  private @Nullable String caught(
-      Path broken, Path directory, Class<?> trial, List<String> arguments)
+  private Output run(Path broken, Path directory, Class<?> trial, List<String> arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -174,16 +179,13 @@ final class MutationRun {
             .redirectOutput(output.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT.toSeconds() + budgetSeconds, TimeUnit.SECONDS)) {
       process.destroyForcibly().waitFor();
-      return "hangs";
+      return new Output(false, List.of("hangs"));
     }
-    return process.exitValue() == 0 ? null : lastLine(output);
-  }
-
-  private static String lastLine(Path output) throws IOException {
     List<String> lines = Files.readAllLines(output).stream().filter(l -> !l.isBlank()).toList();
-    return lines.isEmpty() ? "died without output" : lines.getLast();
+    return new Output(
+        process.exitValue() == 0, lines.isEmpty() ? List.of("died without output") : lines);
   }
 
   private static void delete(Path folder) throws IOException {

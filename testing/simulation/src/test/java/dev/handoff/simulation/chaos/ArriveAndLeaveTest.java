@@ -191,11 +191,14 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
   @Test
   void aNewGroupThatNoNodeMayRunIsReportedWithinTwoMinutes() {
     start(SPEC);
-    operate(new OperatorCommand.Standby("a"));
-    operate(new OperatorCommand.Standby("b"));
-    pass(Duration.ofMinutes(1));
+    String nowhere =
+        """
+        constraints:
+          - {type: location, group: shop, node: a, score: -INFINITY}
+          - {type: location, group: shop, node: b, score: -INFINITY}
+        """;
 
-    apply(SPEC.replace("web:", "shop:"));
+    apply(SPEC.replace("web:", "shop:") + nowhere);
     pass(Duration.ofMinutes(2));
 
     assertTrue(
@@ -229,7 +232,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
 
     assertServedWithoutABreak();
     assertEquals(
-        List.of(Warning.Kind.OWNER_UNREACHABLE),
+        List.of(Warning.Kind.OWNER_UNREACHABLE, Warning.Kind.GROUP_DOWN),
         events(ClusterEvent.WarningRaised.class).stream().map(e -> e.warning().kind()).toList());
   }
 

@@ -30,7 +30,7 @@ class IsolatedOwnerTest extends ScriptedCluster {
         web:
           resources:
             eip: {type: elastic-ip, allocation: eipalloc-0c}
-            httpd: {type: systemd, unit: httpd, stop-timeout: 3s}
+            httpd: {type: systemd, unit: httpd, start-timeout: 3s, stop-timeout: 3s}
       """;
 
   @ParameterizedTest

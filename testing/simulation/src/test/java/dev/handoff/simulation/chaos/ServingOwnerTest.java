@@ -69,6 +69,7 @@ class ServingOwnerTest extends ScriptedCluster {
   void theCloudIsAskedWhenAnOwnerAtItsThresholdServesAgain() {
     start(SPEC);
     operate(new OperatorCommand.Standby("b"));
+    pass(Duration.ofSeconds(10)); // The failure is still recent at the next schedule.
     begin("a", FaultKind.SERVICE_CRASH);
     pass(Duration.ofSeconds(1));
     while (!isServed()) {

@@ -1,7 +1,5 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.simulation.fault.Fault;
-import dev.handoff.simulation.fault.FaultKind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -12,6 +10,8 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.link.LinkReport;
+import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

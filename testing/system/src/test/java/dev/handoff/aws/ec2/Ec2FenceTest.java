@@ -102,7 +102,8 @@ class Ec2FenceTest extends FenceContract {
   void missingPermissionIsRefused() {
     front.always("StopInstances", AwsFaults.Fault.FORBID);
 
-    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
+    String detail =
+        assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
     assertTrue(detail.contains("not permitted"), detail);
   }
 
@@ -128,7 +129,8 @@ class Ec2FenceTest extends FenceContract {
   void aSpotInstanceThatRunsIsRefusedWithAdvice() {
     front.always("StopInstances", AwsFaults.Fault.UNSUPPORTED);
 
-    String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
+    String detail =
+        assertInstanceOf(Fenced.Refused.class, fence.powerOff(running(), () -> true)).detail();
     assertTrue(detail.endsWith("terminate it"), detail);
   }
 
@@ -178,6 +180,7 @@ class Ec2FenceTest extends FenceContract {
 
   @Test
   void aNodeWithoutInstanceIsRefused() {
-    assertInstanceOf(Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
+    assertInstanceOf(
+        Fenced.Refused.class, fence.powerOff(new NodeSpec("n", null, null, Map.of()), () -> true));
   }
 }

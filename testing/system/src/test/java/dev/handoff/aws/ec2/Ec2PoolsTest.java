@@ -145,7 +145,8 @@ class Ec2PoolsTest {
     NodeSpec member = member();
     assertEquals(Pools.State.EXISTS, pools.state(member));
 
-    assertEquals(new Fenced.Off(), new Ec2Fence(calls, _ -> Optional.empty()).powerOff(member, () -> true));
+    assertEquals(
+        new Fenced.Off(), new Ec2Fence(calls, _ -> Optional.empty()).powerOff(member, () -> true));
 
     assertEquals(Pools.State.TERMINATED, pools.state(member));
     assertTrue(front.calls("TerminateInstances").getFirst().body().contains("SkipOsShutdown=true"));

@@ -1,11 +1,10 @@
 package dev.handoff.aws.ec2;
 
-import dev.handoff.aws.local.AwsServer;
-import dev.handoff.testing.aws.AwsFaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Moved;
@@ -16,6 +15,7 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.AwsFaults;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

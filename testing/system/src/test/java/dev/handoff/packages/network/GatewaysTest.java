@@ -1,12 +1,12 @@
 package dev.handoff.packages.network;
 
-import dev.handoff.testbed.Delays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.AwsAccount;
 import dev.handoff.testbed.Build;
+import dev.handoff.testbed.Delays;
 import dev.handoff.testbed.Host;
 import dev.handoff.testbed.StoredCluster;
 import dev.handoff.testbed.TestBed;

@@ -1,0 +1,54 @@
+package dev.handoff.simulation.chaos;
+
+import dev.handoff.simulation.invariant.Heals;
+import dev.handoff.simulation.invariant.Invariant;
+import dev.handoff.simulation.invariant.Invariants;
+import dev.handoff.simulation.invariant.NoHarm;
+import dev.handoff.simulation.invariant.Once;
+import dev.handoff.simulation.invariant.Served;
+import dev.handoff.simulation.invariant.Told;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The assumptions under which a promise of docs/explanation/guarantees.md is made. {@link
+ * ModelFaults} draws only faults that meet them, so the promise's checker needs no exception.
+ */
+public enum FaultModel {
+  /** Every fault of the catalogue. Only the invariants are checked, with their exceptions. */
+  ANYTHING,
+  /** Any honest faults of the node that does not serve, of the functions and of the cloud. */
+  OWNER_IS_WELL,
+  /** One fault of the owner at a time, while everything else works. */
+  SINGLE_FAULTS,
+  /** The owner fails and no node can take over. The store, the functions and the topic work. */
+  NO_TAKEOVER,
+  /** With isolation, any honest faults. Those that keep a node from stopping need a fence. */
+  ISOLATED,
+  /** Any honest faults, which all end. No operator helps. */
+  PASSING_FAULTS;
+
+  /** Returns a new checker of the promise that is made under these faults; empty: there is none. */
+  public Optional<Invariant> promise() {
+    return switch (this) {
+      case ANYTHING -> Optional.empty();
+      case OWNER_IS_WELL -> Optional.of(new NoHarm());
+      case SINGLE_FAULTS -> Optional.of(new Served());
+      case NO_TAKEOVER -> Optional.of(new Told());
+      case ISOLATED -> Optional.of(new Once());
+      case PASSING_FAULTS -> Optional.of(new Heals());
+    };
+  }
+
+  /** Returns the name in the manual and in the summary of a run, such as {@code no-takeover}. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Creates the checkers of one cluster. The invariants hold under every model. */
+  List<Invariant> checkers() {
+    return Stream.concat(Invariants.all().stream(), promise().stream()).toList();
+  }
+}

@@ -1,0 +1,32 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.simulation.fault.FaultKind;
+import java.time.Duration;
+
+/** The promise "served": no outage lasts for longer than the users' page says for its fault. */
+public final class Served implements Invariant {
+
+  private static final Duration USUAL = Duration.ofSeconds(30);
+
+  /** Only the monitor finds a service that runs and does not work, and its stop may hang too. */
+  private static final Duration SICK_SERVICE = Duration.ofSeconds(90);
+
+  private Duration bound = USUAL;
+
+  @Override
+  public String name() {
+    return "served";
+  }
+
+  @Override
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    if (fact instanceof Fact.FaultBegan began) {
+      FaultKind kind = began.fault().kind();
+      boolean crashes = kind == FaultKind.SERVICE_CRASH || kind == FaultKind.SERVICE_FLAPS;
+      bound = kind.isOfService() && !crashes ? SICK_SERVICE : USUAL;
+    } else if (fact instanceof Fact.Unanswered request
+        && violations.nowNanos() - request.sinceNanos() > bound.toNanos()) {
+      violations.report(request.address() + " is not served for more than " + bound);
+    }
+  }
+}

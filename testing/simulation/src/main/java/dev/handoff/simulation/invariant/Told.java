@@ -1,0 +1,31 @@
+package dev.handoff.simulation.invariant;
+
+import java.time.Duration;
+
+/** The promise "told": a client does not wait for three minutes without an open critical alert. */
+public final class Told implements Invariant {
+
+  private static final Duration BOUND = Duration.ofMinutes(3);
+
+  private final OpenAlerts alerts = new OpenAlerts();
+  private long toldNanos;
+
+  @Override
+  public String name() {
+    return "told";
+  }
+
+  @Override
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    long nowNanos = violations.nowNanos();
+    if (fact instanceof Fact.Received received) {
+      alerts.receive(received.alert());
+    } else if (fact instanceof Fact.Unanswered request) {
+      if (alerts.about(request.group()).anyMatch(OpenAlerts::isCritical)) {
+        toldNanos = nowNanos;
+      } else if (nowNanos - Math.max(request.sinceNanos(), toldNanos) > BOUND.toNanos()) {
+        violations.report(request.address() + " is not served, and nobody is paged for " + BOUND);
+      }
+    }
+  }
+}
