@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
@@ -93,8 +94,12 @@ final class ModelFaults {
   private static final int SINGLE_FAULTS = 3;
   private static final Duration SINGLE_LASTS = Duration.ofSeconds(100);
 
-  /** After each single fault, the pair has the rest of this time to be ready for the next. */
-  private static final Duration SINGLE_EVERY = Duration.ofMinutes(5);
+  /** A backup whose service runs is ready for the next fault once that has passed for a minute. */
+  private static final Duration RECOVERED_AFTER = Duration.ofMinutes(4);
+
+  /** A backup on which a start has failed is ready again when that failure has expired. */
+  private static final Duration FORGIVEN_AFTER =
+      Meta.DEFAULT.failureTimeout().plus(RECOVERED_AFTER);
 
   private static final Duration DOWN_FOR = Duration.ofMinutes(5);
 
@@ -105,9 +110,9 @@ final class ModelFaults {
   private final ClusterSpec spec;
   private final SeededRandom random;
 
-  private ModelFaults(ChaosScenario drawn, SeededRandom random) {
+  private ModelFaults(ChaosScenario drawn, ClusterSpec spec, SeededRandom random) {
     this.drawn = drawn;
-    this.spec = drawn.specs().getFirst();
+    this.spec = spec;
     this.random = random;
   }
 
@@ -117,7 +122,11 @@ final class ModelFaults {
    * @param drawn has one cluster of two nodes and one group, without a pool
    */
   static ChaosScenario under(FaultModel model, ChaosScenario drawn, SeededRandom random) {
-    ModelFaults faults = new ModelFaults(drawn, random);
+    ClusterSpec spec = drawn.specs().getFirst();
+    if (model != FaultModel.ISOLATED && random.chance(EXTERNAL)) {
+      spec = spec.with(g -> g.with(g.resources().stream().map(ModelFaults::external).toList()));
+    }
+    ModelFaults faults = new ModelFaults(drawn, spec, random);
     return switch (model) {
       case ANYTHING -> drawn;
       case OWNER_IS_WELL -> faults.scenario(model, faults.sparingTheOwner());
@@ -133,12 +142,8 @@ final class ModelFaults {
     List<Fault> later = faults.map(fault -> fault.at(fault.atNanos() + SETTLED.toNanos())).toList();
     long endNanos =
         later.stream().mapToLong(Fault::untilNanos).reduce(SETTLED.toNanos(), Math::max);
-    ClusterSpec played =
-        model != FaultModel.ISOLATED && random.chance(EXTERNAL)
-            ? spec.with(g -> g.with(g.resources().stream().map(ModelFaults::external).toList()))
-            : spec;
     return new ChaosScenario(
-        drawn.seed(), drawn.provider(), List.of(played), later, endNanos, Set.of(), false, model);
+        drawn.seed(), drawn.provider(), List.of(spec), later, endNanos, Set.of(), false, model);
   }
 
   private static Resource external(Resource resource) {
@@ -171,9 +176,11 @@ final class ModelFaults {
   }
 
   private Stream<Fault> single() {
+    Duration every =
+        spec.groups().getFirst().hasExclusiveProgram() ? FORGIVEN_AFTER : RECOVERED_AFTER;
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < SINGLE_FAULTS; i++) {
-      Duration at = SINGLE_EVERY.multipliedBy(i).plus(withinAMinute());
+      Duration at = every.multipliedBy(i).plus(withinAMinute());
       faults.add(fault(random.pick(SINGLE), Fault.OWNER, at, SINGLE_LASTS, random.fraction()));
     }
     return faults.stream();

@@ -191,14 +191,8 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
   @Test
   void aNewGroupThatNoNodeMayRunIsReportedWithinTwoMinutes() {
     start(SPEC);
-    String nowhere =
-        """
-        constraints:
-          - {type: location, group: shop, node: a, score: -INFINITY}
-          - {type: location, group: shop, node: b, score: -INFINITY}
-        """;
 
-    apply(SPEC.replace("web:", "shop:") + nowhere);
+    apply("symmetric-cluster: false\n" + SPEC.replace("web:", "shop:"));
     pass(Duration.ofMinutes(2));
 
     assertTrue(

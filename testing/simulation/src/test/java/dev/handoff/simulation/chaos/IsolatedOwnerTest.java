@@ -71,7 +71,7 @@ class IsolatedOwnerTest extends ScriptedCluster {
 
   @Test
   void anOwnerThatIsBackBeforeItIsReplacedStartsAgainAtOnce() {
-    start(SPEC.replace("stop-timeout: 3s", "stop-timeout: 1s, start-timeout: 1s"));
+    start(SPEC.replace("-timeout: 3s", "-timeout: 1s"));
     Runnable end = begin("a", FaultKind.CUT);
     pass(Duration.ofSeconds(6));
     assertFalse(isServed());

@@ -27,14 +27,11 @@ class ScenarioGeneratorTest {
       LongStream.range(0, 500).mapToObj(ScenarioGenerator::draw).toList();
 
   @Test
-  void mostFaultsHitTwoNodesWithTheDefaultsOrWithWhatInitWrites() {
+  void mostSeedsPlayTwoNodesWithTheDefaultsOrWithWhatInitWrites() {
     long usual =
-        SCENARIOS.stream()
-            .filter(scenario -> isUsual(scenario.specs().getFirst()))
-            .mapToLong(scenario -> scenario.faults().size())
-            .sum();
+        SCENARIOS.stream().filter(scenario -> isUsual(scenario.specs().getFirst())).count();
 
-    assertTrue(usual > count(_ -> true) / 2, usual + " of " + count(_ -> true));
+    assertTrue(usual > SCENARIOS.size() / 2, usual + " of " + SCENARIOS.size());
   }
 
   @Test

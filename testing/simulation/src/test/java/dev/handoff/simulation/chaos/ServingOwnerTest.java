@@ -69,7 +69,6 @@ class ServingOwnerTest extends ScriptedCluster {
   void theCloudIsAskedWhenAnOwnerAtItsThresholdServesAgain() {
     start(SPEC);
     operate(new OperatorCommand.Standby("b"));
-    pass(Duration.ofSeconds(10)); // The failure is still recent at the next schedule.
     begin("a", FaultKind.SERVICE_CRASH);
     pass(Duration.ofSeconds(1));
     while (!isServed()) {
@@ -80,7 +79,8 @@ class ServingOwnerTest extends ScriptedCluster {
     loseTheCloud();
 
     operate(new OperatorCommand.Online("b"));
+    pass(Duration.ofSeconds(30));
 
-    assertStoppedOnlyOnceTheCloudIsBack();
+    assertEquals(List.of(), addressAtStop);
   }
 }
