@@ -107,6 +107,7 @@ nav:
       - What the import converts: reference/import.md
   - Reference:
       - How it works, and a glossary: explanation/architecture.md
+      - Guarantees: explanation/guarantees.md
       - Commands: reference/commands.md
       - cluster.yaml: reference/cluster-yaml.md
       - beacon.yaml: reference/beacon-yaml.md
@@ -122,7 +123,7 @@ nav:
       - Permissions: reference/permissions.md
       - Cost and limits: reference/cost-and-limits.md
   - Internals:
-      - Guarantees and their proofs: explanation/guarantees.md
+      - The simulation's checkers: engineering/invariants.md
       - The handover protocol: explanation/handover.md
       - The peer link's protocol: explanation/peer-link-protocol.md
       - Tables of faults: reference/faults.md

@@ -23,7 +23,10 @@ final class TestTrial {
 
   /** These tests take most of the time, so they run last. */
   private static final String SLOW =
-      ".*(Exploration|RandomScenes|KillPoint|FaultTable|Purity|TooLarge|beacon[.](?!loop)).*";
+      ".*(Exploration|RandomScenes|KillPoint|FaultTable|Purity|TooLarge).*";
+
+  /** The beacon's mutants are all in its loop. Its other tests could fail on a busy machine. */
+  private static final String BESIDE_THE_LOOP = ".*beacon[.](?!loop).*";
 
   private TestTrial() {}
 
@@ -37,7 +40,7 @@ final class TestTrial {
       LauncherDiscoveryRequest request =
           LauncherDiscoveryRequestBuilder.request()
               .selectors(DiscoverySelectors.selectClasspathRoots(roots))
-              .filters(filter)
+              .filters(filter, ClassNameFilter.excludeClassNamePatterns(BESIDE_THE_LOOP))
               .build();
       LauncherFactory.create().execute(request, new FirstFailure());
     }

@@ -3,6 +3,7 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.simulation.chaos.FaultModel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class GuaranteesPageTest {
 
-  private static final Path PAGE = Path.of("..", "..", "docs", "explanation", "guarantees.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "engineering", "invariants.md");
   private static final Pattern CHECKER = Pattern.compile("^Checker: `([a-z-]+)`");
   private static final Pattern HEADING = Pattern.compile("^### (\\d+)\\. (.+)$");
 
@@ -57,6 +58,18 @@ class GuaranteesPageTest {
           sections.stream()
               .anyMatch(s -> s.contains(checker) && s.contains("`" + excuse.key() + "`")),
           excuse::key);
+    }
+  }
+
+  @Test
+  void thePageNamesEachPromiseWithItsFaultModel() throws IOException {
+    String page = String.join("\n", lines());
+
+    for (FaultModel model : FaultModel.values()) {
+      model
+          .promise()
+          .map(promise -> "| `%s` | `%s` |".formatted(promise.name(), model.key()))
+          .ifPresent(row -> assertTrue(page.contains(row), row));
     }
   }
 
