@@ -31,7 +31,7 @@ class LateBeatTest {
     cluster.node("node-a").reboot();
     cluster.advance(4);
     assertEquals(2, cluster.group().epoch());
-    Orders reported = heard().orders();
+    Orders reported = Objects.requireNonNull(heard().orders());
 
     store(late);
     cluster.evaluate(Trigger.BEAT);
@@ -39,8 +39,9 @@ class LateBeatTest {
     cluster.advance(2);
 
     assertEquals(2, cluster.group().epoch());
-    assertEquals(reported.boot(), heard().orders().boot());
-    assertEquals(reported.orders(), heard().orders().orders());
+    Orders now = Objects.requireNonNull(heard().orders());
+    assertEquals(reported.boot(), now.boot());
+    assertEquals(reported.orders(), now.orders());
     assertTrue(cluster.node("node-a").isActive("web"));
   }
 

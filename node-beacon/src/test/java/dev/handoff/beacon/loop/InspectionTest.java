@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -99,7 +100,7 @@ class InspectionTest {
     LoopHarness world = LoopHarness.standby(PLAN);
 
     world.service("db").inspectionDelay = ofSeconds(999);
-    world.run(ofSeconds(120));
+    world.run(ofMinutes(2));
     assertEquals("it cannot be inspected: no answer within 40s", world.report("db").obstacle());
 
     world.service("db").inspectionDelay = LoopHarness.STEP;

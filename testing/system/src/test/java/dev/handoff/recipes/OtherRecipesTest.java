@@ -17,11 +17,12 @@ final class OtherRecipesTest extends RecipeCase {
   private static final List<Recipe> RECIPES =
       List.of(Recipe.UNBOUND, Recipe.WIREGUARD, Recipe.HAPROXY_ACTIVE_ACTIVE, Recipe.STRONGSWAN);
 
-  private static final Recipe TODAY =
-      RECIPES.get(LocalDate.now(ZoneOffset.UTC).getDayOfYear() % RECIPES.size());
+  private final Recipe played;
 
   OtherRecipesTest() {
-    super(TODAY);
+    Recipe today = RECIPES.get(LocalDate.now(ZoneOffset.UTC).getDayOfYear() % RECIPES.size());
+    super(today);
+    played = today;
   }
 
   @Test
@@ -34,10 +35,10 @@ final class OtherRecipesTest extends RecipeCase {
     assertThatAGatewayKeepsConnections(play(Event.POWER_LOSS));
   }
 
-  private static void assertThatAGatewayKeepsConnections(Outcome outcome) {
-    if (TODAY.isGateway()) {
-      assertEquals(Fate.KEPT, outcome.download(), TODAY::toString);
-      assertEquals(Fate.KEPT, outcome.idle(), TODAY::toString);
+  private void assertThatAGatewayKeepsConnections(Outcome outcome) {
+    if (played.isGateway()) {
+      assertEquals(Fate.KEPT, outcome.download(), played::toString);
+      assertEquals(Fate.KEPT, outcome.idle(), played::toString);
     }
   }
 }
