@@ -78,6 +78,7 @@ public final class Machine {
   private long generation;
 
   private long beaconGeneration;
+  private long beaconStartedNanos;
   private String boot = "";
   private @Nullable String savedBoot;
   private @Nullable String previousBoot;
@@ -254,6 +255,7 @@ public final class Machine {
   void startBeacon() {
     if (on && loop == null) {
       beaconGeneration++;
+      beaconStartedNanos = queue.nowNanos();
       loop =
           new BeaconLoop(
               new Identity(cluster, name, boot),
@@ -495,6 +497,11 @@ public final class Machine {
     return loop != null
         && plan != null
         && named(plan).anyMatch(NodeGroundTruth.instance(service)::equals);
+  }
+
+  /** Whether the present beacon has started within this time. */
+  boolean hasNewBeacon(Duration time) {
+    return queue.nowNanos() - beaconStartedNanos < time.toNanos();
   }
 
   boolean hasNoBeacon() {

@@ -94,7 +94,12 @@ public final class MachineHealth {
 
   private boolean isBlindTo(Service spec) {
     SimulatedService service = machine.host().service(spec);
+    // A beacon that crashes again and again never waits for a check until its timeout.
+    boolean neverTimesOut =
+        service.health == SimulatedService.Health.MUTE
+            && spec.monitors().stream().allMatch(m -> machine.hasNewBeacon(m.timeout()));
     return service.unknown > 0
+        || neverTimesOut
         || service.restarting
         || (spec.monitors().isEmpty()
             ? service.runs
