@@ -85,7 +85,9 @@
       <properties>
         <test.sources>src/mutants/java</test.sources>
         <!-- For so long the simulation searches for each mutant. -->
-        <cpu-seconds>10</cpu-seconds>
+        <cpu-seconds>60</cpu-seconds>
+        <!-- With false, the simulation alone searches. -->
+        <with-tests>true</with-tests>
         <!-- Selects mutants by a regular expression that their source or name contains. -->
         <mutants></mutants>
       </properties>
@@ -130,6 +132,7 @@
                     <argument>dev.handoff.simulation.mutation.MutationRun</argument>
                     <argument>${project.basedir}/../..</argument>
                     <argument>${cpu-seconds}</argument>
+                    <argument>${with-tests}</argument>
                     <argument>${mutants}</argument>
                   </arguments>
                 </configuration>

@@ -21,26 +21,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records what finds each mutant. The simulation gets the same fresh seeds and the same budget for
- * each, and every checker that objects is listed. If at most one does, the tests of the mutant's
- * module are tried too. So the run also shows what each checker finds that nothing else does.
+ * Records what finds each mutant. The tests of its module come first. If they miss it, the
+ * simulation plays fresh seeds for a fixed budget, and every checker that objects is listed. So the
+ * run also shows what each checker finds that nothing else does.
  *
  * <p>The unchanged code is tried first, because a check that always fails proves nothing.
  *
- * <p>Arguments: the root of the sources, the budget in CPU seconds, and, to try some mutants only,
- * a regular expression that their names or sources contain. Exit code 1 when a mutant survives, 2
- * when a test fails without one.
+ * <p>Arguments: the root of the sources, the budget in CPU seconds, whether to try the tests, and,
+ * to try some mutants only, a regular expression that their names or sources contain. Exit code 1
+ * when a mutant survives, 2 when a test fails without one.
  */
 final class MutationRun {
 
   /** A mutant that makes the code hang counts as found. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   /** Tests of the beacon need it, as its POM has it; the JDK reads it only once. */
   private static final String HOST_HEADERS = "-Dsun.net.http.allowRestrictedHeaders=true";
 
   private static final long MAX_SEED = 1_000_000_000_000L;
-  private static final String TESTS = "tests";
 
   /** What a process has printed. */
   private record Output(boolean succeeded, List<String> lines) {}
@@ -58,6 +57,7 @@ final class MutationRun {
 
   private final Path root;
   private final long budgetSeconds;
+  private final boolean withTests;
   private final long firstSeed = ThreadLocalRandom.current().nextLong(MAX_SEED);
   private final String classPath = System.getProperty("java.class.path");
 
@@ -66,15 +66,16 @@ final class MutationRun {
 
   private Set<Long> brokenAnyway = Set.of();
 
-  private MutationRun(Path root, long budgetSeconds) {
+  private MutationRun(Path root, long budgetSeconds, boolean withTests) {
     this.root = root;
     this.budgetSeconds = budgetSeconds;
+    this.withTests = withTests;
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
     Path root = Path.of(args[0]).toAbsolutePath().normalize();
-    MutationRun run = new MutationRun(root, Long.parseLong(args[1]));
-    Pattern only = Pattern.compile(args.length > 2 ? args[2] : "");
+    MutationRun run = new MutationRun(root, Long.parseLong(args[1]), Boolean.parseBoolean(args[2]));
+    Pattern only = Pattern.compile(args.length > 3 ? args[3] : "");
     List<Mutant> chosen =
         Mutant.read(root.resolve("testing/simulation/src/mutants/mutants.yaml")).stream()
             .filter(mutant -> only.matcher(mutant.source() + " " + mutant.name()).find())
@@ -133,16 +134,14 @@ final class MutationRun {
     Path folder = Files.createTempDirectory("mutant");
     try {
       mutant.compile(root, classPath, folder);
+      Output tests = test(folder, mutant.module());
+      if (!tests.succeeded()) {
+        return Map.of("tests", tests.lines().getLast());
+      }
       Map<String, String> finders = new LinkedHashMap<>();
       Objection.in(simulate(folder))
           .filter(objection -> !brokenAnyway.contains(objection.seed()))
           .forEach(o -> finders.putIfAbsent(o.checker(), o.cpuSeconds() + " s"));
-      if (finders.size() < 2) {
-        Output tests = test(folder, mutant.module());
-        if (!tests.succeeded()) {
-          finders.put(TESTS, tests.lines().getLast());
-        }
-      }
       return finders;
     } finally {
       delete(folder);
@@ -157,6 +156,9 @@ final class MutationRun {
 
   /** Tests read files beside them, as Maven runs them. */
   private Output test(Path broken, String module) throws IOException, InterruptedException {
+    if (!withTests) {
+      return new Output(true, List.of());
+    }
     Path folder = root.resolve(module);
     String tests = folder.resolve("target/test-classes").toString();
     return run(broken, folder, TestTrial.class, List.of(tests));
