@@ -1,6 +1,5 @@
 package dev.handoff.controller.serving;
 
-import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.port.Addresses.Located;

@@ -1,7 +1,6 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
-import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ActiveWarning;
@@ -13,6 +12,7 @@ import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;

@@ -1,5 +1,6 @@
-package dev.handoff.controller.eligibility;
+package dev.handoff.controller.serving;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
