@@ -3,9 +3,9 @@ package dev.handoff.packages.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.eligibility.Reachability;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
@@ -36,13 +36,13 @@ class FirewallTest extends WebPairCase {
   }
 
   @Test
-  void aRuleThatDropsClientsGivesOneMailAndMovesNothing() throws Exception {
+  void aRuleThatDropsClientsIsMailedAndMovesNothing() throws Exception {
     applyAndAwaitAPass("{http: \"http://shop.example/\"}");
     int before = bed.api().mails().size();
 
-    dropClientsAndAwaitTheMail(before);
+    dropClientsAndAwaitTheMail(before, "front cannot be reached from outside");
 
-    Awaitility.await("no second mail")
+    Awaitility.await("no second mail before the page")
         .during(Duration.ofSeconds(12))
         .atMost(Duration.ofMinutes(1))
         .until(() -> mails(before).size() == 1);
@@ -53,7 +53,7 @@ class FirewallTest extends WebPairCase {
   void aRuleThatDropsClientsMovesTheGroupIfTheSpecAsks() throws Exception {
     applyAndAwaitAPass("{tcp: 80, on-fail: move}");
 
-    dropClientsAndAwaitTheMail(bed.api().mails().size());
+    dropClientsAndAwaitTheMail(bed.api().mails().size(), "the outside-check failed on");
 
     awaitMove();
     bed.await("the confirmation", () -> hasPassedOn(other));
@@ -99,14 +99,12 @@ class FirewallTest extends WebPairCase {
     return Reachability.hasPassed(record, record.spec().groups().getFirst(), node.name());
   }
 
-  private void dropClientsAndAwaitTheMail(int before) throws Exception {
+  private void dropClientsAndAwaitTheMail(int before, String text) throws Exception {
     drop("iifname eth0");
     Awaitility.await("the mail")
         .atMost(Duration.ofMinutes(2))
         .until(() -> !mails(before).isEmpty());
-    assertTrue(
-        mails(before).getFirst().contains("front cannot be reached from outside"),
-        mails(before).toString());
+    assertTrue(mails(before).getFirst().contains(text), mails(before).toString());
   }
 
   /** Drops the packets to the owner's web server that match this expression of nftables. */
