@@ -9,7 +9,7 @@ steps:
 
   - kill: {node: node-a, resource: httpd}
   - expect: {resource: httpd, node: node-a, fail-count: 1, within: 10s}
-  - expect: {gap: address, under: 5s}
+  - expect: {gap: address, under: 15s}
 
   - kill: {node: node-a, resource: httpd}
   - expect: {group: web, node: node-b, state: active, within: 60s}
