@@ -20,7 +20,6 @@ public enum Excuse {
   MAY_RUN_ELSEWHERE("served-during-faults"),
   KEPT_DOWN("served-during-faults"),
   UNPROVEN_CHECK("served-during-faults"),
-  STALE_ANSWER("proof-before-move"),
   ONLY_ALERTS("served-during-faults"),
   FALSE_ALARM("no-move-without-reason"),
   FALSE_REPORT("no-move-without-reason"),

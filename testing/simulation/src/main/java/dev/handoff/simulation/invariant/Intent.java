@@ -73,11 +73,6 @@ public final class Intent {
     return has(effect -> effect.is(Kind.STANDBY, "", node));
   }
 
-  /** Whether a {@code handoff move} of the group may be in force. */
-  boolean isMoved(String group) {
-    return has(effect -> effect.kind() == Kind.MOVE && effect.group().equals(group));
-  }
-
   /** Whether an operator or the spec may keep a group off a node by name. */
   public boolean mayBar(String group, String node) {
     return isOnStandby(node) || has(effect -> effect.bans(group, node)) || forbids(group, node);

@@ -50,7 +50,6 @@ public final class NodeGroundTruth {
   private long leftNanos = Long.MIN_VALUE;
   private boolean forgotten;
   private boolean leaving;
-  private boolean takenAway;
   private final Set<String> failing = new HashSet<>();
   private boolean reportLost;
   private boolean falseFailures;
@@ -245,15 +244,6 @@ public final class NodeGroundTruth {
     return leaving;
   }
 
-  /** Notes that the machine is about to lose its power for good, which no beacon has decided. */
-  public void takenAway() {
-    takenAway = true;
-  }
-
-  boolean isTakenAway() {
-    return takenAway;
-  }
-
   /** A beat with this node's credentials has reported failures that did not happen. */
   public void reportsFalseFailures() {
     falseFailures = true;
@@ -309,13 +299,6 @@ public final class NodeGroundTruth {
     return running.stream()
         .filter(this::isExclusive)
         .map(name -> definitions.containsKey(name) ? definitions.get(name).name() : name);
-  }
-
-  /** Whether an exclusive service of the group runs here, or has been up at that time or later. */
-  boolean hasRun(GroupSpec group, long sinceNanos) {
-    return group.exclusiveServices().stream()
-        .map(NodeGroundTruth::instance)
-        .anyMatch(service -> runs(service) || up(service).heldSince(sinceNanos));
   }
 
   public void runs(String service, boolean now) {

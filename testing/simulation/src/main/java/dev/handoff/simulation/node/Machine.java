@@ -234,7 +234,6 @@ public final class Machine {
   /** Powers the machine off permanently, overriding any pending power-on. */
   public void lose() {
     lost = true;
-    truth.takenAway();
     powerOff("is lost for good");
   }
 
