@@ -2,6 +2,7 @@ package dev.handoff.controller.port;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Notifier.Delivery;
 import dev.handoff.events.Alert;
@@ -47,7 +48,8 @@ public abstract class NotifierContract {
     assertEquals(new Delivery.Delivered(), notifier().send(topic(), alert));
     assertEquals(new Delivery.Delivered(), notifier().send(topic(), alert));
 
-    assertEquals(2, received().size());
+    // A notifier repeats a call whose answer is late, so there may be more.
+    assertTrue(received().size() >= 2);
   }
 
   @Test

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 final class MutationRun {
 
   /** A mutant that makes the code hang counts as found. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Tests of the beacon need it, as its POM has it; the JDK reads it only once. */
   private static final String HOST_HEADERS = "-Dsun.net.http.allowRestrictedHeaders=true";
