@@ -8,8 +8,11 @@ public final class Served implements Invariant {
 
   private static final Duration USUAL = Duration.ofSeconds(30);
 
-  /** Only the monitor finds a service that runs and does not work, and its stop may hang too. */
-  private static final Duration SICK_SERVICE = Duration.ofSeconds(90);
+  /**
+   * Only the monitor finds a service that runs and does not work, and its stop may hang too. An
+   * owner that gets no replies isolates itself, and cannot confirm the order to stand by.
+   */
+  private static final Duration HALF_ALIVE = Duration.ofSeconds(90);
 
   private Duration bound = USUAL;
 
@@ -23,7 +26,8 @@ public final class Served implements Invariant {
     if (fact instanceof Fact.FaultBegan began) {
       FaultKind kind = began.fault().kind();
       boolean crashes = kind == FaultKind.SERVICE_CRASH || kind == FaultKind.SERVICE_FLAPS;
-      bound = kind.isOfService() && !crashes ? SICK_SERVICE : USUAL;
+      boolean halfAlive = (kind.isOfService() && !crashes) || kind == FaultKind.REPLIES_LOST;
+      bound = halfAlive ? HALF_ALIVE : USUAL;
     } else if (fact instanceof Fact.Unanswered request
         && violations.nowNanos() - request.sinceNanos() > bound.toNanos()) {
       violations.report(request.address() + " is not served for more than " + bound);
