@@ -23,10 +23,7 @@ final class TestTrial {
 
   /** These tests take most of the time, so they run last. */
   private static final String SLOW =
-      ".*(Exploration|RandomScenes|KillPoint|FaultTable|Purity|TooLarge).*";
-
-  /** The beacon's mutants are all in its loop. Its other tests could fail on a busy machine. */
-  private static final String BESIDE_THE_LOOP = ".*beacon[.](?!loop).*";
+      ".*(Exploration|RandomScenes|KillPoint|FaultTable|Purity|TooLarge|beacon[.](?!loop)).*";
 
   private TestTrial() {}
 
@@ -40,7 +37,7 @@ final class TestTrial {
       LauncherDiscoveryRequest request =
           LauncherDiscoveryRequestBuilder.request()
               .selectors(DiscoverySelectors.selectClasspathRoots(roots))
-              .filters(filter, ClassNameFilter.excludeClassNamePatterns(BESIDE_THE_LOOP))
+              .filters(filter)
               .build();
       LauncherFactory.create().execute(request, new FirstFailure());
     }
