@@ -21,6 +21,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests a node that is cut off: isolated after two seconds, lost after four. */
@@ -52,6 +53,16 @@ class IsolationTest {
       assertEquals("start db, start web", world.steps());
       assertTrue(world.done.stream().noneMatch(d -> d.action() instanceof Action.Reboot));
     }
+  }
+
+  @Test
+  void theSavedLeaseNamesWhatHasToBeKilledIfTheBeaconDies() {
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+
+    world.run(Duration.ofSeconds(2));
+
+    assertEquals(
+        Set.of(DB, WEB), Set.copyOf(world.actions(Action.SaveLease.class).getLast().kills()));
   }
 
   @Test
