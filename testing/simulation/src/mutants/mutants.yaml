@@ -279,7 +279,7 @@ controller/evaluation/EvaluationRun:
     becomes: "version = found.version();\n        }\n      }\n    }\n    knownVersion"
   - name: moves before it has committed
     was: "boolean worthIt = changed &&"
-    becomes: "act(next, version, decision, readings);\n    boolean worthIt = changed &&"
+    becomes: "cloud.execute(record, next, decision);\n    boolean worthIt = changed &&"
 controller/evaluation/OutboxRelay:
   - name: strikes alerts that nobody got
     was: "&& notified(record, entry, waiting, inTime)) {"
