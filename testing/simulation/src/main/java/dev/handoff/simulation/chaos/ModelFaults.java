@@ -2,6 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Resource;
@@ -183,7 +184,8 @@ final class ModelFaults {
       Duration at = every.multipliedBy(i).plus(withinAMinute());
       faults.add(fault(random.pick(SINGLE), Fault.OWNER, at, SINGLE_LASTS, random.fraction()));
     }
-    return faults.stream();
+    boolean waitsForAStop = spec.isolation().action() != Isolation.Action.IGNORE;
+    return faults.stream().filter(fault -> !waitsForAStop || letsANodeStop(fault));
   }
 
   /** On Oracle Cloud the nodes call the function, so it works only while one of them does. */

@@ -6,7 +6,8 @@ import java.time.Duration;
 /** The promise "served": no outage lasts for longer than the users' page says for its fault. */
 public final class Served implements Invariant {
 
-  private static final Duration USUAL = Duration.ofSeconds(30);
+  /** It includes the simulated cloud and the start of the services, which take up to 25 s. */
+  private static final Duration USUAL = Duration.ofSeconds(45);
 
   /**
    * Only the monitor finds a service that runs and does not work, and its stop may hang too. An
