@@ -3,7 +3,6 @@ package dev.handoff.events;
 import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.text.PlainText;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     it refuses none
  * @param isolation null: the node is not isolated
  * @param notice the cloud's announcement that it will take this member of a pool away; null: none
- * @param pending the first results that the beacon still waits for
+ * @param measuring whether a probe has not run once, as after a restart of the beacon. Its
+ *     attribute is missing then
  * @param shuttingDown whether the node asks to be relieved of its groups, and serves meanwhile. Its
  *     {@linkplain Beat#leaving last beat} follows
  * @param shutdownTook the time from the start of a shutdown until its exclusive services were down,
@@ -33,21 +33,13 @@ public record BeaconReport(
     @Nullable String planRefusal,
     @Nullable IsolationState isolation,
     @Nullable Notice notice,
-    List<Pending> pending,
+    @OmittedIfFalse boolean measuring,
     @OmittedIfFalse boolean shuttingDown,
     @Nullable Duration shutdownTook) {
 
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
-      new BeaconReport(null, null, null, null, null, null, List.of(), false, null);
-
-  /** Something that has no first result yet. */
-  public enum Pending {
-    /** A probe has not run once, as after a restart of the beacon. Its attribute is missing. */
-    PROBE,
-    /** A monitor that was added while its service ran has neither passed nor failed. */
-    NEW_MONITOR
-  }
+      new BeaconReport(null, null, null, null, null, null, false, false, null);
 
   public BeaconReport {
     version = plain(version);
@@ -55,7 +47,6 @@ public record BeaconReport(
     incarnation = plain(incarnation);
     planRefusal = plain(planRefusal);
     shutdownTook = Beat.plausibleOrNull(shutdownTook);
-    pending = pending.stream().distinct().toList();
   }
 
   private static @Nullable String plain(@Nullable String text) {
@@ -72,16 +63,6 @@ public record BeaconReport(
     return isolation != null;
   }
 
-  /** Returns whether a {@linkplain Pending#PROBE probe} has no first result yet. */
-  public boolean isMeasuring() {
-    return pending.contains(Pending.PROBE);
-  }
-
-  /** Returns whether a {@linkplain Pending#NEW_MONITOR new monitor} has no first result yet. */
-  public boolean isProving() {
-    return pending.contains(Pending.NEW_MONITOR);
-  }
-
   BeaconReport withVersion(String other) {
     return new BeaconReport(
         other,
@@ -90,7 +71,7 @@ public record BeaconReport(
         planRefusal,
         isolation,
         notice,
-        pending,
+        measuring,
         shuttingDown,
         shutdownTook);
   }
@@ -103,7 +84,7 @@ public record BeaconReport(
         planRefusal,
         isolation,
         notice,
-        pending,
+        measuring,
         shuttingDown,
         shutdownTook);
   }
@@ -116,7 +97,7 @@ public record BeaconReport(
         planRefusal,
         isolation,
         notice,
-        pending,
+        measuring,
         shuttingDown,
         shutdownTook);
   }
@@ -129,7 +110,7 @@ public record BeaconReport(
         other,
         isolation,
         notice,
-        pending,
+        measuring,
         shuttingDown,
         shutdownTook);
   }
@@ -142,7 +123,7 @@ public record BeaconReport(
         planRefusal,
         other,
         notice,
-        pending,
+        measuring,
         shuttingDown,
         shutdownTook);
   }
@@ -155,12 +136,12 @@ public record BeaconReport(
         planRefusal,
         isolation,
         other,
-        pending,
+        measuring,
         shuttingDown,
         shutdownTook);
   }
 
-  public BeaconReport withPending(List<Pending> other) {
+  public BeaconReport withMeasuring(boolean other) {
     return new BeaconReport(
         version,
         previousBoot,
@@ -181,7 +162,7 @@ public record BeaconReport(
         planRefusal,
         isolation,
         notice,
-        pending,
+        measuring,
         asksForRelief,
         took);
   }

@@ -20,6 +20,12 @@ public sealed interface ClusterEvent {
    */
   record SpecApplied(List<String> changes, @Nullable String by, @Nullable Boolean created)
       implements ClusterEvent {
+    /** Ends the changes of a spec of which only the first step is in force. */
+    public static final String FIRST_STEP = "step 1 of 2";
+
+    /** Ends the changes of the second step, which the controller takes by itself. */
+    public static final String SECOND_STEP = "step 2 of 2";
+
     public SpecApplied {
       changes = List.copyOf(changes);
     }

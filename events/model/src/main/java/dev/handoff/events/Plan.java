@@ -14,6 +14,7 @@ import java.util.List;
  * @param version changes with the content, and with each spec that is applied
  * @param options the cluster options
  * @param watch the peers whose beats this node reads at each beat of its own
+ * @param unproven the definitions that have not passed on any node yet
  */
 public record Plan(
     String version,
@@ -24,7 +25,8 @@ public record Plan(
     List<GroupSpec> groups,
     List<Probe> probes,
     List<ClusterOption> options,
-    List<Peer> watch) {
+    List<Peer> watch,
+    List<Unproven> unproven) {
 
   /** The version of a {@linkplain #released released} plan. */
   public static final String RELEASED = "released";
@@ -34,17 +36,56 @@ public record Plan(
     groups = List.copyOf(groups);
     probes = List.copyOf(probes);
     watch = List.copyOf(watch);
+    unproven = List.copyOf(unproven);
+  }
+
+  /** Creates a plan whose definitions have all passed. */
+  public Plan(
+      String version,
+      String cluster,
+      String node,
+      BeatSpec beat,
+      Isolation isolation,
+      List<GroupSpec> groups,
+      List<Probe> probes,
+      List<ClusterOption> options,
+      List<Peer> watch) {
+    this(version, cluster, node, beat, isolation, groups, probes, options, watch, List.of());
+  }
+
+  /** Returns a copy in which these definitions have yet to pass. */
+  public Plan withUnproven(List<Unproven> others) {
+    return new Plan(
+        version, cluster, node, beat, isolation, groups, probes, options, watch, others);
+  }
+
+  /** Returns what has yet to pass of a service's definition, which may be nothing. */
+  public Unproven unproven(String service) {
+    return unproven.stream()
+        .filter(each -> each.service().equals(service))
+        .findFirst()
+        .orElse(new Unproven(service, List.of(), false));
   }
 
   /** Returns a copy with this version. */
   public Plan versioned(String other) {
-    return new Plan(other, cluster, node, beat, isolation, groups, probes, options, watch);
+    return new Plan(
+        other, cluster, node, beat, isolation, groups, probes, options, watch, unproven);
   }
 
   /** Returns a copy with other groups and probes of the same names. */
   public Plan with(List<GroupSpec> otherGroups, List<Probe> otherProbes) {
     return new Plan(
-        version, cluster, node, beat, isolation, otherGroups, otherProbes, options, watch);
+        version,
+        cluster,
+        node,
+        beat,
+        isolation,
+        otherGroups,
+        otherProbes,
+        options,
+        watch,
+        unproven);
   }
 
   /**
@@ -54,7 +95,16 @@ public record Plan(
   public Plan released() {
     List<GroupSpec> unmanaged = groups.stream().map(GroupSpec::unmanaged).toList();
     return new Plan(
-        RELEASED, cluster, node, beat, Isolation.IGNORE, unmanaged, probes, options, watch);
+        RELEASED,
+        cluster,
+        node,
+        beat,
+        Isolation.IGNORE,
+        unmanaged,
+        probes,
+        options,
+        watch,
+        unproven);
   }
 
   /** Whether the node retries a service beyond its migration-threshold. */

@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.text.PlainText;
 import java.time.Duration;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *     null: none is known
  * @param unchecked why the standby check of this stopped service was not made; null: it was, or
  *     there is none
- * @param neverPassed the last error of a monitor that was added while the service ran. It does not
- *     count as a failure until the monitor has passed once; null: there is no such error
+ * @param neverPassed how an {@link Unproven} definition has failed, which does not count as a
+ *     failure; null: none has
+ * @param proving whether an unproven definition has neither passed nor failed here yet
  * @param failingFor how long its checks had been failing when the latest failure counted, at most a
  *     day; null: it counted at once. It only shows when an outage began
  */
@@ -33,6 +35,7 @@ public record ResourceReport(
     @Nullable String obstacle,
     @Nullable String unchecked,
     @Nullable String neverPassed,
+    @OmittedIfFalse boolean proving,
     @Nullable Duration failingFor) {
   /** Creates the report of a service whose checks were all made, and all count. */
   public ResourceReport(
@@ -42,7 +45,7 @@ public record ResourceReport(
       @Nullable String detail,
       @Nullable OnFailAction aftermath,
       @Nullable String obstacle) {
-    this(resource, state, failures, detail, aftermath, obstacle, null, null, null);
+    this(resource, state, failures, detail, aftermath, obstacle, null, null, false, null);
   }
 
   /** Creates the report of a service without a known obstacle. */
@@ -75,6 +78,11 @@ public record ResourceReport(
   /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */
   public @Nullable OnFail onFail(long forgiven) {
     return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;
+  }
+
+  /** Returns whether the service runs, and all of its definition has passed on this node. */
+  public boolean passes() {
+    return state == State.RUNNING && neverPassed == null && !proving;
   }
 
   /** Returns by how long the fault came before the latest failure counted; zero if unknown. */

@@ -63,7 +63,7 @@ public record Warning(
   public String title() {
     return switch (kind) {
       case CHECK_UNAVAILABLE -> resource + " cannot be checked on " + node;
-      case NEVER_PASSED -> "the new monitor of " + resource + " has never passed";
+      case NEVER_PASSED -> resource + " is unproven";
       case NOT_REACHED -> group + " cannot be reached from outside";
       case PLAN_REFUSED -> node + " refuses the spec";
       case CANNOT_START -> node + " would not be able to start " + resource;

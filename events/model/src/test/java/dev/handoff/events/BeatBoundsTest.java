@@ -2,8 +2,6 @@ package dev.handoff.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.events.BeaconReport.Pending;
-import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,12 +17,5 @@ final class BeatBoundsTest {
     for (String name : List.of(report.group(), String.valueOf(report.peer()), report.check())) {
       assertEquals(Beat.MAX_LENGTH, name.length());
     }
-  }
-
-  @Test
-  void aPendingResultIsListedOnce() {
-    var report = BeaconReport.EMPTY.withPending(Collections.nCopies(10_000, Pending.PROBE));
-
-    assertEquals(List.of(Pending.PROBE), report.pending());
   }
 }

@@ -1,6 +1,8 @@
 package dev.handoff.controller;
 
 import dev.handoff.controller.change.ChangedDefinitions;
+import dev.handoff.controller.change.NewDefinitions;
+import dev.handoff.controller.change.SpecSteps;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.FailedMoves;
 import dev.handoff.controller.decision.Fallbacks;
@@ -11,6 +13,7 @@ import dev.handoff.controller.decision.Standings;
 import dev.handoff.controller.deletion.DeletionSteps;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
+import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
@@ -35,6 +38,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -85,6 +89,10 @@ public final class Controller {
       verdicts.replaceAll((_, verdict) -> unproven(verdict));
     }
     record = update(record, verdicts, snapshot.now());
+    Optional<ClusterRecord> finished = new SpecSteps(record, snapshot.now()).finish();
+    if (finished.isPresent()) {
+      return inAnotherRound(finished.get(), verdicts);
+    }
     Decision decision =
         record.maintenance() || unreadable(verdicts)
             ? new Decision(record, verdicts, Map.of())
@@ -94,12 +102,23 @@ public final class Controller {
         : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
   }
 
+  /** What this round has read belongs to the former spec, so the next round places the groups. */
+  private static Decision inAnotherRound(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+    Map<String, Step> steps = new TreeMap<>();
+    record.groups().forEach((name, group) -> steps.put(name, new Step.Advance(group)));
+    return new Decision(record, verdicts, steps);
+  }
+
   /** Records what the beats report, and ends what has expired. */
   private static ClusterRecord update(
       ClusterRecord read, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord record = NodeStatusUpdate.apply(read, verdicts, now);
     if (!record.pending().isEmpty()) {
       record = ChangedDefinitions.update(record, verdicts);
+    }
+    if (!record.trials().open().isEmpty()) {
+      record = NewDefinitions.update(record, verdicts);
     }
     if (!record.spec().constraints().isEmpty()) {
       record = ProbeChanges.apply(record, verdicts, now);

@@ -142,9 +142,9 @@ class AddedServiceTest {
   void aServiceChangesItsGroupOnlyInTwoStepsEvenOnTheSameNode() {
     Specs specs = Specs.twoNodes();
 
-    Operator.Reply reply = cluster.apply(specs.beside(specs.group("jobs", "worker")));
+    cluster.apply(specs.beside(specs.group("jobs", "worker")));
 
-    assertInstanceOf(Operator.Reply.Refused.class, reply);
+    assertTrue(cluster.record().awaitsSecondStep("jobs").isPresent());
   }
 
   /** node-b is slow to apply the plan that names the new service. */

@@ -149,15 +149,4 @@ class FailoverWarningsTest {
         .map(active -> active.warning().kind())
         .toList();
   }
-
-  @Test
-  void aMonitorThatHasNeverPassedOnAnyNodeIsOneMailAtOnce() {
-    TestCluster cluster = proxies();
-
-    cluster.node("node-a").neverPassed("httpd", "connection refused at 127.0.0.1:8008");
-    cluster.node("node-b").neverPassed("httpd", "connection refused at 127.0.0.1:8008");
-    cluster.advance(1);
-
-    assertEquals(List.of(Kind.NEVER_PASSED), open(cluster));
-  }
 }

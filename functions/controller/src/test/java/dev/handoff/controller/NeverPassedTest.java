@@ -10,6 +10,7 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -48,7 +49,7 @@ class NeverPassedTest {
   private static String mail(TestCluster cluster) {
     return cluster.notifier.delivered().stream()
         .map(delivery -> delivery.alert().text())
-        .filter(text -> text.contains("has never passed"))
+        .filter(text -> text.contains("is unproven"))
         .findFirst()
         .orElseThrow();
   }
@@ -56,6 +57,7 @@ class NeverPassedTest {
   @Test
   void theMailNamesTheApplyThatBroughtTheCheckAndNoLaterOne() {
     TestCluster cluster = TestCluster.serving(proxies(80).spec());
+    cluster.actors.values().forEach(TestNode::awaitsNewMonitor);
     applyAs("alice", cluster, proxies(8008).spec());
     cluster.advance(2);
     applyAs("bob", cluster, proxies(8008).preferring("node-a", 5).spec());
@@ -84,6 +86,7 @@ class NeverPassedTest {
   void aFirstStartTakesANodeWhereTheCheckPasses() {
     TestCluster cluster = new TestCluster(proxies(80).spec());
     neverPasses(cluster.node("node-a"));
+    cluster.actors.values().forEach(node -> node.takesOverThePlanIn(3));
 
     cluster.apply(cluster.spec);
     cluster.advance(6);
@@ -127,15 +130,55 @@ class NeverPassedTest {
 
   @Test
   void aTypoDoesNotKeepTheGroupOnAnOwnerThatHasCrashed() {
+    Meta once = Specs.failing(1, Duration.ZERO);
     TestCluster cluster =
-        TestCluster.serving(
-            proxies(8008).meta(Specs.failing(1, Duration.ZERO)).with(ClusterOption.KEEP_TRYING));
+        TestCluster.serving(proxies(80).meta(once).with(ClusterOption.KEEP_TRYING));
+    cluster.node("node-a").awaitsNewMonitor();
     neverPasses(cluster.node("node-b"));
+    cluster.apply(proxies(8008).meta(once).with(ClusterOption.KEEP_TRYING));
+    cluster.advance(2);
 
     cluster.node("node-a").fail("web", "httpd", false);
     cluster.advance(6);
 
     assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
+  void aTypoOnAllNodesIsOneMailAtOnce() {
+    TestCluster cluster = TestCluster.serving(proxies(80).spec());
+    cluster.actors.values().forEach(NeverPassedTest::neverPasses);
+
+    cluster.apply(proxies(8008).spec());
+    cluster.advance(2);
+
+    assertEquals(
+        1,
+        cluster.notifier.delivered().stream()
+            .filter(delivery -> delivery.alert().text().contains("#never-passed"))
+            .count());
+  }
+
+  @Test
+  void aCheckThatHasPassedOnOneNodeIsProven() {
+    TestCluster cluster = TestCluster.serving(proxies(80).spec());
+    neverPasses(cluster.node("node-a"));
+
+    cluster.apply(proxies(8080).spec());
+    cluster.advance(2);
+
+    assertEquals(List.of(), cluster.record().trials().open());
+  }
+
+  @Test
+  void aCheckThatHadPassedIsProvenWhenASpecBringsItBack() {
+    TestCluster cluster = TestCluster.serving(proxies(80).spec());
+    cluster.actors.values().forEach(NeverPassedTest::neverPasses);
+    cluster.apply(proxies(8008).spec());
+
+    cluster.apply(proxies(80).spec());
+
+    assertEquals(List.of(), cluster.record().trials().open());
   }
 
   @Test

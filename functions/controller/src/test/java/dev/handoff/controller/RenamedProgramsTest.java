@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.change.DropBeforeAdd;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.FirstStep;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
@@ -71,17 +72,56 @@ class RenamedProgramsTest {
   }
 
   @Test
-  void refusesToDropOneServiceAndAddAnotherInOneStep() {
-    assertTrue(refusal(spec("z", REDIS, "y", PROCESS)).startsWith("z may be the same program"));
+  void addsAServiceOnlyOnceTheOwnerHasConfirmedTheDrop() {
+    cluster.apply(spec("z", REDIS, "y", PROCESS));
+    cluster.advance(3);
+
+    assertTrue(cluster.record().spec().groupOf("z").isEmpty());
   }
 
   @Test
-  void refusesToAddAServiceUntilTheOwnerHasConfirmedAnEarlierDrop() {
+  void theFormerSpecCancelsTheSecondStep() {
+    ClusterSpec former = cluster.record().spec();
+    cluster.apply(spec("z", REDIS, "y", PROCESS));
+
+    assertApplies(former);
+  }
+
+  @Test
+  void aSecondStepThatDoesNotComePagesAndSaysWhatItWaitsFor() {
+    cluster.apply(spec("z", REDIS, "y", PROCESS));
+    cluster.advance(60);
+
+    assertTrue(wasPaged("waits until node-a has stopped what the spec has dropped"));
+  }
+
+  @Test
+  void aRenamedGroupOfWhichNothingIsLeftPagesToo() {
+    GroupSpec web = cluster.record().spec().groups().getFirst();
+    var shop =
+        new GroupSpec(
+            "shop", List.of(service("z", REDIS)), web.meta(), web.targetRole(), true, false);
+    cluster.apply(cluster.record().spec().withConstraints(List.of()).with(_ -> shop));
+    cluster.advance(60);
+
+    assertTrue(wasPaged("waits until node-a has stopped what the spec has dropped"));
+  }
+
+  private boolean wasPaged(String text) {
+    return cluster.notifier.delivered().stream()
+        .map(delivery -> delivery.alert().text())
+        .anyMatch(mail -> mail.contains("#group-down") && mail.contains(text));
+  }
+
+  @Test
+  void anEarlierDropHoldsBackTheServiceThatALaterSpecAdds() {
     ClusterSpec next = spec("z", REDIS, "y", PROCESS);
-    cluster.apply(DropBeforeAdd.firstStep(cluster.record(), next));
+    cluster.apply(FirstStep.of(cluster.record().spec(), next));
     cluster.advance(3);
 
-    assertTrue(refusal(next).contains("only when node-a has confirmed"));
+    String reply = assertInstanceOf(Reply.Done.class, cluster.apply(next)).message();
+
+    assertTrue(reply.contains("waits until node-a has stopped what the spec has dropped"), reply);
   }
 
   @Test
@@ -100,14 +140,14 @@ class RenamedProgramsTest {
 
     assertEquals(
         List.of(new Constraint.OnNode("web", "node-a", Score.INFINITY)),
-        DropBeforeAdd.firstStep(cluster.record(), next).constraints());
+        FirstStep.of(cluster.record().spec(), next).constraints());
   }
 
+  /** One command is enough: the controller takes the second step. */
   private void assertApplies(ClusterSpec next) {
-    cluster.apply(DropBeforeAdd.firstStep(cluster.record(), next));
+    cluster.apply(next);
     cluster.actors.values().forEach(TestNode::stopDropped);
     cluster.advance(2);
-    cluster.apply(next);
     assertEquals(next, cluster.record().spec());
   }
 
@@ -138,6 +178,6 @@ class RenamedProgramsTest {
     ClusterSpec next =
         cluster.record().spec().with(group -> group.with(resources).checkedBy(check));
 
-    assertNull(DropBeforeAdd.firstStep(cluster.record(), next).groups().getFirst().outside());
+    assertNull(FirstStep.of(cluster.record().spec(), next).groups().getFirst().outside());
   }
 }

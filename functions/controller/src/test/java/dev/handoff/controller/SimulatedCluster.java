@@ -55,6 +55,7 @@ public final class SimulatedCluster {
                 obstacle,
                 unchecked,
                 null,
+                false,
                 null));
     cluster.advance(2);
     return cluster;

@@ -50,6 +50,7 @@ final class TestNode {
   private String planVersion = "";
   private long sequence;
   private boolean alive = true;
+  private boolean proving;
   private boolean startsFail;
   private boolean neverGivesUp;
   private boolean ignoresOrders;
@@ -142,6 +143,7 @@ final class TestNode {
             r.obstacle(),
             r.unchecked(),
             neverPassed.get(r.resource()),
+            proving,
             null));
     return reports;
   }
@@ -297,7 +299,7 @@ final class TestNode {
   }
 
   void awaitsNewMonitor() {
-    beacon = beacon.withPending(List.of(BeaconReport.Pending.NEW_MONITOR));
+    proving = true;
   }
 
   void neverPassed(String service, String error) {

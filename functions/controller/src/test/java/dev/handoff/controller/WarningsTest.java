@@ -290,6 +290,7 @@ class WarningsTest {
                 null,
                 "not allowed",
                 null,
+                false,
                 null));
     cluster.schedule();
     cluster.schedule();

@@ -216,12 +216,11 @@ public final class BeaconLoop {
   }
 
   private void planArrived(Plan plan, long nowNanos) {
-    boolean replaces = plans.held() != null;
     if (!plans.arrived(plan, self, nowNanos, out)) {
       return;
     }
     orders.holds(plan.version(), out);
-    registry.adopt(plan, group -> replaces || awaitsFirstStart(group), nowNanos, out);
+    registry.adopt(plan, nowNanos, out);
 
     registry.forgive(orders);
     probes.adopt(plan.probes(), nowNanos, out);
@@ -239,11 +238,6 @@ public final class BeaconLoop {
     }
     // The first plan of a restarted beacon shows what the saved lease is about.
     isolation.enforceEnd(nowNanos, out);
-  }
-
-  private boolean awaitsFirstStart(String group) {
-    Order order = orders.of(group);
-    return order != null && order.epoch() == 0 && targetState(group) == TargetState.LEFT_ALONE;
   }
 
   private void acknowledged(long sequence, @Nullable Orders found, long nowNanos) {

@@ -10,6 +10,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
+import dev.handoff.events.Unproven;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import java.time.Duration;
@@ -28,9 +29,13 @@ class ChangedMonitorTest {
     return Plans.of(version, Plans.service("web", new Kind.Systemd("web"), monitor));
   }
 
+  private static Plan unproven(Plan plan) {
+    return plan.withUnproven(List.of(new Unproven("web", List.of(0), false)));
+  }
+
   private void apply(String version, int port) {
     world.wrongChecks.add(TYPO);
-    world.plan = plan(version, port);
+    world.plan = unproven(plan(version, port));
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(3));
   }
@@ -44,7 +49,7 @@ class ChangedMonitorTest {
     assertEquals("start web", world.steps());
     assertEquals(State.UNKNOWN, world.report("web").state());
     assertEquals(
-        "its new monitor has never passed: connection refused at 127.0.0.1:8008",
+        "its monitor has never passed: connection refused at 127.0.0.1:8008",
         world.report("web").detail());
   }
 
@@ -96,14 +101,14 @@ class ChangedMonitorTest {
 
   @Test
   void aBeatSaysThatANewCheckHasNoResultYet() {
-    world.plan = plan("2", 8080);
+    world.plan = unproven(plan("2", 8080));
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(5));
 
     List<Boolean> proving =
         world.beats().stream()
             .filter(beat -> beat.planVersion().equals("2"))
-            .map(beat -> beat.beacon().isProving())
+            .map(beat -> beat.resource("web").orElseThrow().proving())
             .distinct()
             .toList();
     assertEquals(List.of(true, false), proving);
@@ -134,7 +139,7 @@ class ChangedMonitorTest {
     LoopHarness first = new LoopHarness();
     first.service("web").runs = true;
     first.wrongChecks.add(TYPO);
-    first.plan = plan("1", 8008);
+    first.plan = unproven(plan("1", 8008));
 
     first.order(0, Role.LEAVE);
     first.run(Duration.ofSeconds(3));
@@ -143,5 +148,26 @@ class ChangedMonitorTest {
 
     assertEquals("", first.steps());
     assertEquals("ACTIVE 1", first.progress());
+  }
+
+  @Test
+  void aStartWithAnUnprovenCheckEndsAtItsTimeoutWithoutAFailure() {
+    apply("2", 8008);
+    world.feed(new Event.WentDown(world.service("web").instance));
+    world.run(Duration.ofMinutes(5));
+
+    assertEquals("start web, stop web, start web", world.steps());
+    assertEquals("ACTIVE 1", world.progress());
+  }
+
+  @Test
+  void aCheckCountsAsSoonAsItHasPassedOnAnotherNode() {
+    apply("2", 8008);
+
+    world.plan = plan("3", 8008);
+    world.order(1, Role.ACTIVE);
+    world.run(Duration.ofSeconds(3));
+
+    assertEquals(1, world.report("web").failures());
   }
 }

@@ -7,13 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
-import dev.handoff.controller.change.DropBeforeAdd;
 import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.memory.MemoryNodeChannel;
-import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
@@ -115,13 +113,6 @@ final class ControllerInLabTest {
     String renamed =
         slow.replace("web", "shop").replace("app", "store").replace("node: oak", "node: elm");
 
-    operate(
-        new OperatorCommand.Apply(
-            DropBeforeAdd.firstStep(
-                ((Reading.Found) ports.store().read("c")).record(), spec(renamed))));
-    waitUntil(() ->
-        DropBeforeAdd.awaited(((Reading.Found) ports.store().read("c")).record(), spec(renamed))
-            .isEmpty());
     apply(renamed);
 
     waitUntil(() -> running().equals(List.of("elm")));

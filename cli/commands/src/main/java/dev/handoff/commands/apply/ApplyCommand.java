@@ -93,12 +93,9 @@ public final class ApplyCommand extends BaseCommand {
       if (!verb.isConfirmed()) {
         confirm(cluster, spec);
       }
-      NewMonitors monitors = waits ? newMonitors(cluster, spec) : NewMonitors.NONE;
-      new FirstStep(cluster, new SystemTime(), err())
-          .takeIfNeeded(spec, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
       String reply = cluster.operate(apply);
       out().println(json ? line("applied", spec).with("message", reply) : reply);
-      return waits ? await(cluster, spec, monitors) : ExitCode.DONE;
+      return waits ? await(cluster, spec) : ExitCode.DONE;
     }
   }
 
@@ -169,19 +166,10 @@ public final class ApplyCommand extends BaseCommand {
         .toString();
   }
 
-  private static NewMonitors newMonitors(ClusterClient cluster, ClusterSpec spec) {
-    try {
-      return NewMonitors.between(cluster.record().spec(), spec);
-    } catch (ClusterClientException _) {
-      return NewMonitors.between(null, spec); // The first apply, or a store that cannot be read.
-    }
-  }
-
-  private int await(ClusterClient cluster, ClusterSpec spec, NewMonitors monitors)
-      throws ClusterClientException {
+  private int await(ClusterClient cluster, ClusterSpec spec) throws ClusterClientException {
     List<String> open =
         new Rollout(cluster, new SystemTime(), err())
-            .await(spec, monitors, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
+            .await(spec, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
     if (json) {
       out().println(line("waited", spec).with("inEffect", open.isEmpty()).with("open", open));
     } else if (open.isEmpty()) {

@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -52,10 +53,8 @@ final class Rollout {
    * @return what is still open, one line each; empty: the spec is in effect
    * @throws ClusterClientException if the cluster is gone, or cannot be read when the time is over
    */
-  List<String> await(ClusterSpec applied, NewMonitors monitors, Duration timeout)
-      throws ClusterClientException {
+  List<String> await(ClusterSpec applied, Duration timeout) throws ClusterClientException {
     long start = time.nanos();
-    Long confirmed = null;
     ProgressReporter reporter = new ProgressReporter(progress, time::nanos);
     while (true) {
       boolean late = time.nanos() - start >= timeout.toNanos();
@@ -67,17 +66,8 @@ final class Rollout {
         }
         ClusterView view = cluster.status();
         List<String> open = unconfirmed(record);
-        if (confirmed == null && open.isEmpty()) {
-          confirmed = time.nanos();
-        }
         open.addAll(open(record, view));
-        open.addAll(failing(monitors, record, view));
-        // A mistyped port must not give a green pipeline only because its check has not run yet.
-        if (confirmed != null
-            && open.isEmpty()
-            && time.nanos() - confirmed < monitors.reportedWithin().toNanos()) {
-          open.add("the new monitors are being tried");
-        }
+        open.addAll(unproven(record, view));
         if (open.isEmpty() || late) {
           return open;
         }
@@ -96,7 +86,7 @@ final class Rollout {
   /** Returns why the spec will not take effect without a person. */
   private static Optional<String> obstacle(ClusterRecord record, ClusterSpec applied) {
     // The client adds the installation's topic to a spec that names none.
-    if (!record.spec().declared().alerting(null).equals(applied.declared().alerting(null))) {
+    if (!record.appliedSpec().declared().alerting(null).equals(applied.declared().alerting(null))) {
       return Optional.of("another spec was applied in the meantime; 'handoff spec' shows it");
     }
     return record.maintenance()
@@ -106,6 +96,9 @@ final class Rollout {
 
   private static List<String> unconfirmed(ClusterRecord record) {
     List<String> open = new ArrayList<>();
+    record.appliedSpec().groups().stream()
+        .filter(group -> record.spec().group(group.name()).isEmpty())
+        .forEach(group -> record.awaitsSecondStep(group.name()).ifPresent(open::add));
     for (NodeSpec node : record.spec().nodes()) {
       NodeRecord known = record.node(node.name());
       if (known.presence() == NodeRecord.Presence.UNSEEN) {
@@ -117,14 +110,19 @@ final class Rollout {
     return open;
   }
 
-  private static List<String> failing(
-      NewMonitors monitors, ClusterRecord record, ClusterView view) {
+  /** A mistyped port must not give a green pipeline only because its check has not run yet. */
+  private static List<String> unproven(ClusterRecord record, ClusterView view) {
     return view.groups().stream()
         .flatMap(group -> group.services().stream())
-        .filter(each -> monitors.services().contains(each.name()))
-        .filter(each -> each.state() == ResourceReport.State.UNKNOWN && each.detail() != null)
+        .filter(each -> record.trials().of(each.name()).isPresent())
+        .filter(each -> each.state() != ResourceReport.State.STOPPED)
         .filter(each -> !record.node(each.node()).isKnownToBeGone())
-        .map(each -> "%s on %s: %s".formatted(each.name(), each.node(), each.detail()))
+        .map(each ->
+            "%s on %s: %s"
+                .formatted(
+                    each.name(),
+                    each.node(),
+                    Objects.requireNonNullElse(each.detail(), "it has yet to pass")))
         .toList();
   }
 

@@ -42,7 +42,7 @@ final class RolloutTest {
     operate(cluster, new OperatorCommand.Apply(next));
     List<String> open =
         new Rollout(new SimulatedClient(cluster), new VirtualTime(Instant.EPOCH), discarded())
-            .await(next, NewMonitors.NONE, TIMEOUT);
+            .await(next, TIMEOUT);
 
     assertEquals(
         List.of("node-a has not confirmed the spec", "node-b has not confirmed the spec"), open);
@@ -74,7 +74,7 @@ final class RolloutTest {
   private static List<String> await(SimulatedCluster cluster, ClusterSpec spec)
       throws ClusterClientException {
     return new Rollout(new SimulatedClient(cluster), cluster.ports().time(), discarded())
-        .await(spec, NewMonitors.NONE, TIMEOUT);
+        .await(spec, TIMEOUT);
   }
 
   private static PrintWriter discarded() {

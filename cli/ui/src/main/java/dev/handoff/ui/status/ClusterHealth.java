@@ -52,8 +52,10 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     if (view.closing() != null) {
       problems.add(new Problem(Level.DEGRADED, "being destroyed"));
     }
-    view.warnings()
-        .forEach(warning -> problems.add(new Problem(Level.DEGRADED, warning.describe())));
+    for (Warning warning : view.warnings()) {
+      Level level = warning.kind() == Warning.Kind.GROUP_DOWN ? Level.DOWN : Level.DEGRADED;
+      problems.add(new Problem(level, warning.describe()));
+    }
     for (GroupView group : view.groups()) {
       of(group).ifPresent(problems::add);
       if (group.state() == GroupState.HELD) {

@@ -116,8 +116,23 @@ final class ClusterViewBuilder {
             .filter(incident -> incident.isOpen() && !Incidents.isReminder(incident))
             .map(i -> new IncidentView(i.about(), i.id(), i.since(), i.times()))
             .toList(),
-        Conditions.of(preview).stream().filter(ClusterViewBuilder::isListed).toList(),
+        Stream.concat(
+                missingGroups(),
+                Conditions.of(preview).stream().filter(ClusterViewBuilder::isListed))
+            .toList(),
         record.maintenanceUntil());
+  }
+
+  /**
+   * A group that is being renamed may be in no line of the status, because nothing of it is left.
+   */
+  private Stream<Warning> missingGroups() {
+    return record.appliedSpec().groups().stream()
+        .map(GroupSpec::name)
+        .filter(name -> record.spec().group(name).isEmpty())
+        .flatMap(name ->
+            record.awaitsSecondStep(name).stream()
+                .map(why -> new Warning(Warning.Kind.GROUP_DOWN, name, null, null, why)));
   }
 
   private static boolean isListed(Warning warning) {

@@ -30,6 +30,32 @@ public sealed interface Kind {
     };
   }
 
+  /**
+   * Returns what a node does with a service of this kind when a spec gives it the next one. The
+   * beacon acts on the answer, and the preview of an apply announces it.
+   */
+  default Change changeTo(Kind next) {
+    if (equals(next)) {
+      return Change.NONE;
+    }
+    if (next instanceof External) {
+      return Change.LET_GO;
+    }
+    return this instanceof External ? Change.TAKE_OVER : Change.RESTART;
+  }
+
+  /** What a new kind means for a service that runs. */
+  enum Change {
+    /** It runs on. */
+    NONE,
+    /** It is stopped under its former definition, and then started under the new one. */
+    RESTART,
+    /** It runs on, and Handoff no longer starts or stops it. */
+    LET_GO,
+    /** Each node looks whether it runs, and then starts or stops it like any other service. */
+    TAKE_OVER
+  }
+
   /** Started, supervised and stopped by the beacon itself. */
   record Supervised(
       List<String> command, Map<String, String> environment, @Nullable String directory)

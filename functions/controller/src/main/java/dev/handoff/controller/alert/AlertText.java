@@ -1,7 +1,8 @@
 package dev.handoff.controller.alert;
 
-import dev.handoff.controller.record.Alerting;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LatestApply;
+import dev.handoff.controller.record.Trials;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
@@ -34,7 +35,7 @@ final class AlertText {
    * @param subject the subject, not shortened
    * @param opening what clients get now; empty: not known
    * @param now the lines that describe the current state
-   * @param alerting knows the changes of the spec that may be the cause
+   * @param record knows the changes of the spec that may be the cause
    */
   static String of(
       AlertContent news,
@@ -42,7 +43,7 @@ final class AlertText {
       String subject,
       String opening,
       List<String> now,
-      Alerting alerting) {
+      ClusterRecord record) {
     AlertText text = new AlertText();
     text.lines.add(subject);
     text.paragraph(opening);
@@ -51,10 +52,10 @@ final class AlertText {
       text.paragraph(recurrence(entry));
     }
     text.section("Why", news.why());
-    LatestApply apply = alerting.latestApply();
+    LatestApply apply = record.alerting().latestApply();
     if (entry.details() instanceof ClusterEvent.WarningRaised raised
         && raised.warning().kind() == Warning.Kind.NEVER_PASSED) {
-      text.section("The monitor came with this change", origin(raised.warning(), alerting));
+      text.section("It came with this change", origin(raised.warning(), record.trials()));
     } else if (apply != null && isFailure(news, entry.details())) {
       text.section("The spec was changed shortly before", change(apply, entry));
     }
@@ -103,14 +104,13 @@ final class AlertText {
     };
   }
 
-  private static List<String> origin(Warning warning, Alerting alerting) {
-    return alerting.monitorChanges().stream()
-        .filter(change -> change.services().contains(warning.resource()))
-        .map(change ->
+  private static List<String> origin(Warning warning, Trials trials) {
+    return trials.of(Objects.requireNonNull(warning.resource())).stream()
+        .map(trial ->
             "%s applied a spec at %s"
                 .formatted(
-                    Objects.requireNonNullElse(change.by(), "Somebody"),
-                    Phrases.moment(change.at())))
+                    Objects.requireNonNullElse(trial.by(), "Somebody"),
+                    Phrases.moment(trial.since())))
         .toList();
   }
 
@@ -119,6 +119,10 @@ final class AlertText {
         entry.details() instanceof ClusterEvent.WarningRaised raised
             ? entry.at().minus(raised.lasted())
             : entry.at();
+    Incident incident = entry.incident();
+    if (incident != null && incident.since().isBefore(began)) {
+      began = incident.since();
+    }
     // A spec that was applied after the trouble began is an attempt to fix it, and not its cause.
     if (began.isBefore(apply.at()) || began.isAfter(apply.at().plus(SOON))) {
       return List.of();

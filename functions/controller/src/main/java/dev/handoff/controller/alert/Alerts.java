@@ -74,7 +74,7 @@ public final class Alerts {
         entry.id(),
         entry.cluster(),
         subject.fitted(),
-        AlertText.of(content, entry, subject.whole(), opening, now, record.alerting()),
+        AlertText.of(content, entry, subject.whole(), opening, now, record),
         Json.write(message(entry, content, subject.fitted())),
         attributes(entry, content));
   }

@@ -93,7 +93,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
               AlertContent.of(
                   Severity.WARNING,
                   subject,
-                  "This monitor was added or changed while the service ran, so Handoff ignores its failures until it has passed once. The next start of the service would wait for it and fail. Correct the spec, or repair the service.",
+                  "This service or its monitor is new, and has not passed on any node. Until it has, Handoff restarts and moves nothing for it, and does not know whether the service works. Correct the spec, or repair the service.",
                   new Command("history", "shows what that apply changed"));
           case NOT_REACHED ->
               AlertContent.of(

@@ -122,7 +122,7 @@ public final class ChangedDefinitions {
       boolean behind = record.node(node.getKey()).formerPlans() != null;
       if (beat != null) {
         confirmed &= !behind || beat.beacon().refusesPlan();
-        measured &= !behind && !beat.beacon().isMeasuring();
+        measured &= !behind && !beat.beacon().measuring();
       } else if (node.getValue() instanceof LivenessVerdict.Unreadable) {
         measured = false;
       }

@@ -5,7 +5,10 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Resource;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what a new spec stops, starts and moves. */
 public final class SpecEffects {
@@ -38,7 +43,10 @@ public final class SpecEffects {
     this.before = evidence.record();
     this.next = next;
     this.placement =
-        PlacementPreview.of(evidence).with(ChangedDefinitions.withoutFormerFailures(next));
+        PlacementPreview.of(evidence)
+            .with(
+                ChangedDefinitions.withoutFormerFailures(
+                    next.withSpec(next.spec().with(this::asItRunsNow))));
     for (GroupSpec group : before.spec().groups()) {
       if (next.spec().group(group.name()).isEmpty() && !before.maintenance()) {
         dropped(group, group.without(group.resources().stream().map(Resource::name).toList()));
@@ -52,8 +60,13 @@ public final class SpecEffects {
       lines.add(
           "this takes two steps, and costs one restart: %s is added once %s has stopped what is dropped"
               .formatted(
-                  String.join(", ", DropBeforeAdd.added(before, next.spec())),
+                  String.join(", ", FirstStep.added(before.spec(), next.spec())),
                   String.join(", ", awaited)));
+      ClusterSpec between = FirstStep.of(before.spec(), next.spec());
+      before.spec().groups().stream()
+          .map(GroupSpec::name)
+          .filter(name -> between.group(name).isEmpty() && next.spec().group(name).isPresent())
+          .forEach(name -> lines.add(name + " starts anew then, and may get another node"));
     }
     for (String probe : next.pending().probes()) {
       lines.add(
@@ -64,6 +77,26 @@ public final class SpecEffects {
     if (before.maintenance() && !lines.isEmpty()) {
       lines.addFirst("maintenance is on, so this happens only when it ends:");
     }
+  }
+
+  /**
+   * A service is to run everywhere from now on. The standbys have yet to start it, so they would
+   * look unfit, and the preview would miss a move that follows seconds later.
+   */
+  private GroupSpec asItRunsNow(GroupSpec group) {
+    List<Service> exclusive =
+        before.spec().group(group.name()).map(GroupSpec::exclusiveServices).orElse(List.of());
+    UnaryOperator<Resource> present =
+        resource ->
+            resource instanceof Service service
+                    && service.runs() == Service.Runs.EVERYWHERE
+                    && next.spec().groupsOf(service.name()).size() == 1
+                ? exclusive.stream()
+                    .filter(s -> s.name().equals(service.name()))
+                    .findFirst()
+                    .orElse(service)
+                : resource;
+    return group.with(group.resources().stream().map(present).toList());
   }
 
   public List<String> lines() {
@@ -83,32 +116,38 @@ public final class SpecEffects {
             .findFirst()
             .orElse(null);
     GroupSpec old = before.spec().group(name).orElse(null);
+    boolean stays = owner != null && owner.equals(node) && !followers.containsKey(name);
     if (old == null) {
       lines.add(
           name
               + " starts on "
               + Objects.requireNonNullElse(node, "the best node")
               + ", unless a node serves it already");
-      return;
+    } else {
+      dropped(old, group);
+      if (!stays) {
+        ofOwner(name, owner, node);
+      }
     }
-    dropped(old, group);
+    ofServices(old == null ? List.of() : old.services(), group, stays ? owner : null);
+  }
+
+  private void ofOwner(String group, @Nullable String owner, @Nullable String node) {
     if (owner == null) {
       if (node != null) {
-        lines.add(name + " starts on " + node);
+        lines.add(group + " starts on " + node);
       }
     } else if (node == null) {
       interrupt(
           "%s STOPS on %s (%s)"
-              .formatted(name, owner, String.join("; ", placement.reasons(name, null))));
-    } else if (!node.equals(owner) || followers.containsKey(name)) {
+              .formatted(group, owner, String.join("; ", placement.reasons(group, null))));
+    } else {
       interrupt(
           node.equals(owner)
               ? "%s RESTARTS on %s, because it is ordered after %s"
-                  .formatted(name, owner, followers.get(name))
-              : "%s MOVES from %s to %s".formatted(name, owner, node));
-      Sequencing.restartedBy(next.spec(), name).forEach(then -> followers.put(then, name));
-    } else {
-      inPlace(old, group, owner);
+                  .formatted(group, owner, followers.get(group))
+              : "%s MOVES from %s to %s".formatted(group, owner, node));
+      Sequencing.restartedBy(next.spec(), group).forEach(then -> followers.put(then, group));
     }
   }
 
@@ -123,7 +162,7 @@ public final class SpecEffects {
           everywhere && !kept ? runningEverywhere(next, service.name()).orElse(null) : null;
       if (elsewhere != null) {
         // A node knows a service by its name, whichever groups have it.
-        if (!elsewhere.kind().equals(service.kind())) {
+        if (service.kind().changeTo(elsewhere.kind()) == Kind.Change.RESTART) {
           interrupt(service.name() + " RESTARTS on all nodes");
         }
       } else if (!kept && (everywhere || runs)) {
@@ -139,42 +178,100 @@ public final class SpecEffects {
     }
   }
 
-  /** A node also restarts the services after one that it starts or restarts. */
-  private void inPlace(GroupSpec old, GroupSpec group, String owner) {
-    for (Address address : ChangedDefinitions.newAddresses(before, next, group)) {
-      lines.add(address.displayName() + " is assigned to " + owner);
+  /**
+   * Notes what happens to single services. A node also restarts those after one that it starts or
+   * restarts.
+   *
+   * @param owner null: the group does not stay on an owner. Its own line then covers the services
+   *     that run only there
+   */
+  private void ofServices(List<Service> old, GroupSpec group, @Nullable String owner) {
+    if (owner != null) {
+      for (Address address : ChangedDefinitions.newAddresses(before, next, group)) {
+        lines.add(address.displayName() + " is assigned to " + owner);
+      }
     }
     boolean afterAStart = false;
     boolean afterAStartEverywhere = false;
-    for (Service service : managedServices(group)) {
+    for (Service service : group.services()) {
       String name = service.name();
-
+      if (!group.options(name).managed()) {
+        continue;
+      }
       Service former =
-          old.services().stream()
+          old.stream()
               .filter(s -> s.name().equals(name))
               .findFirst()
               .or(() -> runningEverywhere(before, name))
               .orElse(null);
       boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
-      boolean ran = former != null && !before.group(group.name()).inactive().contains(name);
-      boolean redefined = former != null && !former.kind().equals(service.kind());
-      String where = " on " + (everywhere ? "all nodes" : owner);
-      if (!everywhere && placement.nodeOfResource(group.name(), name).isEmpty()) {
-        if (ran) {
-          interrupt(name + " STOPS" + where);
-        }
-      } else if (!ran || redefined || (everywhere ? afterAStartEverywhere : afterAStart)) {
-        if (ran) {
-          interrupt(name + " RESTARTS" + where);
-        } else {
-          lines.add(name + " starts" + where);
-        }
-        afterAStart = true;
-        afterAStartEverywhere |= everywhere;
-      } else if (former != null && former.runs() != service.runs()) {
+      boolean starts =
+          ofService(
+              former, service, group, owner, everywhere ? afterAStartEverywhere : afterAStart);
+      afterAStart |= starts;
+      afterAStartEverywhere |=
+          everywhere && (starts || former == null || former.runs() != service.runs());
+    }
+  }
+
+  /**
+   * Notes what happens to one service, and returns whether the owner starts or restarts it.
+   *
+   * @param follows whether a service that it depends on is started
+   */
+  private boolean ofService(
+      @Nullable Service former,
+      Service service,
+      GroupSpec group,
+      @Nullable String owner,
+      boolean follows) {
+    String name = service.name();
+    Kind.Change change = former == null ? Kind.Change.NONE : former.kind().changeTo(service.kind());
+    boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
+    boolean wasEverywhere = former != null && former.runs() == Service.Runs.EVERYWHERE;
+    boolean ranOnOwner = owner != null && !before.group(group.name()).inactive().contains(name);
+    boolean ran = (wasEverywhere || (former != null && ranOnOwner)) && !wasLeftStopped(group, name);
+    boolean runs =
+        everywhere || (owner != null && placement.nodeOfResource(group.name(), name).isPresent());
+    boolean restarts = follows || change == Kind.Change.RESTART;
+    String where = " on " + (everywhere ? "all nodes" : owner);
+    if (service.kind() instanceof Kind.External) {
+      if (change == Kind.Change.LET_GO) {
+        lines.add(name + " keeps running, and Handoff no longer starts or stops it");
+      }
+    } else if (!runs) {
+      if (wasEverywhere || change == Kind.Change.TAKE_OVER) {
+        interrupt(name + " STOPS on each node that does not run " + group.name());
+      } else if (ran) {
+        interrupt(name + " STOPS" + where);
+      }
+    } else if (change == Kind.Change.TAKE_OVER) {
+      interrupt(
+          "%s is TAKEN OVER: it starts%s unless it runs already%s"
+              .formatted(name, where, everywhere ? "" : ", and stops on all other nodes"));
+    } else if (!ran) {
+      lines.add(name + " starts" + where);
+    } else {
+      if (restarts) {
+        interrupt(name + " RESTARTS" + where);
+      }
+      if (everywhere != wasEverywhere) {
         lines.add(name + (everywhere ? " starts" : " stops") + " on all nodes but " + owner);
       }
     }
+    return runs && (!ran || restarts || change == Kind.Change.TAKE_OVER);
+  }
+
+  /**
+   * A service that was unmanaged, or came after such a one, need not run. Only the beats show it.
+   */
+  private boolean wasLeftStopped(GroupSpec group, String service) {
+    GroupSpec old = before.spec().group(group.name()).orElse(group);
+    return !old.equals(group)
+        && old.services().stream().anyMatch(each -> !old.options(each.name()).managed())
+        && placement.verdicts().values().stream()
+            .flatMap(verdict -> verdict.heard().flatMap(beat -> beat.resource(service)).stream())
+            .allMatch(report -> report.state() == ResourceReport.State.STOPPED);
   }
 
   /** Returns the service of this name if it runs on every node, for any group. */

@@ -204,7 +204,10 @@ public final class Fallbacks {
     return owner != null
         && assignment.phase().handoverUnderWay() == null
         && verdicts.get(owner) instanceof LivenessVerdict.Alive
-        && unstable(owner).findAny().isEmpty();
+        && unstable(owner).findAny().isEmpty()
+        // A monitor that has never passed does not show that the owner forwards anything.
+        && group.services().stream()
+            .noneMatch(s -> group.requires(s.name()) && record.trials().of(s.name()).isPresent());
   }
 
   private boolean mayLeaveGateways(Instant healthySince) {

@@ -76,7 +76,7 @@ final class FirstStart {
     return switch (verdict) {
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> true;
       case LivenessVerdict.Alive alive ->
-          alive.beat().beacon().isProving()
+          isStillProving(record, alive.beat())
               || isStillMeasuring(record, alive.beat())
               || isStillStarting(record, alive.beat());
       case LivenessVerdict.Suspect _, LivenessVerdict.Silent _, LivenessVerdict.Left _ -> false;
@@ -115,6 +115,11 @@ final class FirstStart {
     Holder holder = record.group(group.name()).holders().get(beat.node());
     boolean hadOrders = !beat.incarnation().isEmpty() || (holder != null && holder.boot() != null);
     return hadOrders && !record.isFollowedBy(beat);
+  }
+
+  private static boolean isStillProving(ClusterRecord record, Beat beat) {
+    return beat.resources().stream()
+        .anyMatch(report -> report.proving() && !record.trials().isAdded(report.resource()));
   }
 
   private static boolean isStillMeasuring(ClusterRecord record, Beat beat) {

@@ -124,9 +124,14 @@ public final class GroupSteps {
             snapshot.lateBound(),
             Objects.requireNonNullElse(record.sightings().addressesCheckedAt(), snapshot.now()),
             snapshot.now());
+    Optional<Step> unproven =
+        group.isManaged() && Objects.equals(choice.node(), assignment.owner())
+            ? new UnprovenStart(record, group, verdicts, snapshot.now()).step()
+            : Optional.empty();
     Step next =
-        Handovers.advance(
-            context, probing ? PendingProbes.update(record, group, verdicts) : assignment);
+        unproven.orElseGet(() ->
+            Handovers.advance(
+                context, probing ? PendingProbes.update(record, group, verdicts) : assignment));
     // The node is banned already, and something else keeps the group there.
     boolean again =
         next instanceof Step.GiveUp up

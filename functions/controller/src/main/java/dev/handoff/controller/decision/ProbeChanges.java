@@ -44,7 +44,7 @@ public final class ProbeChanges {
   private static ClusterRecord note(
       ClusterRecord record, AttributeCondition condition, Beat beat, Instant now) {
     NodeRecord node = record.node(beat.node());
-    if (beat.beacon().isMeasuring() || !condition.distinguishes(node.probes(), beat.attributes())) {
+    if (beat.beacon().measuring() || !condition.distinguishes(node.probes(), beat.attributes())) {
       return record;
     }
     String probe = condition.attribute();

@@ -100,37 +100,12 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         .findFirst();
   }
 
-  /** Returns a service that runs on the node, but whose new check has only failed there. */
-  public Optional<String> neverPassed() {
+  /** Returns a service that runs on the node, but whose new definition has only failed there. */
+  Optional<String> neverPassed() {
     return group.services().stream()
         .map(Service::name)
         .filter(service -> group.requires(service) && beat.neverPassed(service).isPresent())
         .findFirst();
-  }
-
-  /**
-   * Returns a service whose new check has only failed on this node, but passes on the other one.
-   * Then the check is not mistyped, and the service here is broken.
-   */
-  public Optional<String> failsCheckThatPassesOn(Beat other) {
-    // A node that has yet to read the check, or to run it, reports the service as running too.
-    boolean comparable =
-        PlanVersions.isCurrent(record, beat.planVersion())
-            && PlanVersions.isCurrent(record, other.planVersion())
-            && !other.beacon().isProving();
-    var peer = new Eligibility(record, group, other);
-    List<Service> failing =
-        group.services().stream().filter(s -> beat.neverPassed(s.name()).isPresent()).toList();
-    return comparable && failing.stream().allMatch(peer::passesItsChecks)
-        ? neverPassed()
-        : Optional.empty();
-  }
-
-  /** A delayed monitor may not have run yet, and any other {@code on-fail} asks for no move. */
-  private boolean passesItsChecks(Service service) {
-    return state(service).orElse(null) == State.RUNNING
-        && service.monitors().stream()
-            .allMatch(m -> m.delay().isZero() && m.onFail() == OnFail.RESTART);
   }
 
   /** Whether a location of minus infinity names the node. It need not have the services then. */
@@ -170,7 +145,12 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    */
   public boolean isUp(Service service) {
     return switch (state(service).orElse(State.STOPPED)) {
-      case RUNNING, UNKNOWN -> true;
+      case RUNNING -> true;
+      // The node has yet to learn that its failing check has passed elsewhere, and so counts.
+      case UNKNOWN ->
+          beat.neverPassed(service.name()).isEmpty()
+              || record.trials().of(service.name()).isPresent()
+              || !PlanVersions.isCurrent(record, beat.planVersion());
       case FAILED -> isFailureIgnored(service);
       case STOPPED, STARTING, STOPPING -> false;
     };
@@ -212,6 +192,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   private Optional<Obstacle> notReady(Service service) {
     String name = service.name();
     String obstacle = beat.resource(name).map(ResourceReport::obstacle).orElse(null);
+    if (record.trials().isAdded(name)) {
+      return Optional.empty(); // The group has done without it so far.
+    }
     if (obstacle != null && group.requires(name)) {
       return Optional.of(new Obstacle(Kind.NOT_READY, name + " cannot start there: " + obstacle));
     }

@@ -39,9 +39,7 @@ public enum Proof {
         .findFirst()
         .map(obstacle -> name + " cannot take it: " + obstacle.reason())
         .or(() ->
-            node.neverPassed()
-                .map(service ->
-                    "the new monitor of %s has never passed on %s".formatted(service, name)))
+            node.neverPassed().map(service -> "%s is unproven on %s".formatted(service, name)))
         .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
         .or(() -> this == INSPECTED ? Optional.empty() : pause(node, now))
         .or(() -> this == STEADY ? probation(node, now) : Optional.empty());

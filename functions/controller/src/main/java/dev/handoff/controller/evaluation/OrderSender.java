@@ -6,12 +6,14 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.NodeChannel.Sent;
 import dev.handoff.controller.port.NodeChannel.Write;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Digest;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Stamp;
+import dev.handoff.events.Unproven;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.HashMap;
@@ -112,7 +114,10 @@ final class OrderSender {
     }
     ClusterSpec seen = NodeOrders.seenBy(record, node.name(), boot);
     Plan content = plans.plan(seen, node, peer -> ports.channel().key(seen, peer));
-    Plan plan = content.versioned(PlanVersions.of(record, content.version()));
+    List<Unproven> unproven = record.trials().unproven();
+    String digest =
+        unproven.isEmpty() ? content.version() : Digest.of(content.version() + unproven);
+    Plan plan = content.withUnproven(unproven).versioned(PlanVersions.of(record, digest));
     Orders wanted = NodeOrders.of(record, version, node.name(), boot, plan.version());
     boolean isNamed = stored != null && stored.planVersion().equals(plan.version());
     // Each evaluation publishes the plan until the node reports it, because a late write may have

@@ -1,10 +1,10 @@
 package dev.handoff.controller.operation;
 
-import dev.handoff.controller.change.ChangedDefinitions;
 import dev.handoff.controller.change.DropBeforeAdd;
-import dev.handoff.controller.change.PendingProbes;
+import dev.handoff.controller.change.NewDefinitions;
 import dev.handoff.controller.change.RenamedPrograms;
 import dev.handoff.controller.change.SpecChanges;
+import dev.handoff.controller.change.SpecSteps;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.OperationResult.Granted;
 import dev.handoff.controller.operation.OperationResult.Refused;
@@ -12,15 +12,12 @@ import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.FormerPlans;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.MonitorChange;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.PoolMember;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
@@ -42,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -98,14 +96,15 @@ public final class Operations {
     return new ClusterRecord(
             wanted.declared(), Map.of(), Map.of(), List.of(), false, null, now, nextEntry, outbox)
         .withIncarnation(Long.toString(id, Character.MAX_RADIX))
-        .withMonitorChanges(MonitorChange.afterApply(null, wanted, now, by))
+        .withTrials(NewDefinitions.afterApply(null, wanted, now, by))
         .withEvent(now, ClusterEvent.SpecApplied.creation(by));
   }
 
-  /** Decides on a spec as if its {@linkplain DropBeforeAdd two steps} could be taken at once. */
+  /** Decides on a spec as if its {@linkplain SpecSteps two steps} could be taken at once. */
   static OperationResult preview(Evidence evidence, ClusterSpec spec) {
+    ClusterSpec whole = spec.withMembersOf(evidence.record().spec());
     return new Operations(new Request(evidence, new OperatorCommand.Apply(spec), null))
-        .apply(spec.withMembersOf(evidence.record().spec()));
+        .apply(whole, steps -> steps.take(whole, null));
   }
 
   private OperationResult decide() {
@@ -120,7 +119,7 @@ public final class Operations {
     }
     return switch (command) {
       case OperatorCommand.Apply apply ->
-          withText(applyInOneStep(apply.spec().withMembersOf(record.spec())), apply.text());
+          withText(apply(apply.spec().withMembersOf(record.spec())), apply.text());
       case OperatorCommand.Move move -> new MoveAndBan(request).move(move);
       case OperatorCommand.Ban ban -> new MoveAndBan(request).ban(ban);
       case OperatorCommand.Clear clear -> new MoveAndBan(request).clear(clear);
@@ -141,13 +140,6 @@ public final class Operations {
           new Granted(record.appliedFrom(text), message);
       case Unchanged _, Refused _ -> result;
     };
-  }
-
-  private OperationResult applyInOneStep(ClusterSpec spec) {
-    OperationResult result = apply(spec);
-    return result instanceof Granted
-        ? DropBeforeAdd.refusal(record, spec).<OperationResult>map(Refused::new).orElse(result)
-        : result;
   }
 
   /** The new record takes nothing from the former but the alerts that are still to be sent. */
@@ -177,6 +169,10 @@ public final class Operations {
   }
 
   private OperationResult apply(ClusterSpec spec) {
+    return apply(spec, steps -> steps.begin(spec, request.by()));
+  }
+
+  private OperationResult apply(ClusterSpec spec, Function<SpecSteps, ClusterRecord> step) {
     if (!spec.cluster().equals(record.spec().cluster())) {
       return new Refused(
           "the spec is for cluster " + spec.cluster() + ", not for " + record.spec().cluster());
@@ -185,7 +181,7 @@ public final class Operations {
     if (record.isReplacedByApply()) {
       return replace(spec);
     }
-    if (spec.equals(record.spec()) && record.deletion() == null) {
+    if (spec.equals(record.appliedSpec()) && record.deletion() == null) {
       return new Unchanged("the spec is already applied");
     }
     for (Map.Entry<String, Assignment> group : record.groups().entrySet()) {
@@ -209,28 +205,20 @@ public final class Operations {
     if (harm.isPresent()) {
       return new Refused(harm.get());
     }
-    Set<String> groups = spec.groups().stream().map(GroupSpec::name).collect(Collectors.toSet());
-    Set<String> nodes = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
-    ClusterRecord wanted = DeleteCluster.cancelled(record);
-    ClusterRecord next =
-        wanted
-            .withSpec(spec, record.specNumber() + 1)
-            .withEachGroup(group -> PendingProbes.afterApply(record, group))
-            .firstStartSince(request.now())
-            .withNodes(unconfirmed(spec))
-            .withMembers(members(spec))
-            .withMonitorChanges(MonitorChange.afterApply(record, spec, request.now(), request.by()))
-            .withConstraints(
-                wanted.constraints().stream()
-                    .filter(constraint ->
-                        groups.contains(constraint.group()) && nodes.contains(constraint.node()))
-                    .filter(constraint -> constraint.kind() != OperatorConstraint.Kind.KEPT)
-                    .toList());
-    next = ChangedDefinitions.afterApply(record, next, request.now());
-    List<String> changes = changes(record, spec);
+    ClusterRecord next = step.apply(new SpecSteps(DeleteCluster.cancelled(record), request.now()));
+    List<String> changes = changes(record, next.spec());
+    if (next.wanted() != null) {
+      changes.add(ClusterEvent.SpecApplied.FIRST_STEP);
+    }
+    var applied = new ClusterEvent.SpecApplied(changes, request.by(), null);
+    String later =
+        spec.groups().stream()
+            .flatMap(group -> next.awaitsSecondStep(group.name()).stream())
+            .map(why -> "; " + why)
+            .collect(Collectors.joining());
     return new Granted(
-        next.withEvent(request.now(), new ClusterEvent.SpecApplied(changes, request.by(), null)),
-        "applied: " + String.join(", ", changes));
+        next.withEvent(request.now(), applied),
+        "applied: " + String.join(", ", changes(record, spec)) + later);
   }
 
   /** Returns one line for each thing that applying a spec changes. */
@@ -241,6 +229,8 @@ public final class Operations {
     }
     if (!spec.equals(record.spec())) {
       changes.addAll(SpecChanges.between(record.spec(), spec));
+    } else if (record.wanted() != null) {
+      changes.add("step 2 of the former spec cancelled");
     }
     return changes;
   }
@@ -252,33 +242,6 @@ public final class Operations {
     boolean alive = record.hold() == null && record.node(node).presence() == Presence.PRESENT;
     return spec.node(node).isEmpty()
         || (alive && before.isPresent() && after.isPresent() && !before.equals(after));
-  }
-
-  private Map<String, PoolMember> members(ClusterSpec next) {
-    Map<String, PoolMember> kept = new TreeMap<>(record.members());
-    kept.entrySet()
-        .removeIf(member ->
-            member.getValue().stage() != PoolMember.Stage.GONE
-                && next.node(member.getKey()).filter(NodeSpec::isMember).isEmpty());
-    return kept;
-  }
-
-  /** Returns the known nodes that the next spec keeps. None has confirmed that spec. */
-  private Map<String, NodeRecord> unconfirmed(ClusterSpec next) {
-    Map<String, NodeRecord> kept = new TreeMap<>(record.nodes());
-    kept.keySet().removeIf(name -> next.node(name).isEmpty());
-    kept.replaceAll((name, node) -> {
-      FormerPlans plans = DropBeforeAdd.afterApply(record, next, name);
-      // The new machine may have orders of a former record. That must not look like a restore.
-      boolean sameMachine =
-          record
-              .spec()
-              .node(name)
-              .map(NodeSpec::instance)
-              .equals(next.node(name).map(NodeSpec::instance));
-      return node.withFormerPlans(sameMachine ? plans : plans.onAnotherMachine());
-    });
-    return kept;
   }
 
   private OperationResult cleanup(OperatorCommand.Cleanup cleanup) {

@@ -156,7 +156,7 @@ public final class Readiness {
 
   /** Returns the worst reason why placement would not give the member a group that it should. */
   private Optional<Lack> obstacle(ClusterRecord assumed, Beat beat) {
-    boolean behind = assumed.node(beat.node()).formerPlans() != null || beat.beacon().isMeasuring();
+    boolean behind = assumed.node(beat.node()).formerPlans() != null || beat.beacon().measuring();
     PlacementProblem problem = PlacementInput.of(assumed, verdicts, now);
     return groupsOf(problem, beat.node())
         .flatMap(group ->

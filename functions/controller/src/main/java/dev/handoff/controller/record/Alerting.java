@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param incidents the open and recently ended incidents
  * @param warnings the conditions that wait for a person
  * @param latestApply the latest change of the spec; null: none since the cluster was created
- * @param monitorChanges the applies that brought the services' present checks
  */
 public record Alerting(
     long nextEntry,
@@ -25,31 +24,24 @@ public record Alerting(
     @Nullable Instant claimedAt,
     List<Incident> incidents,
     List<ActiveWarning> warnings,
-    @Nullable LatestApply latestApply,
-    List<MonitorChange> monitorChanges) {
+    @Nullable LatestApply latestApply) {
 
   public Alerting {
     outbox = List.copyOf(outbox);
     incidents = List.copyOf(incidents);
     warnings = List.copyOf(warnings);
-    monitorChanges = List.copyOf(monitorChanges);
   }
 
   Alerting withOutbox(List<JournalEntry> entries, @Nullable Instant claim) {
-    return new Alerting(
-        nextEntry, entries, claim, incidents, warnings, latestApply, monitorChanges);
+    return new Alerting(nextEntry, entries, claim, incidents, warnings, latestApply);
   }
 
   Alerting withWarnings(List<ActiveWarning> next) {
-    return new Alerting(nextEntry, outbox, claimedAt, incidents, next, latestApply, monitorChanges);
-  }
-
-  Alerting withMonitorChanges(List<MonitorChange> next) {
-    return new Alerting(nextEntry, outbox, claimedAt, incidents, warnings, latestApply, next);
+    return new Alerting(nextEntry, outbox, claimedAt, incidents, next, latestApply);
   }
 
   Alerting numberedFrom(long entry) {
     long next = Math.max(entry, nextEntry);
-    return new Alerting(next, outbox, claimedAt, incidents, warnings, latestApply, monitorChanges);
+    return new Alerting(next, outbox, claimedAt, incidents, warnings, latestApply);
   }
 }

@@ -12,6 +12,7 @@ import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Instant;
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
  *     passed since
  * @param firstStartSince when new groups began to wait for nodes that have not reported yet
  * @param pending the changes of the spec that the nodes have not shown yet
+ * @param trials which definitions have not passed on any node yet
+ * @param wanted the spec that was applied, while {@code spec} is only its first step, which drops
+ *     services; otherwise null
  * @param deletion the request to delete the cluster; null: none
  */
 public record ClusterRecord(
@@ -65,6 +69,8 @@ public record ClusterRecord(
     @Nullable Instant graceSince,
     @Nullable Instant firstStartSince,
     PendingChanges pending,
+    Trials trials,
+    @Nullable ClusterSpec wanted,
     @Nullable Deletion deletion,
     Alerting alerting,
     Sightings sightings) {
@@ -96,8 +102,10 @@ public record ClusterRecord(
         graceSince,
         graceSince,
         PendingChanges.NONE,
+        Trials.NONE,
         null,
-        new Alerting(nextEntry, outbox, null, List.of(), List.of(), null, List.of()),
+        null,
+        new Alerting(nextEntry, outbox, null, List.of(), List.of(), null),
         Sightings.NONE);
   }
 
@@ -245,6 +253,31 @@ public record ClusterRecord(
     return copyWith(draft -> draft.pending = next);
   }
 
+  public ClusterRecord wanting(@Nullable ClusterSpec next) {
+    return copyWith(draft -> draft.wanted = next);
+  }
+
+  /** Returns the spec that was applied last, even if only its first step is in force. */
+  public ClusterSpec appliedSpec() {
+    return wanted == null ? spec : wanted.withMembersOf(spec);
+  }
+
+  /** Returns why a group of the applied spec still lacks services; empty: it lacks none. */
+  public Optional<String> awaitsSecondStep(String group) {
+    List<String> lacking =
+        Optional.ofNullable(wanted).flatMap(next -> next.group(group)).stream()
+            .flatMap(next -> FirstStep.missingFrom(spec, next))
+            .toList();
+    if (lacking.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> holders =
+        nodes.keySet().stream().filter(node -> plansOf(node).mayRunDropped()).toList();
+    return Optional.of(
+        "the start of %s waits until %s has stopped what the spec has dropped or renamed"
+            .formatted(String.join(", ", lacking), String.join(", ", holders)));
+  }
+
   public ClusterRecord withMaintenance(boolean on, @Nullable Instant until) {
     return copyWith(draft -> {
       draft.maintenance = on;
@@ -256,8 +289,8 @@ public record ClusterRecord(
     return with(alerting.withWarnings(next));
   }
 
-  public ClusterRecord withMonitorChanges(List<MonitorChange> next) {
-    return with(alerting.withMonitorChanges(next));
+  public ClusterRecord withTrials(Trials next) {
+    return copyWith(draft -> draft.trials = next);
   }
 
   public ClusterRecord withPeers(List<LinkPeer> next) {
@@ -373,8 +406,7 @@ public record ClusterRecord(
             alerting.claimedAt(),
             assigned.incidents(),
             warnings(),
-            apply == null ? alerting.latestApply() : apply,
-            alerting.monitorChanges()));
+            apply == null ? alerting.latestApply() : apply));
   }
 
   /** Returns the open incident with this key; see {@link Incidents}. */
@@ -484,6 +516,8 @@ public record ClusterRecord(
     private @Nullable Instant graceSince;
     private @Nullable Instant firstStartSince;
     private PendingChanges pending;
+    private Trials trials;
+    private @Nullable ClusterSpec wanted;
     private @Nullable Deletion deletion;
     private Alerting alerting;
     private Sightings sightings;
@@ -504,6 +538,8 @@ public record ClusterRecord(
       graceSince = from.graceSince;
       firstStartSince = from.firstStartSince;
       pending = from.pending;
+      trials = from.trials;
+      wanted = from.wanted;
       deletion = from.deletion;
       alerting = from.alerting;
       sightings = from.sightings;
@@ -526,6 +562,8 @@ public record ClusterRecord(
           graceSince,
           firstStartSince,
           pending,
+          trials,
+          wanted,
           deletion,
           alerting,
           sightings);

@@ -86,7 +86,10 @@ final class LastResort {
             .filter(beat -> new ReportedState(beat, group).progress() == Progress.ACTIVE)
             .isPresent()
         && group.services().stream()
-            .noneMatch(service -> record.node(owner).failures(service.name()).isRecent(now));
+            .map(Service::name)
+            .noneMatch(name ->
+                record.node(owner).failures(name).isRecent(now)
+                    || record.trials().ranNowhere(name));
   }
 
   /** Returns a record that overlooks the failures of one more group, if more can run then. */

@@ -1,6 +1,5 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
@@ -38,13 +37,6 @@ public record MoveFacts(
     if (record.spec().node(from).isEmpty()) {
       return new Cause.BetterNode(to, from + " was removed from the spec", null);
     }
-    String broken = failedCheck(group, from, to).orElse(null);
-    if (broken != null) {
-      String fact =
-          "the new monitor of %s passes on %s, but has never passed on %s"
-              .formatted(broken, to, from);
-      return new Cause.BetterNode(to, PlainText.line(fact, MAX_LENGTH), null);
-    }
     Explanation scores =
         Placement.explain(
                 PlacementInput.of(Moves.inForce(record, verdicts, now), verdicts, now), group)
@@ -67,12 +59,6 @@ public record MoveFacts(
         forced && probe != null ? "" : change(group, to, probe).map(what -> what + "; ").orElse("");
     return new Cause.BetterNode(
         to, PlainText.line(change + fact, MAX_LENGTH), forced ? probe : null);
-  }
-
-  private Optional<String> failedCheck(String group, String from, String to) {
-    return beat(from)
-        .map(owner -> new Eligibility(record, record.spec().group(group).orElseThrow(), owner))
-        .flatMap(owner -> beat(to).flatMap(owner::failsCheckThatPassesOn));
   }
 
   private static String describeTerm(@Nullable Term term, String to) {

@@ -88,7 +88,7 @@ public final class PlacementInput {
     Map<String, String> attributes = new TreeMap<>(node.attributes());
     Beat beat = beat(verdicts.get(node.name()));
     if (beat != null) {
-      if (beat.beacon().isMeasuring() && ownsAGroup(beat)) {
+      if (beat.beacon().measuring() && ownsAGroup(beat)) {
         // A restart of the beacon must not move a group, so the earlier values stand meanwhile.
         attributes.putAll(record.node(node.name()).probes());
       }

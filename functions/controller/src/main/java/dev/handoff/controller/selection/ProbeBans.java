@@ -17,12 +17,12 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
 
   /** After a restart of its beacon, placement judges a node by values that its beat lacks. */
   boolean mayExclude(Beat beat) {
-    return beat.beacon().isMeasuring() || excludes(beat);
+    return beat.beacon().measuring() || excludes(beat);
   }
 
   /** Returns whether one of these rules holds for the node of this beat. */
   boolean excludes(Beat beat) {
-    return !beat.beacon().isMeasuring()
+    return !beat.beacon().measuring()
         && spec.constraints().stream()
             .anyMatch(c ->
                 c instanceof Constraint.ByRule by

@@ -34,7 +34,7 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
 
   /** Returns what may be done now of the placement that the scores ask for. */
   Placed restrict(Placed wanted) {
-    return withEvidence(sparingOthers(preferringPassedChecks(wanted)));
+    return withEvidence(sparingOthers(wanted));
   }
 
   /**
@@ -67,57 +67,6 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
                 .anyMatch(m -> m.node() == null && group.requires(m.member())))
         .filter(this::serves)
         .count();
-  }
-
-  /**
-   * A proxy is broken on one node when its monitor is first applied. The failures of that check do
-   * not count there, so a group that started or failed over there would never leave.
-   */
-  private Placed preferringPassedChecks(Placed wanted) {
-    Placed best = wanted;
-    for (GroupSpec group : record.spec().groups()) {
-      if (hasNeverPassed(group, best.node(group)) && !serves(group)) {
-        Placed other = banning(best, bans(group, node -> hasNeverPassed(group, node)));
-        best = isNoLastResort(best, other, group) ? other : best;
-      } else if (owner(group).equals(best.node(group))) {
-        best = leavingFailedCheck(best, group);
-      }
-    }
-    return best;
-  }
-
-  /**
-   * The owner's proxy is broken when a spec adds its monitor. The failures never count there, so it
-   * would keep the group for ever, although the same check passes on the standby.
-   */
-  private Placed leavingFailedCheck(Placed placed, GroupSpec group) {
-    Eligibility owner =
-        beat(owner(group)).map(beat -> new Eligibility(record, group, beat)).orElse(null);
-    if (owner == null || owner.neverPassed().isEmpty() || !serves(group)) {
-      return placed;
-    }
-    Predicate<String> isNoBetter =
-        node ->
-            beat(node).flatMap(owner::failsCheckThatPassesOn).isEmpty()
-                || missing(group, node).isPresent();
-    var own = new OperatorConstraint(group.name(), owner(group), Kind.BAN, null);
-    Placed other = banning(placed, Stream.concat(Stream.of(own), bans(group, isNoBetter)));
-    return isNoLastResort(placed, other, group) ? other : placed;
-  }
-
-  /** The check may be mistyped. Then its node is far better than one that has really failed. */
-  private boolean isNoLastResort(Placed before, Placed after, GroupSpec group) {
-    return stopsNothing(before, after)
-        && after.inForce().constraints().containsAll(before.inForce().constraints())
-        && beat(after.node(group))
-            .filter(beat -> new Eligibility(record, group, beat).obstacles().isEmpty())
-            .isPresent();
-  }
-
-  /** The owner does not count, because such a check alone moves nothing. */
-  private boolean hasNeverPassed(GroupSpec group, @Nullable String node) {
-    return !owner(group).equals(node)
-        && beat(node).flatMap(b -> new Eligibility(record, group, b).neverPassed()).isPresent();
   }
 
   private Placed withEvidence(Placed wanted) {

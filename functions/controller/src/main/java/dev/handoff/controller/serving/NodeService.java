@@ -131,7 +131,9 @@ record NodeService(
     }
     return switch (report.state()) {
       case RUNNING -> ServiceStatus.served(node());
-      case UNKNOWN -> unknown("cannot be checked on", service);
+      case UNKNOWN ->
+          unknown(
+              report.neverPassed() == null ? "cannot be checked on" : "is unproven on", service);
       case STARTING -> unknown("is starting on", service).as(Outage.TRANSIENT);
       case STOPPING -> unknown("is stopping on", service).as(Outage.TRANSIENT);
       case STOPPED ->

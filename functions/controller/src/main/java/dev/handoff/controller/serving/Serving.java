@@ -128,6 +128,10 @@ public final class Serving {
     if (status.isServed()) {
       status = unreached(group).orElse(status);
     }
+    Optional<String> unfinished = record.awaitsSecondStep(group.name());
+    if (unfinished.isPresent() && status.isServed()) {
+      status = ServiceStatus.unknown(status.node(), unfinished.get()).as(Outage.TRANSIENT);
+    }
     if (status.since() == null) {
       status = status.from(since(group, status));
     }

@@ -232,12 +232,25 @@ public final class Conditions {
                 .flatMap(beat -> beat.resource(service))
                 .filter(report -> report.state() == State.RUNNING)
                 .isPresent()
-            && !record.node(owner).failures(service).isRecent(now)
+            && isStable(group, service, record.node(owner).failures(service), now)
             && assignment.moves().stream()
                 .allMatch(move -> now.isAfter(move.plus(NodeRecord.Failures.STABLE)));
     if (!recovered) {
       found.add(open);
     }
+  }
+
+  /**
+   * A proxy fails after 45 s under load, and its restarts wait longer and longer. Its last failure
+   * is then more than a minute old, although it has never run for a minute.
+   */
+  private static boolean isStable(
+      GroupSpec group, String name, NodeRecord.Failures failures, Instant now) {
+    return !failures.isRecent(now)
+        && (failures.count() == 0
+            || group.services().stream()
+                .filter(service -> service.name().equals(name))
+                .allMatch(service -> failures.areOutweighed(service, now)));
   }
 
   private void ofNode(Beat beat) {
@@ -260,7 +273,7 @@ public final class Conditions {
     String detail = Objects.requireNonNullElse(report.detail(), Kebab.of(report.state()));
     boolean down = report.state() == State.FAILED || report.state() == State.STOPPED;
     String failure = beat.neverPassed(service).orElse(null);
-    if (failure != null) {
+    if (failure != null && record.trials().of(service).isPresent()) {
       // A typo fails on all nodes, and is worth one mail.
       found.add(
           new Warning(

@@ -8,6 +8,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.GroupReport.Progress;
@@ -29,7 +30,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
 
   /** Returns a condition for each group that is down now. */
   List<Warning> conditions() {
-    return record.spec().groups().stream()
+    return record.appliedSpec().groups().stream()
         .filter(this::shouldBeServed)
         .flatMap(group ->
             whyDown(group).stream()
@@ -49,6 +50,13 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
   }
 
   private Optional<String> whyDown(GroupSpec group) {
+    Optional<String> unfinished = record.awaitsSecondStep(group.name());
+    return unfinished.isPresent() && !RequiredResources.isStoppedBySpec(group)
+        ? unfinished
+        : record.spec().group(group.name()).flatMap(this::whyNotServed);
+  }
+
+  private Optional<String> whyNotServed(GroupSpec group) {
     ServiceStatus status = serving.withoutFallback(group);
     Assignment assignment = record.group(group.name());
     if (status.outage() == ServiceStatus.Outage.INTENDED) {

@@ -12,7 +12,6 @@ import dev.handoff.controller.operation.OperationResult;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
@@ -54,7 +53,19 @@ class FirstStartTest {
     Beat proving =
         Beat.builder("web", "a", "boot")
             .attributes(Map.of("ping", "1000"))
-            .beacon(BeaconReport.EMPTY.withPending(List.of(BeaconReport.Pending.NEW_MONITOR)))
+            .resources(
+                List.of(
+                    new ResourceReport(
+                        "httpd",
+                        ResourceReport.State.RUNNING,
+                        0,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        true,
+                        null)))
             .build();
     Map<String, LivenessVerdict> verdicts = Map.of("a", new LivenessVerdict.Alive(proving));
 

@@ -2,7 +2,6 @@ package dev.handoff.beacon.loop.beat;
 
 import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.events.BeaconReport;
-import dev.handoff.events.BeaconReport.Pending;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.MissedBeat;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,38 +53,36 @@ public record Significance(
       new Significance(
           "", Map.of(), Map.of(), Set.of(), Own.NOTHING, Checks.NOTHING, Map.of(), null);
 
-  /**
-   * The state of the beacon, and the values of its probes.
-   *
-   * @param beacon without a pending new monitor, which belongs to {@link Checks}
-   */
+  /** The state of the beacon, and the values of its probes. */
   record Own(BeaconReport beacon, Map<String, String> attributes) {
     static final Own NOTHING = new Own(BeaconReport.EMPTY, Map.of());
 
     static Own of(Status status) {
-      BeaconReport beacon = status.beacon();
-      List<Pending> pending = beacon.isMeasuring() ? List.of(Pending.PROBE) : List.of();
-      return new Own(beacon.withPending(pending), status.attributes());
+      return new Own(status.beacon(), status.attributes());
     }
   }
 
   /**
-   * The results of new monitors and of outside checks.
+   * The results of unproven definitions and of outside checks.
    *
-   * @param proving whether a new monitor has no first result yet
-   * @param neverPassed the errors of new monitors, by service
+   * @param proving the services with an unproven definition that has no result yet
+   * @param neverPassed the errors of unproven definitions, by service
    */
-  record Checks(boolean proving, Map<String, String> neverPassed, List<OutsideReport> outside) {
-    static final Checks NOTHING = new Checks(false, Map.of(), List.of());
+  record Checks(Set<String> proving, Map<String, String> neverPassed, List<OutsideReport> outside) {
+    static final Checks NOTHING = new Checks(Set.of(), Map.of(), List.of());
 
     static Checks of(Status status) {
+      Set<String> proving = new TreeSet<>();
       Map<String, String> neverPassed = new TreeMap<>();
       for (ResourceReport report : status.resources()) {
+        if (report.proving()) {
+          proving.add(report.resource());
+        }
         if (report.neverPassed() != null) {
           neverPassed.put(report.resource(), report.neverPassed());
         }
       }
-      return new Checks(status.beacon().isProving(), neverPassed, status.outside());
+      return new Checks(proving, neverPassed, status.outside());
     }
   }
 

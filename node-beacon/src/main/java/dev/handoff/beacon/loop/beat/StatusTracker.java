@@ -8,7 +8,6 @@ import dev.handoff.beacon.loop.probe.OutsideChecks;
 import dev.handoff.beacon.loop.probe.ProbeSet;
 import dev.handoff.beacon.loop.service.ServiceRegistry;
 import dev.handoff.events.BeaconReport;
-import dev.handoff.events.BeaconReport.Pending;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Plan;
@@ -16,7 +15,6 @@ import dev.handoff.events.Stamp;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -99,16 +97,9 @@ public final class StatusTracker {
   }
 
   private BeaconReport beacon(AcceptedOrders orders, IsolationGuard isolation) {
-    List<Pending> pending = new ArrayList<>();
-    if (probes.lacksAFirstResult()) {
-      pending.add(Pending.PROBE);
-    }
-    if (registry.isProving()) {
-      pending.add(Pending.NEW_MONITOR);
-    }
     Stamp stamp = orders.stamp();
     return BeaconReport.EMPTY
-        .withPending(pending)
+        .withMeasuring(probes.lacksAFirstResult())
         .withNotice(notice)
         .withIsolation(isolation.report())
         .withPlanRefusal(plans.refusal())

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param hold the action of the latest hold, even if it is forgiven; null: there has been none
  * @param failuresAtHold the counter right after the failure that caused that hold
  * @param last the description of the latest failure; null before the first
- * @param unproven whether a monitor was added while the service ran, and has not passed yet. Its
- *     errors do not count as failures until it has
+ * @param failedTrial whether the service was added to its group, and has only failed since. Those
+ *     failures do not count
  */
 public record FailureRecord(
     long failures,
@@ -29,9 +29,9 @@ public record FailureRecord(
     @Nullable OnFail hold,
     long failuresAtHold,
     @Nullable String last,
-    boolean unproven) {
+    boolean failedTrial) {
 
-  /** Creates the record of a service whose checks all count. */
+  /** Creates the record of a service whose failures all count. */
   public FailureRecord(
       long failures,
       long failedStarts,
@@ -49,10 +49,14 @@ public record FailureRecord(
     return failures % ResourceReport.FATAL - (failedStarts - fatalStarts);
   }
 
-  public FailureRecord withUnproven(boolean other) {
-    return other == unproven
-        ? this
-        : new FailureRecord(failures, failedStarts, hold, failuresAtHold, last, other);
+  /** Notes a failure of an added service that has never run. */
+  public FailureRecord trialFailed(String detail) {
+    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, detail, true);
+  }
+
+  /** Returns the record of a service whose failures count from now on. */
+  public FailureRecord afterTrial() {
+    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, last);
   }
 
   /** Adds a failure that causes a restart. */

@@ -22,6 +22,11 @@ final class Definition {
     return current;
   }
 
+  /** Returns the definition of the newest plan. */
+  Service newest() {
+    return successor == null ? current : successor;
+  }
+
   boolean hasSuccessor() {
     return successor != null;
   }

@@ -43,6 +43,12 @@ public final class FailureTracker {
   /** The service has failed, and has been neither found healthy nor stopped on purpose since. */
   private boolean awaitsRestart;
 
+  /** By the plan, the service was added to its group and has not run on any node. */
+  private boolean added;
+
+  /** It has run here since. */
+  private boolean passedTrial;
+
   /** The current problem; null if none. */
   private @Nullable String problem;
 
@@ -99,6 +105,11 @@ public final class FailureTracker {
   void follow(Plan plan, String service) {
     failedStart = plan.startFailureIsFatal() ? ResourceReport.FATAL : 1;
     keepsTrying = plan.keepsTrying();
+    added = plan.unproven(service).added();
+    if (!added) {
+      passedTrial = false;
+      record = record.afterTrial();
+    }
     for (GroupSpec group : plan.groups()) {
       if (group.resource(service).isPresent()) {
         meta = group.options(service).meta();
@@ -110,6 +121,23 @@ public final class FailureTracker {
             .allMatch(member ->
                 member.runs() == Service.Runs.EVERYWHERE
                     || member.kind() instanceof Kind.InterfaceAddress);
+  }
+
+  /**
+   * Returns whether the service has yet to show that it can run. A spec adds an exporter with a
+   * wrong option. If its failures counted, they would stop and move the server that clients use.
+   */
+  boolean isOnTrial() {
+    return added && !passedTrial;
+  }
+
+  boolean hasFailedTrial() {
+    return record.failedTrial();
+  }
+
+  void passedTrial() {
+    passedTrial = true;
+    record = record.afterTrial();
   }
 
   /** Whether the fail-count has reached the migration-threshold. */
@@ -151,7 +179,7 @@ public final class FailureTracker {
 
   void startFailed(String detail, long nowNanos) {
     boolean wasAtThreshold = isAtThreshold();
-    record = record.startFailed(failedStart, detail);
+    record = isOnTrial() ? record.trialFailed(detail) : record.startFailed(failedStart, detail);
     backOff(detail, wasAtThreshold, 0, nowNanos);
   }
 
@@ -190,6 +218,11 @@ public final class FailureTracker {
       return false;
     }
     boolean wasAtThreshold = isAtThreshold();
+    if (isOnTrial() && onFail != OnFail.IGNORE) {
+      record = record.trialFailed(detail);
+      backOff(detail, wasAtThreshold, ranForNanos, nowNanos);
+      return true;
+    }
     switch (onFail) {
       case RESTART -> record = record.failed(detail);
       case STOP, STANDBY, BLOCK -> record = record.held(onFail, detail);
@@ -206,7 +239,7 @@ public final class FailureTracker {
 
   /** Counts a failure of a service that this beacon cannot start or stop. */
   void counted(String detail) {
-    record = record.failed(detail);
+    record = isOnTrial() ? record.trialFailed(detail) : record.failed(detail);
   }
 
   void setProblem(String detail) {

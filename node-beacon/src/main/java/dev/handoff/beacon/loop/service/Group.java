@@ -286,9 +286,12 @@ public final class Group {
     return false;
   }
 
+  /** The services after an added one ran without it before, and go on so if it does not work. */
   private boolean dependsOn(int later, int earlier) {
+    ServiceMachine needed = members.get(earlier);
     return earlier < later
-        && (members.get(earlier).isEverywhere() || !members.get(later).isEverywhere());
+        && (needed.isEverywhere() || !members.get(later).isEverywhere())
+        && !needed.failures().hasFailedTrial();
   }
 
   private boolean dependenciesRun(int i) {

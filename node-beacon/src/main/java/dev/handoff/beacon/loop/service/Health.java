@@ -3,7 +3,10 @@ package dev.handoff.beacon.loop.service;
 import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A service's health: its monitors, failures and process exit. */
 final class Health {
+  /** How long an added service must run. One with a wrong option runs too, for a moment. */
+  static final Duration TRIAL = Duration.ofSeconds(10);
 
   private final MonitorSet monitors = new MonitorSet();
   private final FailureTracker failures;
@@ -20,15 +25,11 @@ final class Health {
   /** How the process exited, if no action was taken on it. */
   private @Nullable String exit;
 
-  /** If the first inspection finds the service running, its checks have to prove themselves. */
-  private boolean unproven;
-
   /** How long the checks had been failing when the latest failure counted. */
   private Duration failingFor = Duration.ZERO;
 
   Health(FailureRecord record) {
     failures = new FailureTracker(record);
-    unproven = record.unproven();
   }
 
   MonitorSet monitors() {
@@ -47,19 +48,34 @@ final class Health {
     return exit;
   }
 
-  /** Returns what a restarted beacon has to know. */
-  FailureRecord recordToSave() {
-    return failures.record().withUnproven(unproven || monitors.awaitsProof());
+  /** Applies what a plan says about a service. */
+  void follow(Plan plan, Service spec, long nowNanos) {
+    failures.follow(plan, spec.name());
+    List<Monitor> all = spec.monitors();
+    monitors.follow(
+        plan.unproven(spec.name()).monitors().stream()
+            .filter(position -> position >= 0 && position < all.size())
+            .map(position -> all.get(position).check())
+            .toList(),
+        nowNanos);
+  }
+
+  /** Ends the trial of an added service that has run for long enough, and is healthy. */
+  void hasRunFor(long nanos) {
+    if (failures.isOnTrial() && nanos >= Nanos.of(TRIAL) && exit == null && monitors.allOk()) {
+      failures.passedTrial();
+    }
+  }
+
+  /** Returns how an unproven definition has failed, or null. */
+  @Nullable String neverPassed() {
+    return failures.hasFailedTrial() ? failures.record().last() : monitors.neverPassed();
   }
 
   /** Begins to watch a service that this beacon has not started. */
   void foundRunning(Service spec, long nowNanos) {
     recovered();
     monitors.beginWatching(spec.monitors(), nowNanos);
-    if (unproven) {
-      monitors.demandProof(List.of());
-    }
-    unproven = false;
   }
 
   /** Marks the service as healthy. */
@@ -118,7 +134,6 @@ final class Health {
 
   /** Marks the service as stopped. */
   void gone() {
-    unproven = false;
     exit = null;
   }
 

@@ -10,8 +10,10 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,11 @@ public final class MonitorSet {
   record Verdict(Monitor monitor, TaskResult outcome) {}
 
   private final List<Round> rounds = new ArrayList<>();
+
+  /** The checks that have not passed on any node by the plan, and those that have here since. */
+  private List<Monitor.Check> unproven = List.of();
+
+  private final Set<Monitor.Check> passedHere = new HashSet<>();
 
   /** The interval of monitors that have yet to pass; null: the service is up. */
   private @Nullable Duration polling;
@@ -63,60 +70,38 @@ public final class MonitorSet {
   }
 
   /**
-   * Replaces the monitors of a service that runs. A spec has a typo in a port. Its check would fail
-   * on every node, and restart services that work. So a check that is new has to prove itself,
-   * unless the service is failing anyway.
+   * Notes which checks have not passed on any node. One that has only failed here is run again as
+   * soon as it has passed elsewhere, because its failure counts from then on.
    */
-  void replace(List<Monitor> monitors, long nowNanos, Outbox out) {
-    List<Monitor.Check> proven =
-        rounds.stream()
-            .filter(round -> !round.unproven)
-            .map(round -> round.monitor.check())
-            .toList();
-    boolean healthy = failure() == null;
-    end(out);
-    beginWatching(monitors, nowNanos);
-    if (healthy) {
-      demandProof(proven);
-    }
-  }
-
-  /**
-   * Lets the failures of each check count only once it has passed. Until then its outcome is
-   * unknown.
-   *
-   * @param except the checks that need no proof. The service's own never does
-   */
-  void demandProof(List<Monitor.Check> except) {
+  void follow(List<Monitor.Check> unprovenChecks, long nowNanos) {
+    passedHere.retainAll(unprovenChecks);
+    unproven = unprovenChecks;
     for (Round round : rounds) {
-      Monitor.Check check = round.monitor.check();
-      round.unproven = !(check instanceof Monitor.Check.Own) && !except.contains(check);
-    }
-  }
-
-  boolean awaitsProof() {
-    for (Round round : rounds) {
-      if (round.unproven) {
-        return true;
+      if (round.excused != null && !isUnproven(round)) {
+        round.nextRunNanos = Math.min(round.nextRunNanos, nowNanos);
       }
     }
-    return false;
   }
 
-  /** Whether a check that has to prove itself is due, and has no result yet. */
+  private boolean isUnproven(Round round) {
+    Monitor.Check check = round.monitor.check();
+    return unproven.contains(check) && !passedHere.contains(check);
+  }
+
+  /** Returns whether an unproven check has no result yet. */
   boolean isProving() {
     for (Round round : rounds) {
-      if (round.unproven && round.last == null && !round.isWaiting()) {
+      if (round.last == null && isUnproven(round)) {
         return true;
       }
     }
     return false;
   }
 
-  /** Returns how a check has failed that has never passed, or null. */
+  /** Returns how an unproven check has failed, or null. A service that starts still has time. */
   @Nullable String neverPassed() {
     for (Round round : rounds) {
-      if (round.excused != null) {
+      if (round.excused != null && polling == null) {
         return round.excused;
       }
     }
@@ -292,8 +277,7 @@ public final class MonitorSet {
       round.nextRunNanos = Nanos.after(round.beganNanos, retry.interval());
       return null;
     }
-    // A service that its supervisor reports down has failed, whatever the check is worth.
-    outcome = down ? outcome : round.unlessUnproven(outcome);
+    outcome = unlessUnproven(round, outcome, down);
     round.last = outcome;
     Duration interval = round.monitor.interval();
     boolean again = round.again;
@@ -309,6 +293,26 @@ public final class MonitorSet {
       round.nextRunNanos = Nanos.after(nowNanos, pauseNanos);
     }
     return new Verdict(round.monitor, outcome);
+  }
+
+  /**
+   * A spec has a typo in a port. Its check would fail on every node, and restart services that
+   * work. So the outcome of a check is unknown until it has passed somewhere.
+   *
+   * @param down whether the supervisor reports the service down. Then it has failed, whatever the
+   *     check is worth
+   */
+  private TaskResult unlessUnproven(Round round, TaskResult outcome, boolean down) {
+    boolean foundDown = down || round.last instanceof TaskResult.Failed;
+    if (outcome instanceof TaskResult.Failed failed && isUnproven(round) && !foundDown) {
+      round.excused = Objects.requireNonNullElse(round.excused, failed.detail());
+      return new TaskResult.Unknown("its monitor has never passed: " + failed.detail());
+    }
+    if (outcome instanceof TaskResult.Ok && isUnproven(round)) {
+      passedHere.add(round.monitor.check());
+    }
+    round.excused = null;
+    return outcome;
   }
 
   /** One monitor. */
@@ -339,10 +343,7 @@ public final class MonitorSet {
     /** The previous run failed during a pause, so this one counts. */
     boolean repeated;
 
-    /** The monitor was added while the service ran, and has not passed since. */
-    boolean unproven;
-
-    /** The first failure that did not count for that reason; null once the check has passed. */
+    /** The first failure that did not count because the check is unproven; null: none. */
     @Nullable String excused;
 
     /** Failed checks in a row since the service came up. */
@@ -386,17 +387,6 @@ public final class MonitorSet {
       return target != null && outcome instanceof TaskResult.Failed failed && !failed.removed()
           ? new TaskResult.Failed(failed.detail() + " at " + target)
           : outcome;
-    }
-
-    TaskResult unlessUnproven(TaskResult outcome) {
-      if (outcome instanceof TaskResult.Ok) {
-        unproven = false;
-        excused = null;
-      } else if (unproven && outcome instanceof TaskResult.Failed failed) {
-        excused = Objects.requireNonNullElse(excused, failed.detail());
-        return new TaskResult.Unknown("its new monitor has never passed: " + failed.detail());
-      }
-      return outcome;
     }
 
     TaskResult timedOut() {

@@ -27,31 +27,32 @@ final class Monitoring {
     return runningIfAllOk(new Phase.Verifying(instance, deadlineNanos), nowNanos);
   }
 
+  /** Watches a service that is taken to be up, with the monitors of the current definition. */
+  Phase watch(long instance, long nowNanos, Outbox out) {
+    health.monitors().end(out);
+    health.monitors().beginWatching(definition.current().monitors(), nowNanos);
+    return new Phase.Running(instance, nowNanos);
+  }
+
   /** Switches to the monitors of the current definition. */
   Phase replaceMonitors(Phase.Monitored phase, long nowNanos, Outbox out) {
     Service spec = definition.current();
-    return switch (phase) {
-      case Phase.Running _ -> {
-        health.monitors().replace(spec.monitors(), nowNanos, out);
-        yield phase;
-      }
-      case Phase.Unhealthy _ -> {
-        health.monitors().end(out);
-        health.monitors().beginWatching(spec.monitors(), nowNanos);
-        yield phase;
-      }
-      case Phase.Verifying _ -> {
-        // A wrong monitor is corrected while a start waits for it to pass.
-        health.monitors().end(out);
-        yield verify(phase.instance(), Nanos.after(nowNanos, spec.startTimeout()), nowNanos);
-      }
-    };
+    health.monitors().end(out);
+    if (phase instanceof Phase.Verifying) {
+      // A wrong monitor is corrected while a start waits for it to pass.
+      return verify(phase.instance(), Nanos.after(nowNanos, spec.startTimeout()), nowNanos);
+    }
+    health.monitors().beginWatching(spec.monitors(), nowNanos);
+    return phase;
   }
 
   /** Runs the monitors that are due, and fails those that have timed out. */
   Phase advance(Phase.Monitored phase, long nowNanos, Outbox out) {
     if (phase instanceof Phase.Unhealthy && health.failures().mayTry(nowNanos)) {
       return broken(out);
+    }
+    if (phase instanceof Phase.Running running) {
+      health.hasRunFor(nowNanos - running.sinceNanos());
     }
     Phase next = phase;
     for (MonitorSet.Verdict late : health.monitors().advance(definition.current(), nowNanos, out)) {
@@ -80,8 +81,8 @@ final class Monitoring {
 
   Phase timedOut(Phase.Verifying verifying, long nowNanos, Outbox out) {
     if (health.monitors().noneFailed()) {
-      // A check cannot run, for example because its program is missing. It would be missing on the
-      // next node too, so a failover would only take a working service down.
+      // A check cannot run because its program is missing, or it has a typo and has never passed.
+      // The same goes for the next node, so a failover would only take a working service down.
       return running(verifying, nowNanos);
     }
     Service spec = definition.current();
@@ -110,7 +111,7 @@ final class Monitoring {
           ? failed(running, failure, verdict.monitor().onFail(), nowNanos, out)
           : running;
     }
-    return phase instanceof Phase.Monitored unproven ? runningIfAllOk(unproven, nowNanos) : phase;
+    return phase instanceof Phase.Monitored waiting ? runningIfAllOk(waiting, nowNanos) : phase;
   }
 
   private Phase failed(

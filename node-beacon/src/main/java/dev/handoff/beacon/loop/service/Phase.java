@@ -257,6 +257,11 @@ sealed interface Phase {
     };
   }
 
+  /** Returns whether the service has failed or is being stopped, and is not down yet. */
+  default boolean isOnItsWayDown() {
+    return isOut() && !(this instanceof Stopped || this instanceof Launching);
+  }
+
   /** Returns whether the service was inspected since the beacon started. */
   default boolean isInspected() {
     return switch (this) {

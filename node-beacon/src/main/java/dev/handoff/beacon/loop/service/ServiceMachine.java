@@ -60,8 +60,8 @@ public final class ServiceMachine {
   }
 
   /** Applies a plan's settings for all services. */
-  void follow(Plan plan) {
-    failures().follow(plan, spec().name());
+  void follow(Plan plan, long nowNanos) {
+    health.follow(plan, definition.newest(), nowNanos);
     recheck.follow(plan.beat());
   }
 
@@ -86,9 +86,12 @@ public final class ServiceMachine {
     return phase instanceof Phase.Running;
   }
 
-  /** Returns whether the service runs and, if it is external, no monitor fails. */
+  /**
+   * Returns whether the group has what it needs of the service: it runs and, if it is external, no
+   * monitor fails. Of an added service that has only failed, the group needs nothing.
+   */
   boolean isServing() {
-    return isRunning() && health.isServing(spec());
+    return (isRunning() && health.isServing(spec())) || failures().hasFailedTrial();
   }
 
   /** Returns whether the service was inspected since the beacon started. */
@@ -122,23 +125,43 @@ public final class ServiceMachine {
 
   /** Returns the service's report for a beat. */
   ResourceReport report() {
-    return new ServiceReport(spec(), phase, health, recheck).get();
+    return new ServiceReport(definition, phase, health, recheck).get();
   }
 
-  /** Applies a new definition: at once, unless a different one started the running service. */
+  /** Applies a new definition, as {@link Kind#changeTo} says. */
   void redefine(Service next, long nowNanos, Outbox out) {
-    if (!next.kind().equals(spec().kind())) {
-      if (!isDown()) {
-        definition.replaceOnceStopped(next);
-        return;
-      }
-      recheck.cancel(out);
+    Kind.Change change = spec().kind().changeTo(next.kind());
+    // A stop that has begun is finished under the definition that knows what to stop.
+    if ((change == Kind.Change.RESTART && !isDown())
+        || (change == Kind.Change.LET_GO && phase.isOnItsWayDown())) {
+      definition.replaceOnceStopped(next);
+      return;
     }
     boolean otherMonitors = !next.monitors().equals(spec().monitors());
     definition.replace(next);
-    if (otherMonitors && phase instanceof Phase.Monitored p) {
-      phase = monitoring.replaceMonitors(p, nowNanos, out);
+    if (change == Kind.Change.NONE) {
+      if (otherMonitors && phase instanceof Phase.Monitored p) {
+        phase = monitoring.replaceMonitors(p, nowNanos, out);
+      }
+      return;
     }
+    recheck.cancel(out);
+    health.gone();
+    failures().settled();
+    if (change == Kind.Change.TAKE_OVER) {
+      health.monitors().end(out);
+      reinspect(nowNanos);
+    } else if (change == Kind.Change.LET_GO) {
+      phase = letGo(nowNanos, out);
+    }
+  }
+
+  private Phase letGo(long nowNanos, Outbox out) {
+    return switch (phase) {
+      case Phase.Launching _, Phase.Stopped _ -> phase;
+      // Its owner may restart the process from now on. Under a new task, that exit is ignored.
+      default -> monitoring.watch(out.nextTask(), nowNanos, out);
+    };
   }
 
   /** Failures up to this counter no longer count. */

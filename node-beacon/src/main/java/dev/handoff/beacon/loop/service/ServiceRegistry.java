@@ -21,7 +21,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,24 +53,17 @@ public final class ServiceRegistry {
     this.records = new HashMap<>(records);
   }
 
-  /**
-   * Applies a plan.
-   *
-   * @param justApplied by group: whether a service that is new to this beacon is also new to the
-   *     spec. After a boot, or a restart of the beacon, it is not
-   */
-  public void adopt(Plan plan, Predicate<String> justApplied, long nowNanos, Outbox out) {
+  /** Applies a plan. */
+  public void adopt(Plan plan, long nowNanos, Outbox out) {
     Map<String, ServiceMachine> spare = new LinkedHashMap<>(machines);
     retired.forEach(group -> group.members().forEach(m -> spare.put(m.spec().name(), m)));
     List<Group> former = Stream.concat(groups.stream(), retired.stream()).toList();
     machines = new LinkedHashMap<>();
     groups.clear();
-    plan.groups()
-        .forEach(
-            spec -> groups.add(group(spec, spare, justApplied.test(spec.name()), nowNanos, out)));
+    plan.groups().forEach(spec -> groups.add(group(spec, spare, nowNanos, out)));
     groups.forEach(group -> group.findSharers(groups));
     Stream.concat(machines.values().stream(), spare.values().stream())
-        .forEach(machine -> machine.follow(plan));
+        .forEach(machine -> machine.follow(plan, nowNanos));
     // A rename is taken back while the former service still stops. The new one has never run, and a
     // stop under its name would end the next start of the former.
     spare.values().retainAll(all);
@@ -176,7 +168,7 @@ public final class ServiceRegistry {
   public void saveFailureCounts(Outbox out) {
     boolean changed = false;
     for (ServiceMachine machine : all) {
-      FailureRecord record = machine.health().recordToSave();
+      FailureRecord record = machine.failures().record();
       FailureRecord before = records.getOrDefault(name(machine), FailureRecord.NONE);
       if (!record.equals(before)) {
         records.put(name(machine), record);
@@ -189,16 +181,6 @@ public final class ServiceRegistry {
     if (changed) {
       out.add(new Action.SaveFailureCounts(Map.copyOf(records)));
     }
-  }
-
-  /** Returns whether a monitor that was added while its service ran has no first result yet. */
-  public boolean isProving() {
-    for (ServiceMachine machine : all) {
-      if (machine.health().monitors().isProving()) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Returns whether a service of an earlier plan is not down yet. */
@@ -272,20 +254,14 @@ public final class ServiceRegistry {
   }
 
   private Group group(
-      GroupSpec spec,
-      Map<String, ServiceMachine> spare,
-      boolean justApplied,
-      long nowNanos,
-      Outbox out) {
+      GroupSpec spec, Map<String, ServiceMachine> spare, long nowNanos, Outbox out) {
     List<ServiceMachine> members = new ArrayList<>();
     for (Service service : spec.services()) {
       // Several groups may name a service that runs everywhere. It has one machine for all of them.
       ServiceMachine machine = machines.getOrDefault(service.name(), spare.remove(service.name()));
       if (machine == null) {
         FailureRecord record = records.getOrDefault(service.name(), FailureRecord.NONE);
-        // Only its monitors show whether an external service runs at all.
-        boolean unproven = record.unproven() || (justApplied && !Health.isExternal(service));
-        machine = new ServiceMachine(service, record.withUnproven(unproven), nowNanos);
+        machine = new ServiceMachine(service, record, nowNanos);
       } else {
         machine.redefine(service, nowNanos, out);
       }

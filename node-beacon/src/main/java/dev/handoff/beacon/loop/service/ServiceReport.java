@@ -3,12 +3,11 @@ package dev.handoff.beacon.loop.service;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one service's report for a beat. */
-record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) {
+record ServiceReport(Definition definition, Phase phase, Health health, Recheck recheck) {
 
   /** A beat should fit into one billed write unit of 1 KB. */
   private static final int DETAIL_LENGTH = 160;
@@ -19,9 +18,9 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
         detail == null || detail.length() <= DETAIL_LENGTH
             ? detail
             : detail.substring(0, DETAIL_LENGTH - 1) + "…";
-    String neverPassed = health.monitors().neverPassed();
+    String neverPassed = isAtRest() ? null : health.neverPassed();
     return new ResourceReport(
-        spec.name(),
+        definition.current().name(),
         state(),
         health.failures().record().failures(),
         brief,
@@ -29,13 +28,30 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
         phase instanceof Phase.Stopped ? recheck.obstacle() : null,
         phase instanceof Phase.Stopped ? recheck.unchecked() : null,
         neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH),
+        neverPassed == null && isProving(),
         health.failingFor());
   }
 
+  /** Whether the service is down, and no start of it is failing. */
+  private boolean isAtRest() {
+    return phase instanceof Phase.Stopped && health.failures().problem() == null;
+  }
+
+  /** A service that still runs under its former definition says nothing about the new one. */
+  private boolean isProving() {
+    return phase instanceof Phase.Running
+        && (health.monitors().isProving()
+            || health.failures().isOnTrial()
+            || definition.hasSuccessor());
+  }
+
   private State state() {
+    if (health.failures().hasFailedTrial() && !isAtRest() && !(phase instanceof Phase.Stuck)) {
+      return State.UNKNOWN;
+    }
     return switch (phase) {
       case Phase.Unknown _, Phase.Inspecting _, Phase.Unresponsive _ -> State.UNKNOWN;
-      case Phase.Stopped _ -> health.failures().problem() == null ? State.STOPPED : State.FAILED;
+      case Phase.Stopped _ -> isAtRest() ? State.STOPPED : State.FAILED;
       case Phase.Launching _, Phase.Aborting _, Phase.Verifying _, Phase.InTransition _ ->
           State.STARTING;
       case Phase.Running _ -> runningState();

@@ -226,9 +226,9 @@ final class FaultInjector {
         operate(spec, new OperatorCommand.Apply(other));
         yield () -> operate(spec, new OperatorCommand.Apply(spec));
       }
-      case APPLY_INTERRUPTED -> {
+      case RENAME -> {
         ClusterSpec renamed = SpecVariants.withARename(spec, new SeededRandom(fault.choice()));
-        functions.applyFirstStep(new OperatorCommand.Apply(renamed), _ -> {});
+        operate(spec, new OperatorCommand.Apply(renamed));
         yield () -> operate(spec, new OperatorCommand.Apply(spec));
       }
       case REPLACED, BAD_IMAGE, SPOT_NOTICE, TERMINATED, LIVES_ON -> pool(fault).inject(fault);

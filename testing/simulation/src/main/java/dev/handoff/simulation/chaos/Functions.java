@@ -1,18 +1,15 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.controller.change.DropBeforeAdd;
 import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Outcome;
 import dev.handoff.controller.evaluation.PlanCache;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Bounds;
 import dev.handoff.simulation.invariant.Fact;
@@ -21,7 +18,6 @@ import dev.handoff.simulation.invariant.Violation;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.Invocation;
-import dev.handoff.simulation.port.RecordStore;
 import dev.handoff.simulation.world.Fiber;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -34,7 +30,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the production functions when a trigger calls them. */
 public final class Functions implements Machine.Controller {
@@ -49,7 +44,6 @@ public final class Functions implements Machine.Controller {
   private static final Duration MAX_ALARM_DELAY = Duration.ofMinutes(2);
 
   private final Cloud cloud;
-  private final Map<String, OperatorCommand.Apply> newestApply = new HashMap<>();
   private final SeededRandom random;
   private final UnaryOperator<Ports> tampered;
   private final PlanCache plans = new PlanCache();
@@ -156,66 +150,8 @@ public final class Functions implements Machine.Controller {
     };
   }
 
-  /** Runs an operator's command. A spec may take two steps, as with {@code handoff apply}. */
+  /** Runs an operator's command. */
   public void operate(String cluster, OperatorCommand command, Consumer<Operator.Reply> answer) {
-    boolean hasTwoSteps =
-        command instanceof OperatorCommand.Apply apply
-            && applyFirstStep(
-                apply,
-                reply -> {
-                  if (reply instanceof Operator.Reply.Done) {
-                    addOnceConfirmed(cluster, apply, answer);
-                  } else {
-                    answer.accept(reply);
-                  }
-                });
-    if (!hasTwoSteps) {
-      send(cluster, command, answer);
-    }
-  }
-
-  /**
-   * Sends the first of a spec's two steps. Returns false, and sends nothing, if it has only one.
-   */
-  boolean applyFirstStep(OperatorCommand.Apply apply, Consumer<Operator.Reply> answer) {
-    String cluster = apply.spec().cluster();
-    newestApply.put(cluster, apply);
-    ClusterRecord record = recordThatWaits(cluster, apply.spec());
-    if (record == null || DropBeforeAdd.obstacle(record, apply.spec()).isPresent()) {
-      return false;
-    }
-    send(cluster, new OperatorCommand.Apply(DropBeforeAdd.firstStep(record, apply.spec())), answer);
-    return true;
-  }
-
-  private void addOnceConfirmed(
-      String cluster, OperatorCommand.Apply apply, Consumer<Operator.Reply> answer) {
-    cloud
-        .queue()
-        .after(
-            Duration.ofSeconds(1),
-            () -> {
-              ClusterRecord record = recordThatWaits(cluster, apply.spec());
-              if (!apply.equals(newestApply.get(cluster))) {
-                answer.accept(
-                    new Operator.Reply.Refused("another spec was applied in the meantime"));
-              } else if (record == null
-                  || DropBeforeAdd.obstacle(record, apply.spec()).isPresent()) {
-                send(cluster, apply, answer);
-              } else {
-                addOnceConfirmed(cluster, apply, answer);
-              }
-            });
-  }
-
-  /** Returns the record if the spec has to wait for the confirmation of a drop; otherwise null. */
-  private @Nullable ClusterRecord recordThatWaits(String cluster, ClusterSpec spec) {
-    RecordStore.Row row = cloud.records().row(cluster);
-    return row == null || DropBeforeAdd.awaited(row.record(), spec).isEmpty() ? null : row.record();
-  }
-
-  /** Like any event, a command must survive JSON. */
-  private void send(String cluster, OperatorCommand command, Consumer<Operator.Reply> answer) {
     String text = Json.write(command, OperatorCommand.class);
     if (!parsed(text).equals(command)) {
       throw new IllegalStateException("a command changes in a JSON round trip: " + text);

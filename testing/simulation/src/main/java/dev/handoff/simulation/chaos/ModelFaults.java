@@ -34,7 +34,7 @@ final class ModelFaults {
           FaultKind.FOREIGN_START,
           FaultKind.WRONG_SPEC,
           FaultKind.SPEC_CHANGE,
-          FaultKind.APPLY_INTERRUPTED,
+          FaultKind.RENAME,
           FaultKind.RESTORE,
           FaultKind.RECREATE);
 

@@ -188,6 +188,7 @@ final class PlantedBugs {
                     null,
                     null,
                     r.neverPassed(),
+                    r.proving(),
                     r.failingFor()))
             .toList();
     return with(beat, beat.sequence(), beat.groups().stream().map(stopped).toList(), resources);

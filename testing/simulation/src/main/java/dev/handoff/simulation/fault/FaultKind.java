@@ -104,7 +104,8 @@ public enum FaultKind {
   FORGOTTEN("an operator sets maintenance, standby or a ban without an end, and forgets it"),
   WRONG_SPEC("an operator applies a spec that is wrong"),
   SPEC_CHANGE("an operator changes the spec, and later changes it back"),
-  APPLY_INTERRUPTED("an operator's rename ends after its first step; later the old spec returns"),
+  RENAME(
+      "an operator renames a service, and does not wait for its start; later the old spec returns"),
   RESTORE("the record is restored from a backup"),
   RECREATE("an operator destroys and recreates the cluster"),
 

@@ -3,6 +3,7 @@ package dev.handoff.simulation.invariant;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
@@ -15,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * What people have asked of a cluster, and what they have been told, up to one commit. The checkers
  * keep it in place of the controller's record, in which a bug could write its own excuse.
  *
+ * @param wanted the spec of which only the first step is in force; null: there is none
  * @param atNanos when that commit was stored, in nanoseconds
  */
-record Ledger(Intent intent, Announced announced, long atNanos) {
+record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, long atNanos) {
   ClusterSpec spec() {
     return intent.spec();
   }
@@ -33,12 +35,15 @@ record Ledger(Intent intent, Announced announced, long atNanos) {
       if (event instanceof ClusterEvent.SpecApplied applied
           && applied.created() != null
           && truth.commandOf(commit.view()) instanceof OperatorCommand.Apply(ClusterSpec spec, _)) {
-        ledger = new Ledger(new Intent(spec.declared()), new Announced(), 0);
+        ledger = new Ledger(new Intent(spec.declared()), new Announced(), null, 0);
       } else if (ledger != null) {
         Intent intent = ledger.intentAfter(event, commit.view(), truth);
         ledger =
             new Ledger(
-                intent, ledger.announced.after(event, intent.spec(), commit.view(), truth), 0);
+                intent,
+                ledger.announced.after(event, intent.spec(), commit.view(), truth),
+                ledger.wantedAfter(event, truth.commandOf(commit.view())),
+                0);
       }
     }
     return ledger == null
@@ -46,6 +51,7 @@ record Ledger(Intent intent, Announced announced, long atNanos) {
         : new Ledger(
             ledger.intent.withoutExpired(commit.view(), truth),
             ledger.announced,
+            ledger.wanted,
             truth.storedNanos());
   }
 
@@ -53,6 +59,13 @@ record Ledger(Intent intent, Announced announced, long atNanos) {
     OperatorCommand given = truth.commandOf(view);
     OperatorCommand granted =
         switch (event) {
+          case ClusterEvent.SpecApplied _
+              when isStep(event, ClusterEvent.SpecApplied.SECOND_STEP) ->
+              wanted == null ? null : new OperatorCommand.Apply(wanted);
+          case ClusterEvent.SpecApplied _
+              when isStep(event, ClusterEvent.SpecApplied.FIRST_STEP)
+                  && given instanceof OperatorCommand.Apply apply ->
+              new OperatorCommand.Apply(FirstStep.of(spec(), apply.spec()));
           case ClusterEvent.SpecApplied _ when given instanceof OperatorCommand.Apply -> given;
           case ClusterEvent.OperatorActed(OperatorCommand named, _)
               when named.equals(given) || named.equals(new OperatorCommand.Maintenance(false)) ->
@@ -72,6 +85,19 @@ record Ledger(Intent intent, Announced announced, long atNanos) {
     return event instanceof ClusterEvent.MemberChanged changed
         ? withMembers(changed, truth)
         : intent;
+  }
+
+  private @Nullable ClusterSpec wantedAfter(ClusterEvent event, @Nullable OperatorCommand given) {
+    if (isStep(event, ClusterEvent.SpecApplied.FIRST_STEP)
+        && given instanceof OperatorCommand.Apply apply) {
+      return apply.spec();
+    }
+    return event instanceof ClusterEvent.SpecApplied ? null : wanted;
+  }
+
+  /** Returns whether an event reports this one of a spec's two steps. */
+  static boolean isStep(ClusterEvent event, String step) {
+    return event instanceof ClusterEvent.SpecApplied applied && applied.changes().contains(step);
   }
 
   private Intent withMembers(ClusterEvent.MemberChanged changed, GroundTruth truth) {

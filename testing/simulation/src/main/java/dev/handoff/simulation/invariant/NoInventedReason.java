@@ -68,6 +68,11 @@ final class NoInventedReason implements Invariant {
     OperatorCommand given = truth.commandOf(view);
     return Optional.ofNullable(
         switch (event) {
+          case ClusterEvent.SpecApplied _
+              when Ledger.isStep(event, ClusterEvent.SpecApplied.SECOND_STEP) ->
+              Optional.ofNullable(truth.formerLedger()).map(Ledger::wanted).isPresent()
+                  ? null
+                  : "a second step is taken, although no spec waits for one";
           case ClusterEvent.SpecApplied _ when !(given instanceof OperatorCommand.Apply) ->
               "the spec has changed, which no operator has asked for";
           case ClusterEvent.OperatorActed(OperatorCommand named, _)

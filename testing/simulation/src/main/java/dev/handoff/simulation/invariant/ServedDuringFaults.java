@@ -154,7 +154,7 @@ final class ServedDuringFaults implements Invariant {
     return truth.specChangedBetween(
             request.sinceNanos() - recentNanos, request.sinceNanos() + recentNanos)
         && (request.spares().isEmpty() || group.exclusiveServices().equals(group.services()))
-        && alerts.about(group.name()).anyMatch(alert -> alert.text().contains("has never passed"));
+        && alerts.about(group.name()).anyMatch(alert -> alert.text().contains("is unproven"));
   }
 
   /** Whether an operator has taken the group out of Handoff's hands, or left no node for it. */

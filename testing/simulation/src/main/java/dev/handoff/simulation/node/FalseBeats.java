@@ -43,6 +43,7 @@ final class FalseBeats {
                         null,
                         null,
                         r.neverPassed(),
+                        r.proving(),
                         r.failingFor()))
                 .toList();
     return real.toBuilder()

@@ -97,18 +97,16 @@ class NewDefinitionTest extends ScriptedCluster {
   }
 
   @Test
-  void groupLeavesAnOwnerOnWhichANewCheckFailsIfItPassesElsewhere() {
+  void aNewCheckThatPassesOnTheStandbyCountsOnTheOwner() {
     String plain = SPEC.replace("[/bin/httpd]", "[/bin/httpd], runs: everywhere");
     apply(boot(plain));
     pass(Duration.ofMinutes(3));
     begin("a", FaultKind.SERVICE_FAILS);
 
     apply(plain.replace("everywhere", "everywhere, monitor: {http: \"http://127.0.0.1/\"}"));
-    pass(Duration.ofSeconds(30));
+    pass(Duration.ofMinutes(2));
 
-    assertEquals(
-        "the new monitor of httpd passes on b, but has never passed on a",
-        events(ClusterEvent.OwnerChanged.class).getLast().cause().describe());
+    assertEquals(1, record().node("a").failures("httpd").count());
   }
 
   @Test

@@ -1,0 +1,154 @@
+package dev.handoff.controller.change;
+
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Digest;
+import dev.handoff.controller.record.PlanVersions;
+import dev.handoff.controller.record.Trials;
+import dev.handoff.controller.record.Trials.Trial;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Unproven;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Begins and ends the {@link Trials} of the monitors and services that a spec brings. */
+public final class NewDefinitions {
+  /** How many digests of dropped definitions the record keeps. */
+  private static final int REMEMBERED = 32;
+
+  private NewDefinitions() {}
+
+  /**
+   * Returns the trials once a spec is applied.
+   *
+   * @param before the record until now; null: the spec creates it
+   * @param by the caller, if known
+   */
+  public static Trials afterApply(
+      @Nullable ClusterRecord before, ClusterSpec spec, Instant now, @Nullable String by) {
+    Trials earlier = before == null ? Trials.NONE : before.trials();
+    Set<String> passed = before == null ? new LinkedHashSet<>() : passed(before);
+    Map<String, Trial> open = new LinkedHashMap<>();
+    for (GroupSpec group : spec.groups()) {
+      boolean ranNowhere = before == null || before.group(group.name()).isNew();
+      for (Service service : group.services()) {
+        String name = service.name();
+        Optional<Service> former = Optional.ofNullable(before).flatMap(r -> find(r.spec(), name));
+        boolean added =
+            !ranNowhere
+                && (former.isEmpty() || earlier.isAdded(name))
+                && !(service.kind() instanceof Kind.InterfaceAddress)
+                && !passed.contains(digest(service));
+        Unproven what = new Unproven(name, unprovenMonitors(service, passed), added);
+        if (added || !what.monitors().isEmpty()) {
+          // The alert names the apply that brought the definition, however many have followed it.
+          Optional<Trial> same = earlier.of(name).filter(_ -> former.equals(Optional.of(service)));
+          open.putIfAbsent(name, same.orElse(new Trial(what, now, by, ranNowhere)));
+        }
+      }
+    }
+    // What the spec still has takes no room, because it is known by having no trial.
+    for (Service service : services(spec).toList()) {
+      passed.remove(digest(service));
+      IntStream.range(0, service.monitors().size())
+          .forEach(i -> digests(service, i).forEach(passed::remove));
+    }
+    return new Trials(List.copyOf(open.values()), passed.stream().limit(REMEMBERED).toList());
+  }
+
+  /** Returns the record without the trials that a node has passed. */
+  public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+    List<Trial> open = new ArrayList<>();
+    for (Trial trial : record.trials().open()) {
+      String service = trial.what().service();
+      List<ResourceReport> reports =
+          verdicts.values().stream()
+              .flatMap(verdict -> verdict.heard().stream())
+              // A node that has yet to read the new definition reports on the former one.
+              .filter(beat -> PlanVersions.isCurrent(record, beat.planVersion()))
+              .flatMap(beat -> beat.resource(service).stream())
+              .toList();
+      if (reports.stream().noneMatch(ResourceReport::passes)) {
+        boolean ranNowhere = trial.ranNowhere() && !hasRun(record, service, reports);
+        open.add(new Trial(trial.what(), trial.since(), trial.by(), ranNowhere));
+      }
+    }
+    return record.withTrials(new Trials(open, record.trials().passed()));
+  }
+
+  /** Whether a service was found running before its group's first start, or that start is over. */
+  private static boolean hasRun(
+      ClusterRecord record, String service, List<ResourceReport> reports) {
+    Assignment group = record.group(record.spec().groupOf(service).orElseThrow().name());
+    return group.isNew()
+        ? reports.stream().anyMatch(report -> report.neverPassed() != null || report.proving())
+        : group.owner() != null && group.phase().handoverUnderWay() == null;
+  }
+
+  /** A service's own check is no text of the spec, and needs no proof. */
+  private static List<Integer> unprovenMonitors(Service service, Set<String> passed) {
+    List<Monitor> monitors = service.monitors();
+    return IntStream.range(0, monitors.size())
+        .filter(i -> !(monitors.get(i).check() instanceof Monitor.Check.Own))
+        .filter(i -> Collections.disjoint(digests(service, i), passed))
+        .boxed()
+        .toList();
+  }
+
+  /** Returns the digests of all that has passed, beginning with what the spec still has. */
+  private static Set<String> passed(ClusterRecord record) {
+    Set<String> passed = new LinkedHashSet<>();
+    for (Service service : services(record.spec()).toList()) {
+      List<Integer> unproven =
+          record.trials().of(service.name()).map(t -> t.what().monitors()).orElse(List.of());
+      if (!record.trials().isAdded(service.name())) {
+        passed.add(digest(service));
+      }
+      IntStream.range(0, service.monitors().size())
+          .filter(i -> !unproven.contains(i))
+          .forEach(i -> passed.addAll(digests(service, i)));
+    }
+    passed.addAll(record.trials().passed());
+    return passed;
+  }
+
+  /**
+   * A check has passed for a service of the same name, or for the same program. The same check on
+   * another service may have been copied there by mistake.
+   */
+  private static List<String> digests(Service service, int monitor) {
+    String check = Json.write(service.monitors().get(monitor).check());
+    return List.of(Digest.of(service.name() + check), Digest.of(digest(service) + check));
+  }
+
+  /** Identifies a service's program. Of an external one, Handoff knows only the name. */
+  private static String digest(Service service) {
+    Kind kind = service.kind();
+    return Digest.of(kind instanceof Kind.External ? service.name() : Json.write(kind));
+  }
+
+  private static Optional<Service> find(ClusterSpec spec, String name) {
+    return services(spec).filter(service -> service.name().equals(name)).findFirst();
+  }
+
+  private static Stream<Service> services(ClusterSpec spec) {
+    return spec.groups().stream().flatMap(group -> group.services().stream());
+  }
+}

@@ -1,0 +1,108 @@
+package dev.handoff.controller.change;
+
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.FormerPlans;
+import dev.handoff.controller.record.LatestApply;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.PoolMember;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.FirstStep;
+import dev.handoff.events.spec.NodeSpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts an accepted spec into the record. Most specs take one step. One that {@link DropBeforeAdd}
+ * holds back takes two: the record keeps the wanted spec, and an evaluation takes the second step.
+ * So a change is finished even if the command that began it is gone.
+ */
+public final class SpecSteps {
+  private final ClusterRecord record;
+  private final Instant now;
+
+  public SpecSteps(ClusterRecord record, Instant now) {
+    this.record = record;
+    this.now = now;
+  }
+
+  /**
+   * Returns the record with as much of a spec as may be in force now.
+   *
+   * @param by the caller, if known
+   */
+  public ClusterRecord begin(ClusterSpec spec, @Nullable String by) {
+    return DropBeforeAdd.awaited(record, spec).isEmpty()
+        ? take(spec, by)
+        : take(FirstStep.of(record.spec(), spec), by).wanting(spec.declared());
+  }
+
+  /** Returns the record after the second step; empty: there is none, or it is not due yet. */
+  public Optional<ClusterRecord> finish() {
+    ClusterSpec spec = record.appliedSpec();
+    if (record.wanted() == null
+        || record.deletion() != null
+        || !DropBeforeAdd.awaited(record, spec).isEmpty()) {
+      return Optional.empty();
+    }
+    LatestApply apply = record.alerting().latestApply();
+    String by = apply == null ? null : apply.by();
+    List<String> changes = new ArrayList<>(SpecChanges.between(record.spec(), spec));
+    changes.add(ClusterEvent.SpecApplied.SECOND_STEP);
+    return Optional.of(
+        take(spec, by).withEvent(now, new ClusterEvent.SpecApplied(changes, by, null)));
+  }
+
+  /** Returns the record with the whole spec in force, as if nothing had to be waited for. */
+  public ClusterRecord take(ClusterSpec spec, @Nullable String by) {
+    ClusterRecord next =
+        record
+            .withSpec(spec, record.specNumber() + 1)
+            .wanting(null)
+            .withEachGroup(group -> PendingProbes.afterApply(record, group))
+            .firstStartSince(now)
+            .withNodes(unconfirmed(spec))
+            .withMembers(members(spec))
+            .withTrials(NewDefinitions.afterApply(record, spec, now, by))
+            .withConstraints(
+                record.constraints().stream()
+                    .filter(c -> spec.group(c.group()).isPresent())
+                    .filter(c -> spec.node(c.node()).isPresent())
+                    .filter(c -> c.kind() != OperatorConstraint.Kind.KEPT)
+                    .toList());
+    return ChangedDefinitions.afterApply(record, next, now);
+  }
+
+  private Map<String, PoolMember> members(ClusterSpec next) {
+    Map<String, PoolMember> kept = new TreeMap<>(record.members());
+    kept.entrySet()
+        .removeIf(member ->
+            member.getValue().stage() != PoolMember.Stage.GONE
+                && next.node(member.getKey()).filter(NodeSpec::isMember).isEmpty());
+    return kept;
+  }
+
+  /** Returns the known nodes that the next spec keeps. None has confirmed that spec. */
+  private Map<String, NodeRecord> unconfirmed(ClusterSpec next) {
+    Map<String, NodeRecord> kept = new TreeMap<>(record.nodes());
+    kept.keySet().removeIf(name -> next.node(name).isEmpty());
+    kept.replaceAll((name, node) -> {
+      FormerPlans plans = DropBeforeAdd.afterApply(record, next, name);
+      // The new machine may have orders of a former record. That must not look like a restore.
+      boolean sameMachine =
+          record
+              .spec()
+              .node(name)
+              .map(NodeSpec::instance)
+              .equals(next.node(name).map(NodeSpec::instance));
+      return node.withFormerPlans(sameMachine ? plans : plans.onAnotherMachine());
+    });
+    return kept;
+  }
+}

@@ -1,0 +1,70 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.selection.TargetSelection;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group starts for the first time, and a monitor does not pass. The monitor may be mistyped, or
+ * the node may be broken. Nothing ran before, so it costs nothing to try each other node once. The
+ * group stays on the last one.
+ */
+record UnprovenStart(
+    ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+
+  /** Returns the step that gives the owner up; empty: the handover goes on. */
+  Optional<Step> step() {
+    Assignment assignment = record.group(group.name());
+    return heard(assignment.owner())
+        .filter(beat -> assignment.ordersStart(beat.node(), beat.boot()))
+        .flatMap(beat ->
+            failure(beat)
+                .filter(_ -> hasUntriedSuccessor(beat.node()))
+                .map(why -> {
+                  var failed =
+                      new ClusterEvent.StartFailed(
+                          group.name(), beat.node(), assignment.epoch(), why);
+                  return new Step.GiveUp(assignment, beat.node(), List.of(failed));
+                }));
+  }
+
+  private Optional<String> failure(Beat beat) {
+    return group.exclusiveServices().stream()
+        .map(Service::name)
+        .filter(record.trials()::ranNowhere)
+        .flatMap(name ->
+            beat.neverPassed(name).stream()
+                .map(error -> "the monitor of %s has never passed: %s".formatted(name, error)))
+        .findFirst();
+  }
+
+  private boolean hasUntriedSuccessor(String owner) {
+    var mark = OperatorConstraint.startFailed(group, owner, now);
+    ClusterRecord without =
+        record.withConstraints(
+            Stream.concat(record.constraints().stream(), Stream.of(mark)).toList());
+    return Optional.ofNullable(TargetSelection.choose(without, verdicts, now).get(group.name()))
+        .flatMap(choice -> heard(choice.node()))
+        .filter(beat -> new Eligibility(without, group, beat).obstacles().isEmpty())
+        .filter(beat -> record.node(beat.node()).standing(group.name()).setbacks() == 0)
+        .isPresent();
+  }
+
+  private Optional<Beat> heard(@Nullable String node) {
+    return Optional.ofNullable(node).map(verdicts::get).flatMap(LivenessVerdict::heard);
+  }
+}

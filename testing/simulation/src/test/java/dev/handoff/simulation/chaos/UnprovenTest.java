@@ -1,0 +1,122 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Warning;
+import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.node.Machine;
+import dev.handoff.simulation.node.NodeFaultInjector;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What has never worked takes nothing away. */
+final class UnprovenTest extends ScriptedCluster {
+  private static final String HTTPD = "httpd: {type: process, command: [/bin/httpd]}";
+  private static final String EXPORTER = "exporter: {type: process, command: [/bin/exporter]}";
+  private static final String MISTYPED =
+      "httpd: {type: process, command: [/bin/httpd], monitor: {tcp: " + Machine.CLOSED_PORT + "}}";
+
+  private final List<String> stops = new ArrayList<>();
+
+  private static String spec(String... services) {
+    return """
+    cluster: c
+    nodes:
+      a: {instance: i-1, interface: eni-1}
+      b: {instance: i-2, interface: eni-2}
+      c: {instance: i-3, interface: eni-3}
+    groups: {web: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}, %s}}}
+    """
+        .formatted(String.join(", ", services));
+  }
+
+  @Override
+  void observe(Fact fact) {
+    if (fact instanceof Fact.ServiceChanged changed
+        && !changed.running()
+        && changed.service().equals("httpd")) {
+      stops.add(changed.node());
+    }
+  }
+
+  private void addExporterThatCannotStart(String... services) {
+    start(spec(HTTPD));
+    var read = (SpecResult.Valid) SpecReader.read("spec", spec(EXPORTER));
+    for (Machine machine : machines.values()) {
+      var fault = new Fault(FaultKind.START_FAILS, queue.nowNanos(), 0, 0, 0, 1, 0);
+      new NodeFaultInjector(machine, cloud, read.spec()).begin(fault);
+    }
+    apply(spec(services));
+    pass(Duration.ofMinutes(5));
+  }
+
+  @Test
+  void anAddedServiceThatFailsStopsAndMovesNothing() {
+    addExporterThatCannotStart(HTTPD, EXPORTER);
+
+    assertEquals(List.of(), stops);
+    assertEquals(List.of(Warning.Kind.NEVER_PASSED), warnings());
+  }
+
+  @Test
+  void theServicesAfterAnAddedOneThatFailsGoOnWithoutIt() {
+    addExporterThatCannotStart(EXPORTER, HTTPD);
+
+    assertEquals(List.of("a"), stops);
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void aGroupFailsOverOnceAlthoughItsAddedServiceFailsEverywhere() {
+    addExporterThatCannotStart(HTTPD, EXPORTER);
+
+    fault("a", FaultKind.NODE_CRASH);
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(List.of("a"), stops);
+  }
+
+  @Test
+  void anAddedServiceIsOrdinaryOnceItHasRun() {
+    start(spec(HTTPD));
+    apply(spec(HTTPD, EXPORTER));
+    pass(Duration.ofMinutes(1));
+
+    assertEquals(List.of(), record().trials().open());
+  }
+
+  @Test
+  void aFirstStartThatNeverPassesIsTriedOnceOnEachNode() {
+    apply(boot(spec(MISTYPED)));
+    pass(Duration.ofHours(3));
+
+    assertEquals(List.of("a", "b"), stops);
+    assertEquals(List.of("c"), running("httpd"));
+  }
+
+  @Test
+  void aFailoverWithAMistypedMonitorStaysOnTheNextNode() {
+    start(spec(HTTPD));
+    apply(spec(MISTYPED));
+    pass(Duration.ofMinutes(1));
+
+    fault("a", FaultKind.NODE_CRASH);
+    pass(Duration.ofMinutes(10));
+
+    assertEquals(List.of("a"), stops);
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  private List<Warning.Kind> warnings() {
+    return events(ClusterEvent.WarningRaised.class).stream()
+        .map(raised -> raised.warning().kind())
+        .toList();
+  }
+}
