@@ -81,6 +81,17 @@ public record Allowed(
     return files.allow(file);
   }
 
+  /**
+   * Returns why something is refused, and how to allow it.
+   *
+   * @param entry what to add to the list
+   * @param key of that list under {@code allow}
+   */
+  public static String advice(String what, String entry, String key) {
+    return "the beacon.yaml of this machine does not allow %s: add %s to '%s' of 'allow' in beacon_settings, and enroll again"
+        .formatted(what, entry, key);
+  }
+
   /** Returns whether a path contains {@code ..}. */
   public static boolean hasParentReference(Path path) {
     for (Path part : path) {

@@ -32,7 +32,7 @@ final class WarningAlerts {
               AlertContent.of(
                   Severity.WARNING,
                   subject,
-                  "The node goes on with the spec that it had before. Correct the spec, or add the program that it names to 'allow' in the node's beacon.yaml.",
+                  "The node goes on with the spec that it had before. Correct the spec, or add the program that it names to 'allow' in beacon_settings, and run 'terraform apply' and 'handoff enroll'.",
                   STATUS);
           case CANNOT_START ->
               AlertContent.of(

@@ -64,6 +64,12 @@ public final class CommandDriver implements ServiceDriver {
   }
 
   @Override
+  public @Nullable String forbidden(Service service) {
+    String start = commands.forbidden(kind(service).start(), null);
+    return start == null ? commands.forbidden(kind(service).stop(), null) : start;
+  }
+
+  @Override
   public @Nullable String refusal(Service service) {
     String start = commands.refusal(kind(service).start(), null);
     return start == null ? commands.refusal(kind(service).stop(), null) : start;

@@ -74,4 +74,12 @@ public interface ServiceDriver {
   default @Nullable String refusal(Service service) {
     return null;
   }
+
+  /**
+   * Returns the part of a {@link #refusal} that does not depend on what is installed: why the allow
+   * list forbids the start; null: it does not.
+   */
+  default @Nullable String forbidden(Service service) {
+    return null;
+  }
 }

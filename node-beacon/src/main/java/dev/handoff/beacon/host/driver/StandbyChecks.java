@@ -91,6 +91,10 @@ public final class StandbyChecks {
 
   private TaskResult check(Service service, ServiceDriver driver, Task task)
       throws InterruptedException {
+    String forbidden = driver.forbidden(service);
+    if (forbidden != null) {
+      return new TaskResult.Failed(forbidden);
+    }
     Optional<String> missing = driver.missing(service, task);
     if (missing.isPresent()) {
       return new TaskResult.Failed(missing.get());

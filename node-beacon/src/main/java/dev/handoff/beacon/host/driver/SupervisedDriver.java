@@ -150,6 +150,11 @@ public final class SupervisedDriver implements ServiceDriver {
   }
 
   @Override
+  public @Nullable String forbidden(Service service) {
+    return commands.forbidden(service.name(), (Kind.Supervised) service.kind());
+  }
+
+  @Override
   public @Nullable String refusal(Service service) {
     return commands.refusal(service.name(), (Kind.Supervised) service.kind());
   }

@@ -47,8 +47,7 @@ public final class AllowedCommands {
     if (check instanceof Check.Http http && http.tls() != null) {
       for (String file : http.tls().files()) {
         if (!allowed.file(Path.of(file))) {
-          return "the beacon.yaml of this machine does not allow %s: add it to 'files' of 'allow'"
-              .formatted(file);
+          return Allowed.advice(file, "it", "files");
         }
       }
     }
@@ -57,14 +56,22 @@ public final class AllowedCommands {
 
   /** Returns why a process must not start, or null if it is installed, allowed and safe. */
   public @Nullable String refusal(String service, Kind.Supervised process) {
+    String forbidden = forbidden(service, process);
+    return forbidden == null ? refusal(process.command(), process.directory()) : forbidden;
+  }
+
+  /**
+   * Returns why the allow list forbids a process, whether or not it is installed; null: it does
+   * not.
+   */
+  public @Nullable String forbidden(String service, Kind.Supervised process) {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
       String name = variable.getKey();
       if (!allowed.variable(name, variable.getValue())) {
-        return "the beacon.yaml of this machine does not let %s set %s: add %s to 'environment' of 'allow'"
-            .formatted(service, name, name);
+        return Allowed.advice("%s to set %s".formatted(service, name), name, "environment");
       }
     }
-    return refusal(process.command(), process.directory());
+    return forbidden(process.command(), process.directory());
   }
 
   /**
@@ -78,13 +85,22 @@ public final class AllowedCommands {
     if (found.isEmpty()) {
       return "there is no program " + program;
     }
-    Path path = found.get();
-    if (allowed.command(path)) {
-      return Programs.refusal(path, directory);
+    String forbidden = forbidden(command, directory);
+    return forbidden == null ? Programs.refusal(found.get(), directory) : forbidden;
+  }
+
+  /**
+   * Returns why the allow list forbids a command; null: it does not. The program need not be there,
+   * since it may be on a disk that only the owner mounts. A bare name that is not found has no path
+   * to judge.
+   */
+  public @Nullable String forbidden(List<String> command, @Nullable String directory) {
+    Path path = Programs.path(command.getFirst(), directory).orElse(null);
+    if (path == null || allowed.command(path)) {
+      return null;
     }
     return Allowed.hasParentReference(path)
         ? "the beacon.yaml of this machine does not allow '..' in the path of a program: " + path
-        : "the beacon.yaml of this machine does not allow %s: add it to 'commands' of 'allow'"
-            .formatted(path.normalize());
+        : Allowed.advice(path.normalize().toString(), "it", "commands");
   }
 }

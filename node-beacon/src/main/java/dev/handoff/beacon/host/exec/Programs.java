@@ -55,6 +55,17 @@ public final class Programs {
     }
   }
 
+  /** Returns where a program is, or would be if it were installed; empty: that is not known. */
+  static Optional<Path> path(String program, @Nullable String directory) {
+    try {
+      return program.contains("/")
+          ? Optional.of(base(directory).resolve(program))
+          : find(program, directory);
+    } catch (InvalidPathException _) {
+      return Optional.empty();
+    }
+  }
+
   /**
    * Returns the command with the absolute path of its program. Every command passes through here
    * just before it runs. With a bare name, a second search could find a file that was not checked.

@@ -161,21 +161,27 @@ public final class OcfDriver implements ServiceDriver {
 
   @Override
   public @Nullable String refusal(Service service) {
+    String forbidden = forbidden(service);
+    String program = OcfAgent.of(service, allowed.agentRoot()).program().toString();
+    return forbidden != null
+        ? forbidden
+        : Programs.find(program, null).map(path -> Programs.refusal(path, null)).orElse(null);
+  }
+
+  @Override
+  public @Nullable String forbidden(Service service) {
     Kind.Ocf kind = (Kind.Ocf) service.kind();
     String agent = Kind.Ocf.name(kind.agent());
     if (!allowed.agent(agent)) {
-      return "the beacon.yaml of this machine does not allow agent %s: add it to 'agents' of 'allow'"
-          .formatted(agent);
+      return Allowed.advice("agent " + agent, "it", "agents");
     }
     for (Map.Entry<String, String> parameter : kind.parameters().entrySet()) {
       String name = parameter.getKey();
       if (!allowed.parameter(name, parameter.getValue())) {
-        return "the beacon.yaml of this machine does not let %s set %s: add %s to 'parameters' of 'allow'"
-            .formatted(service.name(), name, name);
+        return Allowed.advice("%s to set %s".formatted(service.name(), name), name, "parameters");
       }
     }
-    String program = OcfAgent.of(service, allowed.agentRoot()).program().toString();
-    return Programs.find(program, null).map(path -> Programs.refusal(path, null)).orElse(null);
+    return null;
   }
 
   private static Answer answer(OcfAgent agent, Result result) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.nio.file.Files;
@@ -63,6 +64,30 @@ class StandbyChecksTest {
 
     assertNull(strict.obstacle(service("false"), new ExternalDriver(), 0));
     assertTrue(String.valueOf(strict.unchecked(service("false"))).contains("does not allow"));
+  }
+
+  @Test
+  void aStartThatIsNotAllowedIsAnObstacle() throws Exception {
+    String obstacle = obstacleToAStartBy("/data/start", Allowed.NOTHING);
+
+    assertTrue(String.valueOf(obstacle).contains("does not allow /data/start"), obstacle);
+  }
+
+  @Test
+  void anAllowedProgramOnADiskThatIsNotMountedIsNoObstacle() throws Exception {
+    assertNull(obstacleToAStartBy("/data/start", Plans.ALLOW_ALL));
+  }
+
+  private static @Nullable String obstacleToAStartBy(String program, Allowed allowed)
+      throws InterruptedException {
+    var commands = new AllowedCommands(allowed);
+    List<String> command = List.of(program);
+    Service service = Plans.service("app", new Kind.Command(command, command, command));
+    return new StandbyChecks(commands)
+        .obstacle(
+            service,
+            new CommandDriver(StateDirectory.openReadOnly(Path.of("/nonexistent")), commands),
+            0);
   }
 
   @Test

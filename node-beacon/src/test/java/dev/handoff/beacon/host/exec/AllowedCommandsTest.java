@@ -32,7 +32,7 @@ class AllowedCommandsTest {
     assertEquals(
         new Result.NotRun(
             "the beacon.yaml of this machine does not allow /bin/sh: add it to 'commands' of"
-                + " 'allow'"),
+                + " 'allow' in beacon_settings, and enroll again"),
         allowing("/bin/echo").run(List.of("/bin/sh", "-c", "true"), new Task(1)));
   }
 
@@ -87,8 +87,8 @@ class AllowedCommandsTest {
   @Test
   void rejectsUnlistedVariableBeforeStart() {
     assertEquals(
-        "the beacon.yaml of this machine does not let web set BASH_ENV: add BASH_ENV to"
-            + " 'environment' of 'allow'",
+        "the beacon.yaml of this machine does not allow web to set BASH_ENV: add BASH_ENV to"
+            + " 'environment' of 'allow' in beacon_settings, and enroll again",
         allowing("/bin/echo").refusal("web", echo("BASH_ENV", "/tmp/script")));
   }
 

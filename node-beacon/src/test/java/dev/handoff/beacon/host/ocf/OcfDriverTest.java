@@ -117,7 +117,7 @@ class OcfDriverTest {
     assertEquals(
         new TaskResult.Failed(
             "the beacon.yaml of this machine does not allow agent test:agent: add it to 'agents'"
-                + " of 'allow'"),
+                + " of 'allow' in beacon_settings, and enroll again"),
         outcome);
     assertInstanceOf(TaskResult.Unknown.class, strict.check(service(), new Task(2)));
     assertInstanceOf(InspectionResult.Unclear.class, strict.inspect(service(), new Task(3)));
@@ -132,8 +132,8 @@ class OcfDriverTest {
 
     assertEquals(
         new TaskResult.Failed(
-            "the beacon.yaml of this machine does not let web set folder: add folder to"
-                + " 'parameters' of 'allow'"),
+            "the beacon.yaml of this machine does not allow web to set folder: add folder to"
+                + " 'parameters' of 'allow' in beacon_settings, and enroll again"),
         strict.start(service(), new Task(1)));
     assertFalse(Files.exists(folder.resolve("environment-start")));
   }

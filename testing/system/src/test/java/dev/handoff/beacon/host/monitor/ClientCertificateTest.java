@@ -160,7 +160,7 @@ class ClientCertificateTest {
 
     assertNull(allowed.refusal(check("ca.pem", "client.pem", "client.key")));
     assertEquals(
-        "the beacon.yaml of this machine does not allow %s: add it to 'files' of 'allow'"
+        "the beacon.yaml of this machine does not allow %s: add it to 'files' of 'allow' in beacon_settings, and enroll again"
             .formatted(file("../host.key")),
         allowed.refusal(check("ca.pem", "client.pem", "../host.key")));
   }
