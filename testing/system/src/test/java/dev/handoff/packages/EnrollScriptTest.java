@@ -161,6 +161,30 @@ class EnrollScriptTest {
     assertTrue(inspect().contains("package=\n"));
   }
 
+  @Test
+  @Order(8)
+  void anEditByHandIsShownAndNotReplaced() throws Exception {
+    sh("echo '# mine' >>" + LiveBeacon.CONFIG);
+
+    Result refused = enroll(configuration, "newer.deb");
+
+    assertEquals(1, refused.code(), refused.output());
+    assertTrue(
+        refused.output().contains("+# mine\nPut that into beacon_settings"), refused.output());
+    assertTrue(sh("cat " + LiveBeacon.CONFIG).endsWith("# mine\n"));
+  }
+
+  @Test
+  @Order(9)
+  void anEditThatIsSetAsideIsKeptBesideTheNewFile() throws Exception {
+    sh("sh /root/enroll.sh set_edits_aside");
+
+    enroll(configuration, "newer.deb").orFail();
+
+    assertEquals(configuration, sh("cat " + LiveBeacon.CONFIG));
+    assertTrue(sh("cat " + LiveBeacon.CONFIG + ".edited").endsWith("# mine\n"));
+  }
+
   private void assertStillServes() throws Exception {
     assertEquals(configuration, Files.readString(machine.file(LiveBeacon.CONFIG)));
     assertNotEquals(0, beacon.pid());

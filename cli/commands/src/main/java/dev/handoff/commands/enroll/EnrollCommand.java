@@ -81,6 +81,12 @@ public final class EnrollCommand extends BaseCommand {
   private boolean remove;
 
   @Option(
+      names = "--overwrite",
+      description =
+          "Replace a beacon.yaml that was changed by hand. It is kept as beacon.yaml.edited.")
+  private boolean overwrite;
+
+  @Option(
       names = "--launch-template",
       description =
           "Prepare the later members of each pool instead: add the beacon to a new version of the"
@@ -135,7 +141,8 @@ public final class EnrollCommand extends BaseCommand {
       for (String name : hosts.keySet()) {
         NodeSpec node = spec.node(name).orElseThrow();
         chosen.add(
-            new Enrollment(node, deployment, shell, account, line -> print(out(), name, line)));
+            new Enrollment(
+                node, deployment, shell, account, overwrite, line -> print(out(), name, line)));
       }
       Rollout rollout = new Rollout(chosen, (name, problem) -> print(err(), name, problem));
       boolean done = remove ? rollout.remove() : rollout.install(packages(deployment));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Sets up one node, or undoes that. Both can be repeated after any failure. The steps on the node
  * are the functions of {@link NodeScript}.
  *
+ * @param overwrite whether a configuration that was changed by hand may be replaced
  * @param report gets a line for each step that changes something
  */
 record Enrollment(
@@ -23,6 +24,7 @@ record Enrollment(
     DeploymentFile deployment,
     NodeShell shell,
     CloudAccount account,
+    boolean overwrite,
     Consumer<String> report) {
 
   /**
@@ -35,7 +37,7 @@ record Enrollment(
 
   /** Finds out what the node needs, and changes nothing. */
   Inspected inspect(BeaconPackages packages) throws IOException {
-    String facts = facts();
+    String facts = facts(!overwrite);
     Path wanted = packages.select(fact(facts, "format"), fact(facts, "machine"));
     String groups = fact(facts, "groups");
     return new Inspected(
@@ -88,6 +90,9 @@ record Enrollment(
    */
   void install(@Nullable Path file) throws IOException {
     String configuration = deployment.beacon(node);
+    if (overwrite) {
+      call("set_edits_aside");
+    }
     String output;
     if (file == null) {
       output = call("start_beacon", configuration);
@@ -100,7 +105,7 @@ record Enrollment(
   }
 
   void remove() throws IOException {
-    facts();
+    facts(false);
     call("remove_beacon");
     if (deployment.attachment() != null) {
       account.detach(node, deployment.attachment());
@@ -112,9 +117,9 @@ record Enrollment(
   }
 
   /** A stale entry in the SSH configuration must not turn another cluster's node into this one. */
-  private String facts() throws IOException {
+  private String facts(boolean protectsEdits) throws IOException {
     String configuration = deployment.beacon(node);
-    String facts = call("inspect");
+    String facts = protectsEdits ? call("inspect", configuration) : call("inspect");
     String instance = fact(facts, "instance");
     if (instance.matches("(i-|ocid1\\.instance\\.).*") && !instance.equals(node.instance())) {
       throw new IOException(

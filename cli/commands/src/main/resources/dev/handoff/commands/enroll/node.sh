@@ -1,9 +1,12 @@
 #!/bin/sh
 # The steps of 'handoff enroll' on a node. Run it as root, with a function and its arguments:
-# inspect, start_beacon or remove_beacon. 'handoff enroll' appends that call to this text instead.
+# inspect, set_edits_aside, start_beacon or remove_beacon.
+# 'handoff enroll' appends that call to this text instead.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 config=/etc/handoff/beacon.yaml
+# The configuration as it was last written here or at the first boot. It shows edits by hand.
+written=$config.enrolled
 # Holds the package that was installed last. Any other installation deletes this folder.
 kept=/var/cache/handoff-beacon
 
@@ -40,6 +43,7 @@ active_groups() {
   handoff-beacon metrics 2>/dev/null | grep -c '^handoff_group_active{.*} 1\.0$' || :
 }
 
+# Argument, if an edit by hand is to fail this step: the next content of beacon.yaml.
 inspect() {
   format=$(format)
   echo "format=$format"
@@ -48,6 +52,25 @@ inspect() {
   echo "groups=$(active_groups)"
   echo "instance=$(cat /var/lib/cloud/data/instance-id 2>/dev/null)"
   echo "heading=$(grep -s -m 1 . "$config")"
+  [ $# = 0 ] || refuse_edits "$1"
+}
+
+# Argument: the next content of beacon.yaml. Fails if writing it would lose an edit.
+refuse_edits() {
+  [ -e "$config" ] && [ -e "$written" ] || return 0
+  now=$(cat "$config")
+  [ "$now" = "$(cat "$written")" ] || [ "$now" = "$(printf %s "$1")" ] ||
+    fail "$config was changed by hand:
+$(diff -U 0 "$written" "$config" 2>/dev/null | tail -n +3 || :)
+Put that into beacon_settings in terraform.tfvars, and run 'terraform apply'. Then run
+'handoff enroll --overwrite', which keeps the edited file as $config.edited."
+}
+
+# Gives up the edits, but keeps a copy of them.
+set_edits_aside() {
+  if [ -e "$config" ] && [ "$(cat "$config")" != "$(cat "$written" 2>/dev/null)" ]; then
+    cp -p "$config" "$config.edited" && cp -p "$config" "$written"
+  fi
 }
 
 # Argument: the file. A rebuild with a newer Java has the installed version, and must still arrive.
@@ -84,7 +107,9 @@ change() {
 $problems"
   action=start
   [ "$(cat "$config.new")" = "$(cat "$config" 2>/dev/null)" ] || action=restart
-  mv "$config.new" "$config" || exit
+  # Without a record of what was written, the old file may be anybody's work.
+  [ -e "$written" ] || [ "$action" = start ] || set_edits_aside || exit
+  mv "$config.new" "$config" && cp -p "$config" "$written" || exit
   quietly systemctl enable handoff-beacon
   await_beat "$action"
 }
@@ -93,7 +118,7 @@ $problems"
 restore() {
   action=start
   if [ "$(cat "$work/beacon.yaml")" != "$(cat "$config")" ]; then
-    mv "$work/beacon.yaml" "$config" || exit
+    mv "$work/beacon.yaml" "$config" && cp -p "$config" "$written" || exit
     action=restart
   fi
   restored="the previous configuration"
@@ -111,6 +136,7 @@ restore() {
 # Arguments: the content of beacon.yaml; then the package's name, its SHA-256, and a command that
 # prints it.
 start_beacon() {
+  refuse_edits "$1"
   # A lost connection must not end this halfway. So nothing is printed before the end, either.
   trap '' HUP
   work=$(mktemp -d "$kept.XXXXXX")
@@ -153,7 +179,7 @@ remove_beacon() {
       rpm) quietly dnf remove --assumeyes --noautoremove handoff-beacon ;;
     esac
   fi
-  rm -rf "$config" "$config.new" /var/lib/handoff
+  rm -rf "$config" "$config.new" "$written" /var/lib/handoff
 }
 
 "$@"
