@@ -36,6 +36,13 @@ import software.amazon.awssdk.services.ec2.model.TerminateInstancesRequest;
  */
 public final class DryRuns {
 
+  /** The errors of EC2's reference for an ID of a move that does not exist. */
+  private static final List<String> GONE =
+      List.of(
+          "InvalidNetworkInterfaceID.NotFound",
+          "InvalidAllocationID.NotFound",
+          "InvalidRouteTableID.NotFound");
+
   private final Ec2Calls calls;
 
   public DryRuns(Ec2Calls calls) {
@@ -93,9 +100,12 @@ public final class DryRuns {
     for (int i = 0; i < needed.size(); i++) {
       Needed each = needed.get(i);
       ChangeResult result = results.get(i);
+      String call = Ec2Calls.action(each.trial().request()) + " " + each.trial().on();
       if (result.isRefusedWith("UnauthorizedOperation")) {
-        String call = Ec2Calls.action(each.trial().request()) + " " + each.trial().on();
         denied.add(new DeniedCall(each.address(), each.node(), call));
+      } else if (GONE.stream().anyMatch(result::isRefusedWith)) {
+        // Somebody has deleted the standby's interface since the spec was applied.
+        denied.add(new DeniedCall(each.address(), each.node(), call + " (not found)"));
       } else if (result instanceof ChangeResult.Throttled
           || result instanceof ChangeResult.GivenUp) {
         return Optional.empty();

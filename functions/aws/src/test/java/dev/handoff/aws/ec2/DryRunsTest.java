@@ -189,6 +189,15 @@ class DryRunsTest {
   }
 
   @Test
+  void anInterfaceThatIsGoneCountsAsDenied() {
+    front.always("AssociateAddress", Fault.NO_INTERFACE);
+
+    assertEquals(
+        new DeniedCall("eip", "n2", "AssociateAddress of eipalloc-1 to n2 (not found)"),
+        dryRuns.denied(servedByN1()).orElseThrow().getLast());
+  }
+
+  @Test
   void aThrottledDryRunProvesNothing() {
     front.always("StopInstances", Fault.THROTTLE);
 
