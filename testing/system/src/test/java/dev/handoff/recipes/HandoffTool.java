@@ -17,7 +17,7 @@ import org.awaitility.core.ConditionTimeoutException;
 final class HandoffTool implements FailoverTool {
 
   /** A table has more moves in a few minutes than the default allows in an hour. */
-  private static final String MANY_MOVES = "limits: {max-moves: 1000}\n";
+  static final String MANY_MOVES = "limits: {max-moves: 1000}\n";
 
   private static final Duration LAST_MAIL = Duration.ofSeconds(10);
 

@@ -100,7 +100,7 @@ final class Trial {
     return bed.holderOf(spec.addresses().findFirst().orElseThrow());
   }
 
-  private Namespace clients() {
+  Namespace clients() {
     return bed.vpc().of(recipe.client);
   }
 
