@@ -675,6 +675,7 @@ Resources:
               - ec2:DescribeNatGateways
               - ec2:DescribeNetworkInterfaces
               - ec2:DescribeRouteTables
+              - ec2:DescribeSubnets
               - ec2:DescribeVpcEndpoints
             Resource:
               - "*"

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes aws-operations.json: what AWS publishes about the calls that Handoff makes.
 
-  pip install botocore==1.43.11
+  pip install botocore==1.43.107
   ./mvnw verify                                   # records the calls of all tests
   python3 testing/system/src/test/python/aws_operations.py
 
@@ -22,7 +22,7 @@ import sys
 import tarfile
 import tempfile
 
-BOTOCORE = "1.43.11"
+BOTOCORE = "1.43.107"
 IAM_DATA = "0.21.202609231"
 IAM_DATA_SHA512 = "D0WGMETNyeKjc6WPOXZYH0b8Zpva1NEoXDKqaVmutM8tSyOne93C8Kro+4pZl+bEEL+kAterSvTUo/Y2nSgNxQ=="
 

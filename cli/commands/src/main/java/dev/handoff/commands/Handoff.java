@@ -1,5 +1,6 @@
 package dev.handoff.commands;
 
+import dev.handoff.commands.apply.Confirmation;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.dispatch.SystemTime;
@@ -125,6 +126,9 @@ public final class Handoff implements CommandIndex {
     try {
       OperatorCommand wanted = verb.command(Path.of(""));
       try (ClusterClient controller = connection.openToChange()) {
+        if (verb.mayNeedConsent()) {
+          Confirmation.ask(controller, wanted, leaf.commandLine().getOut());
+        }
         leaf.commandLine().getOut().println(controller.operate(wanted));
         leaf.commandLine().getOut().flush();
         MoveOutcome.await(controller::record, wanted, new SystemTime());

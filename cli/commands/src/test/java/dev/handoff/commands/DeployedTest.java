@@ -150,6 +150,25 @@ final class DeployedTest {
   }
 
   @Test
+  void refusesAMistypedIdWithItsPlaceInTheFile() throws IOException {
+    world.front.tagsElasticIp("eipalloc-1", "production");
+    Path spec =
+        Files.writeString(
+            home.resolve("typo.yaml"),
+            """
+            cluster: shop
+            nodes: {a: {instance: i-a, interface: eni-a}, b: {instance: i-b, interface: eni-b}}
+            groups: {shop: {resources: {address: {type: elastic-ip, allocation: eipalloc-7}}}}
+            """);
+
+    assertEquals(ExitCode.BAD_INPUT, world.handoff("apply", "--yes", spec.toString()));
+
+    assertTrue(world.err().contains("typo.yaml:3:69: the cloud shows no eipalloc-7"), world.err());
+    assertTrue(world.err().contains("did you mean eipalloc-1?"), world.err());
+    assertEquals(List.of(), world.front.invoked());
+  }
+
+  @Test
   void printsOneLinePerCluster() {
     world.addCluster(WEB);
     world.addCluster(Samples.spec("mail", 2));

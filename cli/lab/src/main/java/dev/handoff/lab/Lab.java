@@ -296,8 +296,13 @@ public final class Lab implements AutoCloseable {
                 groupOrResource));
   }
 
-  /** Returns what applying a spec would do. */
-  public ApplyPreview preview(ClusterSpec wanted) {
+  /** Returns what {@code apply}, {@code standby} or {@code ban} would do. */
+  public ApplyPreview preview(OperatorCommand command) {
+    if (!(command instanceof OperatorCommand.Apply(ClusterSpec wanted, _))) {
+      return record()
+          .map(found -> ApplyPreview.ofCommand(evidence(found), command))
+          .orElse(ApplyPreview.NOTHING);
+    }
     ClusterSpec prepared = cloud.prepare(wanted);
     return record()
         .map(found -> ApplyPreview.of(evidence(found), prepared))

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses addresses, CIDR blocks, endpoints and URLs. It never queries DNS. */
-final class Networks {
+public final class Networks {
 
   private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
   static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
@@ -102,6 +102,12 @@ final class Networks {
     return address.isIPv6()
         ? isIn(GLOBAL_IPV6, address)
         : NOT_PUBLIC_IPV4.stream().noneMatch(block -> isIn(block, address));
+  }
+
+  /** Returns whether a CIDR block has an address; false if either text is malformed. */
+  public static boolean contains(String block, String literal) {
+    IPAddress address = address(literal);
+    return address != null && Block.parse(block) != null && isIn(block, address);
   }
 
   private static boolean isIn(String block, IPAddress address) {

@@ -27,7 +27,7 @@ public final class Suggestion {
   }
 
   /** Returns the candidate with the smallest edit distance, if that is small for its length. */
-  static Optional<String> nearest(String word, Collection<String> candidates) {
+  public static Optional<String> nearest(String word, Collection<String> candidates) {
     if (word.length() > MAX_LENGTH) {
       return Optional.empty();
     }

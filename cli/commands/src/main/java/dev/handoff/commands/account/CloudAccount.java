@@ -1,6 +1,7 @@
 package dev.handoff.commands.account;
 
 import dev.handoff.commands.pool.PoolSetup;
+import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.CloudName;
@@ -114,14 +115,16 @@ public interface CloudAccount extends AutoCloseable {
    */
   Map<String, String> installations(List<String> ids) throws IOException;
 
+  /** Returns what the cloud shows of the resources that a spec names. */
+  CloudNetwork network(ClusterSpec spec);
+
   /**
-   * Returns the ID of the route table of an interface's subnet, if that table needs an endpoint to
-   * reach the store without a public IP.
+   * Returns the IDs of the route tables that need an endpoint, so that these instances reach the
+   * store whichever of them has the spec's addresses.
    *
-   * @param moved the tables in which Handoff moves a route, so that their gateways do not count
    * @throws IOException if the cloud denies the lookup or does not answer
    */
-  Optional<String> tableWithoutStore(PrimaryInterface node, List<String> moved) throws IOException;
+  List<String> tablesWithoutStore(ClusterSpec spec, List<String> instances) throws IOException;
 
   /**
    * Gives a node what Terraform cannot add to a machine that it does not manage. It can be

@@ -3,7 +3,14 @@ package dev.handoff.commands.account;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.handoff.aws.client.CallLimits;
+import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.aws.ec2.Ec2Timeouts;
+import dev.handoff.commands.network.Ec2Network;
+import dev.handoff.commands.network.StorePaths;
 import dev.handoff.commands.pool.PoolSetup;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,9 +40,7 @@ import software.amazon.awssdk.services.ec2.model.IamInstanceProfileAssociationSt
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceNetworkInterface;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
-import software.amazon.awssdk.services.ec2.model.RouteState;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
-import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.TagDescription;
@@ -183,44 +187,28 @@ public final class Ec2Inventory implements CloudAccount {
   }
 
   @Override
-  public Optional<String> tableWithoutStore(PrimaryInterface node, List<String> moved)
+  public CloudNetwork network(ClusterSpec spec) {
+    return Ec2Network.read(calls(), region.id(), spec);
+  }
+
+  private Ec2Calls calls() {
+    return new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime());
+  }
+
+  @Override
+  public List<String> tablesWithoutStore(ClusterSpec spec, List<String> instances)
       throws IOException {
-    List<RouteTable> tables = tablesOf(node.network());
-    Set<String> withEndpoint = tablesWithDynamoDb(node.network());
-    return associated(tables, association -> node.subnet().equals(association.subnetId()))
-        .or(() -> associated(tables, association -> Boolean.TRUE.equals(association.main())))
-        .filter(table -> moved.contains(table.routeTableId()) || !hasNatGateway(table))
-        .map(RouteTable::routeTableId)
-        .filter(id -> !withEndpoint.contains(id));
-  }
-
-  private static Optional<RouteTable> associated(
-      List<RouteTable> tables, Predicate<RouteTableAssociation> wanted) {
-    return tables.stream()
-        .filter(table -> table.associations().stream().anyMatch(wanted))
-        .findFirst();
-  }
-
-  /**
-   * An internet gateway does not count: a node that loses the Elastic IP has no public IP, at least
-   * for some minutes.
-   */
-  private static boolean hasNatGateway(RouteTable table) {
-    return table.routes().stream()
-        .filter(route -> route.natGatewayId() != null && route.state() != RouteState.BLACKHOLE)
-        .anyMatch(route -> "0.0.0.0/0".equals(route.destinationCidrBlock()));
-  }
-
-  private Set<String> tablesWithDynamoDb(String vpc) throws IOException {
-    Filter inVpc = filter("vpc-id", List.of(vpc));
-    return Set.copyOf(
-        read(
-            "DescribeVpcEndpoints",
-            () ->
-                ec2.describeVpcEndpointsPaginator(r -> r.filters(inVpc)).vpcEndpoints().stream()
-                    .filter(endpoint -> endpoint.serviceName().endsWith(".dynamodb"))
-                    .filter(endpoint -> "available".equalsIgnoreCase(endpoint.stateAsString()))
-                    .flatMap(endpoint -> endpoint.routeTableIds().stream())));
+    var request = DescribeInstancesRequest.builder().instanceIds(instances).build();
+    return new StorePaths(spec, region.id())
+            .read(calls(), instances.isEmpty() ? List.of() : instances(request))
+            .orElseThrow(
+                () -> new IOException("DescribeVpcEndpoints or DescribeRouteTables has failed"))
+            .values()
+            .stream()
+            .map(RouteTable::routeTableId)
+            .distinct()
+            .sorted()
+            .toList();
   }
 
   @Override

@@ -26,10 +26,12 @@ import com.oracle.bmc.core.requests.UpdateVnicRequest;
 import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.retrier.RetryConfiguration;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.network.Inspection;
 import dev.handoff.oci.network.ServiceRoutes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -130,17 +132,11 @@ public final class OciInventory implements CloudAccount {
     var request = GetSubnetRequest.builder().subnetId(vnic.getSubnetId()).build();
     Subnet subnet = call(() -> vcn.getSubnet(request).getSubnet());
     searched.add(subnet.getCompartmentId());
-    List<String> blocks =
-        Stream.concat(
-                Stream.ofNullable(subnet.getCidrBlock()),
-                Stream.ofNullable(subnet.getIpv4CidrBlocks()).flatMap(List::stream))
-            .distinct()
-            .toList();
     return new PrimaryInterface(
         vnic.getId(),
         vnic.getPrivateIp(),
         subnet.getId(),
-        blocks,
+        Inspection.blocksOf(subnet),
         subnet.getVcnId(),
         !Boolean.TRUE.equals(vnic.getSkipSourceDestCheck()));
   }
@@ -255,10 +251,15 @@ public final class OciInventory implements CloudAccount {
     return Map.of();
   }
 
+  @Override
+  public CloudNetwork network(ClusterSpec spec) {
+    return Inspection.read(vcn, OciTimeouts.DEFAULT, new SystemTime(), spec);
+  }
+
   /** A VCN has only one service gateway, so Terraform adds none. */
   @Override
-  public Optional<String> tableWithoutStore(PrimaryInterface node, List<String> moved) {
-    return Optional.empty();
+  public List<String> tablesWithoutStore(ClusterSpec spec, List<String> instances) {
+    return List.of();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.handoff.commands.account;
 
+import dev.handoff.dispatch.preflight.CloudNetwork;
 import inet.ipaddr.IPAddress;
 import inet.ipaddr.IPAddressString;
 import inet.ipaddr.ipv4.IPv4Address;
@@ -62,5 +63,10 @@ public record PrimaryInterface(
         .map(IPAddressString::new)
         .filter(IPAddressString::isPrefixed)
         .map(block -> block.getAddress().toPrefixBlock());
+  }
+
+  /** Returns the interface as the preflight judges it. */
+  public CloudNetwork.Nic nic() {
+    return new CloudNetwork.Nic(id, null, List.of(address), subnet, blocks, sourceCheck);
   }
 }

@@ -2,8 +2,10 @@ package dev.handoff.commands.apply;
 
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.spec.ClusterSpec;
@@ -16,9 +18,9 @@ import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.operator.OperatorVerbs;
 import dev.handoff.ui.text.JsonLine;
 import dev.handoff.ui.text.Timestamps;
-import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,6 +83,9 @@ public final class ApplyCommand extends BaseCommand {
     ClusterSpec spec = apply.spec();
     verb.warnings().forEach(err()::println);
     try (ClusterClient cluster = connection.openToApply(spec)) {
+      if (cluster instanceof InstallationClient installed && verb.placeholders().isEmpty()) {
+        preflight(installed, spec);
+      }
       if (verb.isDryRun()) {
         ApplyPreview preview = preview(cluster, spec);
         out().println(describe(cluster, spec, preview));
@@ -99,6 +104,23 @@ public final class ApplyCommand extends BaseCommand {
     }
   }
 
+  /** Refuses the faults that are certain, and warns of the others. */
+  private void preflight(InstallationClient cluster, ClusterSpec spec)
+      throws InvalidInputException {
+    List<String> faults = new ArrayList<>();
+    for (NetworkFinding finding : cluster.newFindings(spec)) {
+      String culprit = finding.culprit();
+      if (culprit == null) {
+        err().println("warning: " + finding.what() + "; " + finding.remedy());
+      } else {
+        faults.add(verb.problemAt(culprit, finding.what(), finding.remedy()).toString());
+      }
+    }
+    if (!faults.isEmpty()) {
+      throw new InvalidInputException(String.join("\n", faults) + "\nnothing was changed");
+    }
+  }
+
   private void checkOptions() {
     if (exitCode && !verb.isDryRun()) {
       throw usageError("--exit-code needs --dry-run");
@@ -114,7 +136,7 @@ public final class ApplyCommand extends BaseCommand {
   /** Returns the preview of a spec that the controller would accept. */
   private static ApplyPreview preview(ClusterClient cluster, ClusterSpec spec)
       throws ClusterClientException {
-    ApplyPreview preview = cluster.preview(spec);
+    ApplyPreview preview = cluster.preview(new OperatorCommand.Apply(spec));
     if (preview.refusal() != null) {
       throw new ClusterClientException(preview.refusal(), true);
     }
@@ -136,12 +158,10 @@ public final class ApplyCommand extends BaseCommand {
               .formatted(e.getMessage()),
           e.kind());
     }
-    Console terminal =
-        Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
-    ApplyQuestion.ask(
+    Confirmation.ask(
         preview,
         () -> describe(cluster, spec, preview),
-        terminal == null || json ? null : terminal::readLine,
+        json ? null : Confirmation.terminal(),
         out());
   }
 

@@ -4,6 +4,7 @@ import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.NoCredentialsException;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.PoolSpec;
 import java.util.List;
@@ -57,10 +58,11 @@ public final class Doctor {
           .forEach(results);
     }
     for (ClusterSpec spec : specs) {
-      NetworkChecks.of(spec, Network.read(installation.ec2(), spec), deployment.tables())
-          .forEach(results);
+      Preflight preflight = installation.preflight(spec, List.of());
+      NetworkChecks.of(spec, preflight).forEach(results);
       FallbackChecks.of(spec, installation.ec2()).forEach(results);
-      StorePathChecks.of(spec, installation.ec2(), deployment.region()).forEach(results);
+      String fine = "each node has a route to DynamoDB that does not move";
+      NetworkChecks.of(spec, "store", preflight.network().store(), fine).forEach(results);
       for (PoolSpec pool : spec.pools()) {
         try (AutoScalingClient scaling = installation.autoScaling()) {
           new PoolChecks(spec, pool, deployment.tables()).run(scaling).forEach(results);

@@ -2,6 +2,7 @@ package dev.handoff.commands.doctor;
 
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
+import dev.handoff.commands.network.StorePaths;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -9,14 +10,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.model.NatGateway;
 import software.amazon.awssdk.services.ec2.model.NatGatewayState;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
-import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 
 /** Checks that the NAT gateway of each route with {@code otherwise} could carry its traffic. */
 final class FallbackChecks {
@@ -87,7 +86,9 @@ final class FallbackChecks {
     for (String subnet :
         Stream.concat(Stream.ofNullable(gateway.subnetId()), subnetsOfNodes.stream()).toList()) {
       Optional<String> moved =
-          tableOf(subnet, tables).map(RouteTable::routeTableId).filter(route.tables()::contains);
+          StorePaths.tableOf(subnet, tables)
+              .map(RouteTable::routeTableId)
+              .filter(route.tables()::contains);
       if (moved.isPresent()) {
         return Check.fail(
             AREA,
@@ -100,15 +101,6 @@ final class FallbackChecks {
       }
     }
     return Check.ok(AREA, about(spec, route, "is available"));
-  }
-
-  /** A subnet without a table of its own uses the main one. */
-  static Optional<RouteTable> tableOf(String subnet, Collection<RouteTable> tables) {
-    return Stream.<Predicate<RouteTableAssociation>>of(
-            a -> subnet.equals(a.subnetId()), a -> Boolean.TRUE.equals(a.main()))
-        .flatMap(
-            test -> tables.stream().filter(table -> table.associations().stream().anyMatch(test)))
-        .findFirst();
   }
 
   private static String about(ClusterSpec spec, Address.Route route, String finding) {

@@ -4,8 +4,9 @@ import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.ons.model.SubscriptionSummary;
 import dev.handoff.commands.installation.OciDeployment;
 import dev.handoff.commands.installation.OciInstallation;
+import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.oci.network.NetworkFinding;
 import dev.handoff.oci.network.ServiceRoutes;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,34 +66,16 @@ public final class OciDoctor {
   }
 
   private void network(ClusterSpec spec) {
-    List<NetworkFinding> findings = installation.inspection().of(spec);
-    if (findings.isEmpty()) {
-      results.accept(
-          Check.ok("network", spec.cluster() + ": its addresses can be moved to every node"));
-    }
-    report(spec, findings);
+    Preflight preflight = installation.preflight(spec, List.of());
+    NetworkChecks.of(spec, preflight).forEach(results);
     ServiceRoutes routes = installation.serviceRoutes();
-    List<NetworkFinding> cutOff = new ArrayList<>(routes.ofNodes(spec));
+    List<NetworkFinding> cutOff = new ArrayList<>(preflight.network().store());
     installation
         .deployment()
         .subnets()
         .forEach(subnet -> cutOff.addAll(routes.ofFunction(spec, subnet)));
-    if (cutOff.isEmpty()) {
-      results.accept(
-          Check.ok("network", spec.cluster() + ": every node has a route to Oracle's services"));
-    }
-    report(spec, cutOff);
-  }
-
-  private void report(ClusterSpec spec, List<NetworkFinding> findings) {
-    for (NetworkFinding finding : findings) {
-      String what = spec.cluster() + ": " + finding.what();
-      results.accept(
-          switch (finding.weight()) {
-            case FAIL -> Check.fail("network", what, finding.remedy());
-            case WARN -> Check.warn("network", what, finding.remedy());
-          });
-    }
+    NetworkChecks.of(spec, "network", cutOff, "every node has a route to Oracle's services")
+        .forEach(results);
   }
 
   private void topic(ClusterSpec spec, OciDeployment deployment) {

@@ -3,6 +3,8 @@ package dev.handoff.commands.init;
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.account.CloudResource;
 import dev.handoff.commands.account.PrimaryInterface;
+import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -156,21 +158,22 @@ final class AccountLookup implements IdLookup {
                 .formatted(PlainText.line(group, 255)));
       }
     });
+    for (String ip : Preflight.privateIps(spec)) {
+      checks.privateIp(ip);
+    }
     for (Address address : spec.addresses().toList()) {
-      switch (address) {
-        case Address.PrivateIp ip -> checks.privateIp(ip.address());
-        // The controller turns the source/destination check of a pool's members off.
-        case Address.Route _ ->
-            warnings.addAll(spec.pools().isEmpty() ? checks.route() : List.of());
-        case Address.ElasticIp ip -> publicIps.add(ip.allocation());
-        case Address.PublicIp ip -> {
-          publicIps.add(ip.id());
-          if (ip.privateIp() != null) {
-            checks.privateIp(ip.privateIp());
-          }
-        }
+      if (address instanceof Address.ElasticIp ip) {
+        publicIps.add(ip.allocation());
+      } else if (address instanceof Address.PublicIp ip) {
+        publicIps.add(ip.id());
       }
     }
+    // The user has yet to apply the spec, and may correct it or the cloud until then.
+    new Preflight(account.network(spec), null, List.of())
+        .findings(spec).stream()
+            .filter(finding -> finding.weight() == NetworkFinding.Severity.FAIL)
+            .forEach(finding ->
+                warnings.add("In cluster.yaml, " + finding.what() + "; " + finding.remedy()));
     refuseOtherInstallations(Stream.concat(publicIps.stream(), movedTables(spec).stream()));
     if (!publicIps.isEmpty()) {
       boolean carried =
@@ -207,11 +210,11 @@ final class AccountLookup implements IdLookup {
 
   @Override
   public List<String> tablesWithoutStore(ClusterSpec spec) throws IOException {
-    Set<String> tables = new TreeSet<>();
-    for (PrimaryInterface node : nodes.values()) {
-      account.tableWithoutStore(node, movedTables(spec)).ifPresent(tables::add);
-    }
-    return List.copyOf(tables);
+    Stream<String> named =
+        spec.nodes().stream().flatMap(node -> Stream.ofNullable(node.instance()));
+    Stream<String> members =
+        pools.values().stream().flatMap(List::stream).filter(nodes::containsKey);
+    return account.tablesWithoutStore(spec, Stream.concat(named, members).distinct().toList());
   }
 
   private static List<String> movedTables(ClusterSpec spec) {

@@ -2,14 +2,19 @@ package dev.handoff.commands.init;
 
 import dev.handoff.commands.account.CloudResource;
 import dev.handoff.commands.account.PrimaryInterface;
+import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * Checks whether an address can move between the nodes.
+ * Checks the addresses that a user chooses, before there is a spec.
  *
  * @param nodes the interface of each node, by node name
  */
@@ -17,47 +22,23 @@ record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nod
 
   /** Returns the prefix length of a private IP, or rejects an IP that cannot move. */
   int privateIp(String ip) throws InvalidInputException {
-    PrimaryInterface first = nodes.sequencedValues().getFirst();
-    for (var node : nodes.entrySet()) {
-      if (!node.getValue().subnet().equals(first.subnet())) {
-        throw new InvalidInputException(
-            "a private IP cannot leave its subnet, but the nodes are in %s and %s; use a route"
-                .formatted(first.subnet(), node.getValue().subnet()));
-      }
-      if (ip.equals(node.getValue().address())) {
-        throw new InvalidInputException(
-            "%s is the primary IP of node %s and cannot move; choose a free or secondary IP"
-                .formatted(ip, node.getKey()));
-      }
+    Map<String, CloudNetwork.Nic> interfaces = new LinkedHashMap<>();
+    nodes.forEach((name, node) -> interfaces.put(name, node.nic()));
+    NetworkFinding fault = Preflight.ofPrivateIp(ip, interfaces).orElse(null);
+    if (fault != null) {
+      throw new InvalidInputException(fault.what() + "; " + fault.remedy());
     }
-    return first
+    return nodes
+        .sequencedValues()
+        .getFirst()
         .prefixOf(ip)
-        .orElseThrow(() ->
-            new InvalidInputException(
-                "%s is not in the subnet of the nodes; choose an IP in %s, or use a route"
-                    .formatted(ip, String.join(" or ", first.blocks()))));
+        .orElseThrow(
+            () -> new InvalidInputException(ip + " is no IPv4 address of the nodes' subnet"));
   }
 
-  /** Warns about nodes that would not get routed traffic. */
-  List<String> route() {
-    String fix =
-        cloud == CloudName.aws
-            ? "aws ec2 modify-network-interface-attribute --no-source-dest-check --network-interface-id"
-            : "oci network vnic update --skip-source-dest-check true --vnic-id";
-    return nodes.entrySet().stream()
-        .filter(node -> node.getValue().sourceCheck())
-        .map(node ->
-            "Turn off the source/destination check of node %s: %s %s"
-                .formatted(node.getKey(), fix, node.getValue().id()))
-        .toList();
-  }
-
-  /** Warns about public IPs that are missing, in use elsewhere, or in the way. */
+  /** Warns about public IPs that are in use elsewhere, or in the way. */
   List<String> publicIps(List<String> chosen, List<CloudResource> all, boolean usesPrimaryIp) {
     List<String> warnings = new ArrayList<>();
-    chosen.stream()
-        .filter(id -> all.stream().noneMatch(ip -> ip.matches(id)))
-        .forEach(id -> warnings.add(id + " is not in this account. Correct it in cluster.yaml."));
     for (CloudResource ip : all) {
       if (chosen.contains(ip.id()) && !ip.attachedTo().isEmpty() && !isOnANode(ip)) {
         warnings.add(

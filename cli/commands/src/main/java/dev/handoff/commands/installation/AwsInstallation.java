@@ -8,11 +8,18 @@ import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.ec2.Ec2Addresses;
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Timeouts;
+import dev.handoff.commands.network.Ec2Network;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.Preflight;
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
@@ -108,6 +115,16 @@ public final class AwsInstallation implements Installation {
   public String where() {
     return "installation %s in %s, account %s"
         .formatted(deployment.tables(), deployment.region(), deployment.account());
+  }
+
+  @Override
+  public Preflight preflight(ClusterSpec spec, Collection<String> known) {
+    CloudNetwork network = Ec2Network.read(ec2(), deployment.region(), spec);
+    List<String> candidates = new ArrayList<>(known);
+    if (!network.missing().isEmpty()) {
+      candidates.addAll(ec2().idsTagged(deployment.tables()));
+    }
+    return new Preflight(network, deployment.tables(), candidates);
   }
 
   /** Creates a Lambda client that retries only throttled calls. The caller must close it. */

@@ -5,6 +5,9 @@ import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.preflight.Preflight;
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.Collection;
 
 /** Reads a deployment through the function's adapters, and invokes the function. */
 public sealed interface Installation extends AutoCloseable
@@ -19,6 +22,14 @@ public sealed interface Installation extends AutoCloseable
   Addresses addresses();
 
   Time time();
+
+  /**
+   * Reads the network that a spec names, and returns its judge. It throws nothing: what cannot be
+   * read becomes a finding.
+   *
+   * @param known IDs that a mistyped one may have been meant to be
+   */
+  Preflight preflight(ClusterSpec spec, Collection<String> known);
 
   /** Calls the function with an event, and waits for its answer. */
   InvocationResult invoke(String event);

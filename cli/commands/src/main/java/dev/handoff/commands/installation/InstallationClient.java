@@ -11,6 +11,8 @@ import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.Parallel;
+import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
@@ -22,6 +24,7 @@ import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.ClusterView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +67,6 @@ public final class InstallationClient implements ClusterClient {
             : cluster();
     if (command instanceof OperatorCommand.Apply(var spec, _)) {
       TakenNodes.refuse(installation, spec);
-      TakenResources.refuse(installation, spec);
     }
     String note =
         command instanceof OperatorCommand.Apply(var spec, _)
@@ -85,10 +87,41 @@ public final class InstallationClient implements ClusterClient {
   }
 
   @Override
-  public ApplyPreview preview(ClusterSpec given) throws ClusterClientException {
+  public ApplyPreview preview(OperatorCommand command) throws ClusterClientException {
+    if (command instanceof OperatorCommand.Apply apply) {
+      return preview(apply.spec());
+    }
+    return switch (installation.store().read(cluster())) {
+      case Reading.Found found -> ApplyPreview.ofCommand(evidence(found.record()), command);
+      case Reading.Absent _ -> ApplyPreview.NOTHING; // The controller will refuse the command.
+      case Reading.Unreadable unreadable ->
+          throw new ClusterClientException(
+              "nothing was changed: it is not known whether this stops a group (%s); --yes does it without that check"
+                  .formatted(unreadable.detail()),
+              false);
+    };
+  }
+
+  /**
+   * Returns what the preflight finds about a spec, except the faults that the live spec has too.
+   * Those must not block an urgent change.
+   */
+  public List<NetworkFinding> newFindings(ClusterSpec spec) {
+    Optional<ClusterSpec> live =
+        installation.store().read(spec.cluster()) instanceof Reading.Found found
+            ? Optional.of(found.record().appliedSpec())
+            : Optional.empty();
+    Preflight preflight =
+        installation.preflight(spec, live.map(Preflight::ids).orElse(Map.of()).keySet());
+    List<NetworkFinding> findings = new ArrayList<>(preflight.findings(spec));
+    live.ifPresent(former -> findings.removeAll(preflight.knownFaults(former)));
+    findings.addAll(preflight.network().store());
+    return findings;
+  }
+
+  private ApplyPreview preview(ClusterSpec given) throws ClusterClientException {
     ClusterSpec spec = withTopic(given);
     TakenNodes.refuse(installation, spec);
-    TakenResources.refuse(installation, spec);
     return switch (installation.store().read(named == null ? spec.cluster() : named)) {
       case Reading.Found found -> ApplyPreview.of(evidence(found.record()), spec);
       case Reading.Absent _ ->

@@ -16,6 +16,9 @@ import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.Preflight;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
@@ -31,6 +34,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,9 +89,11 @@ public final class OciInstallation implements Installation {
     return OciAddresses.of(clients::virtualNetwork, OciTimeouts.DEFAULT, time);
   }
 
-  /** Returns the read-only network checks. */
-  public Inspection inspection() {
-    return new Inspection(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
+  @Override
+  public Preflight preflight(ClusterSpec spec, Collection<String> known) {
+    CloudNetwork network =
+        Inspection.read(clients.virtualNetwork(), OciTimeouts.DEFAULT, time, spec);
+    return new Preflight(network, null, known);
   }
 
   /** Returns the checks of the ways to Oracle's services. */

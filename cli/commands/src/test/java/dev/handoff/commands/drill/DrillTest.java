@@ -16,7 +16,6 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
@@ -217,7 +216,7 @@ class DrillTest {
     List<OperatorConstraint> constraints = List.of();
 
     @Override
-    public ApplyPreview preview(ClusterSpec spec) {
+    public ApplyPreview preview(OperatorCommand command) {
       throw new UnsupportedOperationException();
     }
 

@@ -7,7 +7,6 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
@@ -44,8 +43,9 @@ public final class LabClient implements ClusterClient {
   }
 
   @Override
-  public ApplyPreview preview(ClusterSpec spec) throws ClusterClientException {
-    return read(call("POST", "/preview", Json.write(spec)), ApplyPreview.class);
+  public ApplyPreview preview(OperatorCommand command) throws ClusterClientException {
+    return read(
+        call("POST", "/preview", Json.write(command, OperatorCommand.class)), ApplyPreview.class);
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.Lab;
 import dev.handoff.ui.http.LocalHttpServer;
 import dev.handoff.ui.http.LocalHttpServer.Reply;
@@ -80,7 +79,7 @@ public final class OperatorEndpoint {
 
   private Reply preview(Request request) {
     try {
-      return Reply.json(Json.write(lab.preview(Json.read(request.body(), ClusterSpec.class))));
+      return Reply.json(Json.write(lab.preview(Json.read(request.body(), OperatorCommand.class))));
     } catch (MalformedMessageException e) {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }

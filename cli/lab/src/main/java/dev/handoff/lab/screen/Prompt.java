@@ -132,7 +132,7 @@ final class Prompt {
         try {
           OperatorCommand command = yes.verb().command(Path.of(""));
           if (yes.verb().isDryRun() && command instanceof OperatorCommand.Apply apply) {
-            lab.preview(apply.spec()).describe().lines().forEach(out);
+            lab.preview(apply).describe().lines().forEach(out);
             return;
           }
           if (new ScenarioStep.Run(line, command).breaks()) {

@@ -5,7 +5,6 @@ import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.ClusterView;
 import java.util.List;
@@ -23,11 +22,12 @@ public interface ClusterClient extends AutoCloseable {
   String operate(OperatorCommand command) throws ClusterClientException;
 
   /**
-   * Returns what applying a spec would do. It changes nothing, and needs only read access.
+   * Returns what {@code apply}, {@code standby} or {@code ban} would do. It changes nothing, and
+   * needs only read access.
    *
    * @throws ClusterClientException if the spec is refused, or the cluster's state cannot be read
    */
-  ApplyPreview preview(ClusterSpec spec) throws ClusterClientException;
+  ApplyPreview preview(OperatorCommand command) throws ClusterClientException;
 
   /**
    * Returns the current state.

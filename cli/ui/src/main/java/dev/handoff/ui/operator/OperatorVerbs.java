@@ -1,5 +1,6 @@
 package dev.handoff.ui.operator;
 
+import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.DeletionPolicy;
@@ -10,6 +11,7 @@ import dev.handoff.ui.InvalidInputException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -51,6 +53,7 @@ public final class OperatorVerbs {
     @Option(names = "--yes", description = "Agree that a served group may be interrupted.")
     private boolean yes;
 
+    private String text = "";
     private List<String> warnings = List.of();
     private List<String> placeholders = List.of();
 
@@ -60,6 +63,7 @@ public final class OperatorVerbs {
         case SpecResult.Valid valid -> {
           warnings = valid.warnings();
           placeholders = Placeholders.in(directory.resolve(file), valid.spec());
+          text = Objects.requireNonNullElse(valid.text(), "");
           yield new OperatorCommand.Apply(valid.spec(), valid.text());
         }
         case SpecResult.Invalid invalid -> throw new InvalidInputException(invalid.toString());
@@ -79,6 +83,14 @@ public final class OperatorVerbs {
     /** Returns a warning for each likely mistake in the file that {@link #command} has read. */
     public List<String> warnings() {
       return warnings;
+    }
+
+    /**
+     * Returns a problem at the place of an ID or an address in the file that {@link #command} has
+     * read.
+     */
+    public SpecProblem problemAt(String word, String what, String remedy) {
+      return Placeholders.at(file, text.lines().toList(), word, what, remedy);
     }
 
     /** Returns a message for each placeholder in the file that {@link #command} has read. */
@@ -119,7 +131,7 @@ public final class OperatorVerbs {
       name = "ban",
       description = {
         "Keep a group off a node.",
-        "The ban applies even if no other node can run the group. It lasts until it"
+        "If no other node can run the group, the command asks first. The ban lasts until it"
             + " expires or you run 'handoff clear'."
       },
       footer = "handoff ban web node-a --lifetime 2h")
@@ -136,6 +148,14 @@ public final class OperatorVerbs {
         paramLabel = "NODE",
         description = "The node to ban. Default: the node that runs the group.")
     private @Nullable String node;
+
+    @Option(names = "--yes", description = "Agree that a served group may be left nowhere to run.")
+    private boolean yes;
+
+    @Override
+    public boolean mayNeedConsent() {
+      return !yes;
+    }
 
     @Override
     public OperatorCommand command(Path directory) {
@@ -192,12 +212,20 @@ public final class OperatorVerbs {
       name = "standby",
       description = {
         "Move everything off a node and keep it empty.",
-        "Use this before you patch or reboot the node. 'handoff online' ends the standby. The command waits until the addresses have moved, and fails if the cloud does not move them. It moves nothing during maintenance."
+        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It waits until the addresses have moved, and fails if the cloud does not move them. It moves nothing during maintenance."
       },
       footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {
     @Parameters(paramLabel = "NODE", description = "The node to empty.")
     private String node = "";
+
+    @Option(names = "--yes", description = "Agree that a served group may be left nowhere to run.")
+    private boolean yes;
+
+    @Override
+    public boolean mayNeedConsent() {
+      return !yes;
+    }
 
     @Override
     public OperatorCommand command(Path directory) {

@@ -33,7 +33,13 @@ public final class Placeholders {
             .toList();
     List<String> lines = left.isEmpty() ? List.of() : lines(file);
     return left.stream()
-        .map(word -> locate(file, lines, word))
+        .map(word ->
+            at(
+                file,
+                lines,
+                word,
+                word + " is a placeholder",
+                "replace it with the real id (only the lab accepts it)"))
         .sorted()
         .map(SpecProblem::toString)
         .toList();
@@ -47,24 +53,16 @@ public final class Placeholders {
     }
   }
 
-  private static SpecProblem locate(Path file, List<String> lines, String placeholder) {
+  /** Returns a problem at the first place where a word stands outside of a comment. */
+  static SpecProblem at(Path file, List<String> lines, String word, String what, String remedy) {
+    Pattern whole = Pattern.compile("(?<![\\w.-])" + Pattern.quote(word) + "(?![\\w.-])");
     for (int i = 0; i < lines.size(); i++) {
-      Matcher word = WORD.matcher(lines.get(i).replaceFirst("(^|\\s)#.*", ""));
-      while (word.find()) {
-        if (word.group().equals(placeholder)) {
-          return problem(file, i + 1, word.start() + 1, placeholder);
-        }
+      Matcher found = whole.matcher(lines.get(i).replaceFirst("(^|\\s)#.*", ""));
+      if (found.find()) {
+        return new SpecProblem(file.toString(), i + 1, found.start() + 1, what, remedy);
       }
     }
-    return problem(file, 1, 1, placeholder); // It came from a variable or a pipe.
-  }
-
-  private static SpecProblem problem(Path file, int line, int column, String placeholder) {
     return new SpecProblem(
-        file.toString(),
-        line,
-        column,
-        placeholder + " is a placeholder",
-        "replace it with the real id (only the lab accepts it)");
+        file.toString(), 1, 1, what, remedy); // It came from a variable or a pipe.
   }
 }

@@ -7,7 +7,6 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
@@ -35,7 +34,7 @@ final class FakeClient implements ClusterClient {
   final AtomicInteger histories = new AtomicInteger();
 
   @Override
-  public ApplyPreview preview(ClusterSpec spec) {
+  public ApplyPreview preview(OperatorCommand command) {
     throw new UnsupportedOperationException();
   }
 

@@ -46,7 +46,8 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
   }
 
   @Override
-  public ApplyPreview preview(ClusterSpec spec) throws ClusterClientException {
+  public ApplyPreview preview(OperatorCommand command) throws ClusterClientException {
+    ClusterSpec spec = ((OperatorCommand.Apply) command).spec();
     ClusterRecord record = record();
     var readings = cluster.ports().channel().read(record.spec());
     return ApplyPreview.of(

@@ -27,6 +27,7 @@ import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.NatGateway;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
 
 /**
@@ -181,6 +182,52 @@ public final class Ec2Calls {
                     filter("instance-state-name", List.of("running", "stopping", "shutting-down")))
                 .build(),
         attempts);
+  }
+
+  /** Lists the network interfaces that have one of these private IPv4 addresses, in any VPC. */
+  public Listing<NetworkInterface> interfacesWith(List<String> ips, Attempts attempts) {
+    return interfacesWhere("addresses.private-ip-address", ips, attempts);
+  }
+
+  /** Lists subnets by their ids. */
+  public Listing<Subnet> subnets(List<String> ids, Attempts attempts) {
+    return list(
+        "DescribeSubnets",
+        ids,
+        some ->
+            ec2()
+                .describeSubnetsPaginator(r -> r.filters(filter("subnet-id", some)))
+                .subnets()
+                .stream(),
+        Subnet::subnetId,
+        attempts);
+  }
+
+  /**
+   * Returns the ids of an installation's interfaces, their instances, its Elastic IPs and its route
+   * tables, as far as one attempt shows them.
+   */
+  public List<String> idsTagged(String installation) {
+    String tag = "tag:handoff";
+    List<String> value = List.of(installation);
+    Listing<NetworkInterface> interfaces = interfacesWhere(tag, value, Attempts.ONE);
+    Listing<Address> elasticIps =
+        list(
+            "DescribeAddresses",
+            value,
+            one -> ec2().describeAddresses(r -> r.filters(filter(tag, one))).addresses().stream(),
+            Address::allocationId,
+            Attempts.ONE);
+    Stream<String> instances =
+        interfaces.found().values().stream()
+            .flatMap(eni -> Stream.ofNullable(eni.attachment()))
+            .flatMap(attachment -> Stream.ofNullable(attachment.instanceId()));
+    return Stream.concat(
+            Stream.<Listing<?>>of(
+                    interfaces, elasticIps, routeTablesWhere(tag, value, Attempts.ONE))
+                .flatMap(listing -> listing.found().keySet().stream()),
+            instances)
+        .toList();
   }
 
   /** Lists NAT gateways by their ids. */

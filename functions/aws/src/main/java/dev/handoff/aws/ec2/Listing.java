@@ -28,4 +28,9 @@ public sealed interface Listing<T> {
   default @Nullable T get(@Nullable String id) {
     return id != null && this instanceof Complete<T>(var byId) ? byId.get(id) : null;
   }
+
+  /** Returns the listed resources by their ids; none if nothing could be read. */
+  default Map<String, T> found() {
+    return this instanceof Complete<T>(var byId) ? byId : Map.of();
+  }
 }

@@ -5,10 +5,15 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ApplyPreview(
     @Nullable String refusal, List<String> changes, List<String> effects, boolean interrupts) {
+  public static final ApplyPreview NOTHING = new ApplyPreview(null, List.of(), List.of(), false);
+
   public ApplyPreview {
     changes = List.copyOf(changes);
     effects = List.copyOf(effects);
@@ -38,7 +45,7 @@ public record ApplyPreview(
 
     return switch (Operations.preview(evidence, spec)) {
       case OperationResult.Refused(String why) -> refused(why);
-      case OperationResult.Unchanged _ -> new ApplyPreview(null, List.of(), List.of(), false);
+      case OperationResult.Unchanged _ -> NOTHING;
       case OperationResult.Granted _ when evidence.record().isReplacedByApply() ->
           ofFirst(spec, List.of(), evidence.now());
       case OperationResult.Granted(ClusterRecord next, _) -> {
@@ -50,6 +57,32 @@ public record ApplyPreview(
             effects.interrupts());
       }
     };
+  }
+
+  /**
+   * Returns the served groups that {@code standby} or {@code ban} would leave nowhere to run. A
+   * move is what the operator asks for, so it does not count.
+   */
+  public static ApplyPreview ofCommand(Evidence evidence, OperatorCommand command) {
+    if (!(Operations.decide(evidence, command, null) instanceof OperationResult.Granted granted)) {
+      return NOTHING;
+    }
+    ClusterRecord record = evidence.record();
+    Serving serving = new Serving(record, evidence.readings(), Map.of(), evidence.now());
+    PlacementPreview before = PlacementPreview.of(evidence);
+    PlacementPreview after = before.with(granted.next());
+    List<String> stops = new ArrayList<>();
+    for (GroupSpec group : record.spec().groups()) {
+      String name = group.name();
+      if (!serving.of(group).isDown()
+          && before.node(name).isPresent()
+          && after.node(name).isEmpty()) {
+        stops.add(
+            "%s STOPS, because no node may run it then (%s)"
+                .formatted(name, String.join("; ", after.reasons(name, null))));
+      }
+    }
+    return new ApplyPreview(null, List.of(), stops, !stops.isEmpty());
   }
 
   /**

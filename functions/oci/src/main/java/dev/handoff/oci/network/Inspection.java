@@ -4,11 +4,17 @@ import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.GetPublicIpByPrivateIpIdDetails;
 import com.oracle.bmc.core.model.PublicIp;
 import com.oracle.bmc.core.model.RouteRule;
+import com.oracle.bmc.core.model.Subnet;
 import com.oracle.bmc.core.model.Vnic;
 import com.oracle.bmc.core.requests.GetPublicIpByPrivateIpIdRequest;
 import com.oracle.bmc.core.requests.GetPublicIpRequest;
+import com.oracle.bmc.core.requests.GetSubnetRequest;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Parallel;
+import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
+import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -20,11 +26,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Checks that a spec's addresses can move to each of its nodes. Read-only. */
+/** Reads what the {@link Preflight} needs to know about a spec, and adds Oracle's own rules. */
 public final class Inspection {
 
   private final VirtualNetwork network;
@@ -32,47 +39,86 @@ public final class Inspection {
   private final Vnics vnics;
   private final RouteTables tables;
 
-  public Inspection(VirtualNetwork network, OciTimeouts limits, Time time) {
+  /** What the lookups have found so far. Those of the addresses run side by side. */
+  private final Map<String, NetworkFinding> hidden = new ConcurrentHashMap<>();
+
+  private final Map<String, String> primaryIps = new ConcurrentHashMap<>();
+
+  private Inspection(VirtualNetwork network, OciTimeouts limits, Time time) {
     this.network = network;
     retries = new RetryPolicy(limits, time);
     vnics = new Vnics(() -> network);
     tables = new RouteTables(() -> network);
   }
 
-  /** Returns the problems in a spec's network, if any. */
-  public List<NetworkFinding> of(ClusterSpec spec) {
+  /** Reads the network of a spec, and changes nothing. */
+  public static CloudNetwork read(
+      VirtualNetwork network, OciTimeouts limits, Time time, ClusterSpec spec) {
+    List<NetworkFinding> store = new ServiceRoutes(network, limits, time).ofNodes(spec);
+    return new Inspection(network, limits, time).read(spec, store);
+  }
+
+  private CloudNetwork read(ClusterSpec spec, List<NetworkFinding> store) {
     List<Address> addresses = spec.addresses().toList();
-    if (addresses.isEmpty()) {
-      return List.of();
-    }
-    List<NetworkFinding> findings = new ArrayList<>();
+    List<NetworkFinding> own = new ArrayList<>();
     Map<String, Vnic> seen = new TreeMap<>();
+    Map<String, Nic> interfaces = new TreeMap<>();
     for (NodeSpec node : spec.nodes()) {
-      String vnic = node.networkInterface();
-      if (vnic != null) {
-        switch (vnics.get(vnic, retries.reading())) {
-          case OciResult.Done<Vnic>(Vnic shown) -> seen.put(node.name(), shown);
+      String id = node.networkInterface();
+      if (id != null && !addresses.isEmpty()) {
+        switch (vnics.get(id, retries.reading())) {
+          case OciResult.Done<Vnic>(Vnic shown) -> {
+            seen.put(node.name(), shown);
+            interfaces.put(id, nic(shown, !Preflight.privateIps(spec).isEmpty()));
+          }
           case OciResult.Failed<Vnic> failed ->
-              findings.add(unreadable("the interface of " + node.name(), failed));
+              notShown(id, "the interface of " + node.name(), failed).forEach(own::add);
         }
       }
     }
-    if (addresses.stream().anyMatch(Address.Route.class::isInstance)) {
-      seen.forEach((node, vnic) -> sourceDestCheck(node, vnic).ifPresent(findings::add));
+    Parallel.map(addresses, address -> address(address, seen)).forEach(own::addAll);
+    // Oracle answers 404 both for what does not exist and for what the caller may not see. Only
+    // if the caller sees other interfaces is a wrong ID the likely reason.
+    if (seen.isEmpty()) {
+      own.addAll(new TreeMap<>(hidden).values());
     }
-    Parallel.map(addresses, address -> address(address, seen)).forEach(findings::addAll);
-    return findings;
+    Set<String> missing = seen.isEmpty() ? Set.of() : hidden.keySet();
+    return new CloudNetwork(interfaces, missing, primaryIps, Map.of(), own, store);
   }
 
-  private static Optional<NetworkFinding> sourceDestCheck(String node, Vnic vnic) {
-    return Boolean.FALSE.equals(vnic.getSkipSourceDestCheck())
-        ? Optional.of(
-            NetworkFinding.fail(
-                "%s of %s drops routed traffic: its source/destination check is on"
-                    .formatted(vnic.getId(), node),
-                "oci network vnic update --vnic-id %s --skip-source-dest-check true"
-                    .formatted(vnic.getId())))
-        : Optional.empty();
+  private Nic nic(Vnic vnic, boolean withBlocks) {
+    return new Nic(
+        vnic.getId(),
+        null,
+        Stream.ofNullable(vnic.getPrivateIp()).toList(),
+        vnic.getSubnetId(),
+        withBlocks ? blocks(vnic.getSubnetId()) : List.of(),
+        Boolean.FALSE.equals(vnic.getSkipSourceDestCheck()));
+  }
+
+  private List<String> blocks(String id) {
+    var request = GetSubnetRequest.builder().subnetId(id).build();
+    return retries.reading().read("GetSubnet", () -> network.getSubnet(request).getSubnet())
+            instanceof OciResult.Done<Subnet>(Subnet subnet)
+        ? blocksOf(subnet)
+        : List.of();
+  }
+
+  /** Returns the IPv4 CIDR blocks of a subnet. */
+  public static List<String> blocksOf(Subnet subnet) {
+    return Stream.concat(
+            Stream.ofNullable(subnet.getCidrBlock()),
+            Stream.ofNullable(subnet.getIpv4CidrBlocks()).flatMap(List::stream))
+        .distinct()
+        .toList();
+  }
+
+  private Stream<NetworkFinding> notShown(String id, String what, OciResult.Failed<?> failed) {
+    if (failed instanceof OciResult.Refused<?> refused && refused.isHidden()) {
+      hidden.put(id, unreadable(what, failed));
+      return Stream.of();
+    }
+    return Stream.of(unreadable(what, failed));
   }
 
   private List<NetworkFinding> address(Address address, Map<String, Vnic> seen) {
@@ -82,18 +128,20 @@ public final class Inspection {
       case Address.Route route -> route.tables().stream().flatMap(this::table).toList();
       case Address.ElasticIp other ->
           List.of(
-              NetworkFinding.fail(
-                  other.name() + " is an elastic-ip, which is AWS's", "on OCI it is a public-ip"));
+              NetworkFinding.certain(
+                  other.allocation(),
+                  other.name() + " is an elastic-ip, which is AWS's",
+                  "on OCI it is a public-ip"));
     };
   }
 
   private List<NetworkFinding> privateIp(Address.PrivateIp address, Map<String, Vnic> seen) {
-    List<NetworkFinding> findings = new ArrayList<>(oneSubnet(address.displayName(), seen));
+    List<NetworkFinding> findings = new ArrayList<>();
     IpObjects objects =
         address.address().contains(":")
             ? new Ipv6Objects(() -> network)
             : new Ipv4Objects(() -> network);
-    if (seen.isEmpty() || !findings.isEmpty()) {
+    if (seen.values().stream().map(Vnic::getSubnetId).distinct().count() != 1) {
       return findings;
     }
     String subnet = seen.values().iterator().next().getSubnetId();
@@ -110,12 +158,12 @@ public final class Inspection {
       case OciResult.Failed<Optional<IpObject>> failed ->
           findings.add(unreadable(address.displayName(), failed));
       case OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
-          object(address.displayName(), ip).ifPresent(findings::add);
+          object(address.address(), ip).ifPresent(findings::add);
     }
     return findings;
   }
 
-  private static Optional<NetworkFinding> object(String shown, Optional<IpObject> ip) {
+  private Optional<NetworkFinding> object(String shown, Optional<IpObject> ip) {
     if (ip.isEmpty()) {
       return Optional.of(
           NetworkFinding.warn(
@@ -123,10 +171,8 @@ public final class Inspection {
               "check that the address is correct"));
     }
     if (ip.get().primary()) {
-      return Optional.of(
-          NetworkFinding.fail(
-              "%s is the primary IP of %s, which cannot leave it".formatted(shown, ip.get().vnic()),
-              "use a secondary private IP"));
+      primaryIps.put(shown, String.valueOf(ip.get().vnic()));
+      return Optional.empty();
     }
     return ip.get().reserved()
         ? Optional.empty()
@@ -135,21 +181,6 @@ public final class Inspection {
                 shown + " is ephemeral: it is deleted with the instance that holds it",
                 "oci network private-ip update --private-ip-id %s --lifetime RESERVED"
                     .formatted(ip.get().id())));
-  }
-
-  /** A private IP belongs to one subnet. A regional subnet spans all availability domains. */
-  private static List<NetworkFinding> oneSubnet(String shown, Map<String, Vnic> seen) {
-    Map<String, TreeSet<String>> nodes = new TreeMap<>();
-    seen.forEach((node, vnic) ->
-        nodes.computeIfAbsent(vnic.getSubnetId(), subnet -> new TreeSet<>()).add(node));
-    return nodes.size() < 2
-        ? List.of()
-        : List.of(
-            NetworkFinding.fail(
-                "%s cannot move between %s: a private IP cannot leave its subnet"
-                    .formatted(shown, nodes),
-                "put the nodes' interfaces into one regional subnet, or use a route or a"
-                    + " public-ip without private-ip"));
   }
 
   private List<NetworkFinding> publicIp(Address.PublicIp address, Map<String, Vnic> seen) {
@@ -165,10 +196,11 @@ public final class Inspection {
                         .getPublicIp());
     switch (got) {
       case OciResult.Failed<PublicIp> failed ->
-          findings.add(unreadable(address.displayName(), failed));
+          notShown(address.id(), address.displayName(), failed).forEach(findings::add);
       case OciResult.Done<PublicIp>(PublicIp ip) -> {
         if (PublicIpStep.toward(null, ip) instanceof PublicIpStep.Never(String why)) {
-          findings.add(NetworkFinding.fail(why, "use a reserved public IP of the pool"));
+          findings.add(
+              NetworkFinding.certain(address.id(), why, "use a reserved public IP of the pool"));
         }
       }
     }
@@ -193,7 +225,8 @@ public final class Inspection {
     return there instanceof OciResult.Done<PublicIp>(PublicIp other)
             && !other.getId().equals(address.id())
         ? Stream.of(
-            NetworkFinding.fail(
+            NetworkFinding.certain(
+                address.id(),
                 "%s cannot go to %s, whose primary private IP has the public IP %s"
                     .formatted(address.name(), node, other.getIpAddress()),
                 "unassign %s".formatted(other.getId())))
@@ -212,7 +245,7 @@ public final class Inspection {
 
   private Stream<NetworkFinding> table(String id) {
     return switch (tables.rules(id, retries.reading())) {
-      case OciResult.Failed<List<RouteRule>> failed -> Stream.of(unreadable(id, failed));
+      case OciResult.Failed<List<RouteRule>> failed -> notShown(id, id, failed);
       case OciResult.Done<List<RouteRule>>(List<RouteRule> rules) ->
           RouteRules.unknown(rules).stream()
               .map(rule ->

@@ -8,6 +8,7 @@ import com.oracle.bmc.core.model.Vnic;
 import com.oracle.bmc.core.requests.GetPublicIpRequest;
 import com.oracle.bmc.core.requests.GetSubnetRequest;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;

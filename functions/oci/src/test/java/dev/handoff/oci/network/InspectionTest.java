@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Samples;
+import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.NetworkFinding.Severity;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
-import dev.handoff.oci.network.NetworkFinding.Severity;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,8 @@ import org.junit.jupiter.api.Test;
 class InspectionTest extends OciFaults {
 
   private List<NetworkFinding> findings(ClusterSpec spec) {
-    return new Inspection(fixture.network(), OciTimeouts.DEFAULT, new PausesOnly()).of(spec);
+    var network = Inspection.read(fixture.network(), OciTimeouts.DEFAULT, new PausesOnly(), spec);
+    return new Preflight(network, null, Preflight.ids(fixture.spec).keySet()).findings(spec);
   }
 
   private List<NetworkFinding> of(Resource... addresses) {
@@ -48,7 +51,7 @@ class InspectionTest extends OciFaults {
 
     assertTrue(finding.what().contains(fixture.n2 + " of n2 drops"), finding.what());
     assertEquals(
-        "oci network vnic update --vnic-id " + fixture.n2 + " --skip-source-dest-check true",
+        "oci network vnic update --skip-source-dest-check true --vnic-id " + fixture.n2,
         finding.remedy());
     assertEquals(List.of(), of(OciFixture.privateIp()), "it matters for routes only");
   }
@@ -76,7 +79,7 @@ class InspectionTest extends OciFaults {
     NetworkFinding finding =
         only(Severity.FAIL, of(new Address.PrivateIp("ip", "10.0.0.12", null)));
 
-    assertTrue(finding.what().contains("primary IP of " + fixture.n2), finding.what());
+    assertTrue(finding.what().contains("primary IP of node n2"), finding.what());
   }
 
   @Test
@@ -92,7 +95,7 @@ class InspectionTest extends OciFaults {
     List<NetworkFinding> findings = findings(spec);
 
     assertEquals(2, findings.size(), findings::toString);
-    assertTrue(findings.getFirst().what().contains("[far]"), findings.getFirst().what());
+    assertTrue(findings.getFirst().what().contains("far in "), findings.getFirst().what());
   }
 
   @Test
@@ -144,5 +147,23 @@ class InspectionTest extends OciFaults {
   @Test
   void anAddressOfAnotherCloudFails() {
     only(Severity.FAIL, of(new Address.ElasticIp("eip", "eipalloc-1", null)));
+  }
+
+  @Test
+  void aMistypedRouteTableIsCertainlyWrong() {
+    String table = fixture.tables.getFirst();
+
+    NetworkFinding finding =
+        only(Severity.FAIL, of(Samples.route("route", "192.168.1.1/32", List.of(table + "x"))));
+
+    assertEquals(table + "x", finding.culprit());
+    assertEquals("did you mean " + table + "?", finding.remedy());
+  }
+
+  @Test
+  void nothingIsCertainIfTheCallerMaySeeNothing() {
+    fixture.server.policy(_ -> false);
+
+    assertTrue(findings(fixture.spec).stream().allMatch(each -> each.culprit() == null));
   }
 }

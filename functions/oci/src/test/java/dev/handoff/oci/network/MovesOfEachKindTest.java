@@ -9,6 +9,7 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Samples;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
@@ -81,7 +82,7 @@ class MovesOfEachKindTest {
           OciAddresses.of(_ -> network, OciTimeouts.DEFAULT, new PausesOnly())
               .locate(world.spec, all);
       List<NetworkFinding> findings =
-          new Inspection(network, OciTimeouts.DEFAULT, new PausesOnly()).of(world.spec);
+          Inspection.read(network, OciTimeouts.DEFAULT, new PausesOnly(), world.spec).own();
 
       assertEquals(all, located.stream().map(Located::address).toList());
       assertTrue(findings.stream().noneMatch(f -> f.what().contains("cannot be read")));

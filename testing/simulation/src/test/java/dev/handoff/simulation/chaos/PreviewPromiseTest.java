@@ -116,7 +116,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
         .formatted(
             draft.get("cluster"),
             join(
-                draft.get("web"),
+                String.valueOf(draft.get("web")),
                 "resources: {%s}"
                     .formatted(
                         join(

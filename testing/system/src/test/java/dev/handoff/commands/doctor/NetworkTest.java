@@ -10,8 +10,10 @@ import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.commands.doctor.Check.Outcome;
+import dev.handoff.commands.network.Ec2Network;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
@@ -60,8 +62,9 @@ final class NetworkTest {
   }
 
   private List<Check> checks() {
-    return NetworkChecks.of(
-        spec, Network.read(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), spec), "prod");
+    var calls = new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime());
+    var network = Ec2Network.read(calls, "us-east-1", spec);
+    return NetworkChecks.of(spec, new Preflight(network, "prod", calls.idsTagged("prod")));
   }
 
   private void tagAll() {
@@ -121,7 +124,7 @@ final class NetworkTest {
     List<Check> checks = checks();
 
     assertEquals(1, checks.size(), checks::toString);
-    assertTrue(checks.getFirst().found().contains("EC2 shows no i-0"), checks::toString);
+    assertTrue(checks.getFirst().found().contains("the cloud shows no i-0"), checks::toString);
   }
 
   private static ClusterSpec fenced(ClusterSpec plain) {

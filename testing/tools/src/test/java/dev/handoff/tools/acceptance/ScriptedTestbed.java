@@ -170,7 +170,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   }
 
   @Override
-  public ApplyPreview preview(ClusterSpec spec) {
+  public ApplyPreview preview(OperatorCommand command) {
     throw new UnsupportedOperationException();
   }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ApplyQuestionTest {
+class ConfirmationTest {
   private static final ApplyPreview MOVE =
       new ApplyPreview(
           null, List.of("constraints changed"), List.of("web MOVES from a to b"), true);
@@ -25,7 +25,7 @@ class ApplyQuestionTest {
 
   @Test
   void showsTheInterruptionAndGoesOnAfterYes() throws Exception {
-    ApplyQuestion.ask(MOVE, MOVE::describe, () -> "y", out);
+    Confirmation.ask(MOVE, MOVE::describe, () -> "y", out);
 
     assertEquals(
         """
@@ -33,7 +33,7 @@ class ApplyQuestionTest {
           constraints changed
         Effects
           web MOVES from a to b
-        Clients will notice this. Apply it? [y/N]\
+        Clients will notice this. Go on? [y/N]\
         """
             + " ",
         screen.toString());
@@ -45,12 +45,12 @@ class ApplyQuestionTest {
   void anyOtherAnswerCancels(@Nullable String answer) {
     assertThrows(
         InvalidInputException.class,
-        () -> ApplyQuestion.ask(MOVE, MOVE::describe, () -> answer, out));
+        () -> Confirmation.ask(MOVE, MOVE::describe, () -> answer, out));
   }
 
   @Test
   void asksNothingIfNothingIsInterrupted() throws Exception {
-    ApplyQuestion.ask(
+    Confirmation.ask(
         new ApplyPreview(null, List.of("beat changed"), List.of(), false),
         () -> "",
         () -> "n",
@@ -63,9 +63,9 @@ class ApplyQuestionTest {
   void withoutATerminalAnInterruptionIsShownAndRefused() {
     InvalidInputException refusal =
         assertThrows(
-            InvalidInputException.class, () -> ApplyQuestion.ask(MOVE, MOVE::describe, null, out));
+            InvalidInputException.class, () -> Confirmation.ask(MOVE, MOVE::describe, null, out));
 
-    assertTrue(String.valueOf(refusal.getMessage()).endsWith("add --yes to apply it"));
+    assertTrue(String.valueOf(refusal.getMessage()).endsWith("add --yes to do it"));
     assertEquals(MOVE.describe(), screen.toString().strip());
   }
 }

@@ -1,89 +1,84 @@
-package dev.handoff.commands.doctor;
+package dev.handoff.commands.network;
 
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.Route;
 import software.amazon.awssdk.services.ec2.model.RouteState;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
+import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
 
 /**
  * Checks that each node has a route to DynamoDB that a failover does not take away. Beats that
  * arrive today do not show that: an owner may reach the store only through its Elastic IP.
- *
- * @param service the name of DynamoDB's endpoint service in the region
  */
-record StorePathChecks(ClusterSpec spec, String service) {
+public record StorePaths(ClusterSpec spec, String region) {
 
-  private static final String AREA = "store";
   private static final String DEFAULT_ROUTE = "0.0.0.0/0";
 
-  static List<Check> of(ClusterSpec spec, Ec2Calls ec2, String region) {
-    return new StorePathChecks(spec, "com.amazonaws." + region + ".dynamodb").readAndCheck(ec2);
-  }
-
-  private List<Check> readAndCheck(Ec2Calls ec2) {
-    if (!(ec2.endpointsOf(service, Attempts.ONE)
-        instanceof Listing.Complete<VpcEndpoint>(var endpoints))) {
-      return unreadable();
-    }
-    List<String> ids =
-        spec.nodes().stream().flatMap(node -> Stream.ofNullable(node.instance())).toList();
-    if (!(ec2.instances(ids, Attempts.ONE) instanceof Listing.Complete<Instance>(var instances))) {
-      return unreadable();
-    }
-    List<String> vpcs =
-        instances.values().stream().flatMap(i -> Stream.ofNullable(i.vpcId())).toList();
-    if (!(ec2.routeTablesOf(vpcs, Attempts.ONE)
-        instanceof Listing.Complete<RouteTable>(var tables))) {
-      return unreadable();
-    }
-    return check(instances.values(), tables.values(), endpoints.values());
-  }
-
-  private List<Check> unreadable() {
-    return List.of(
-        Check.warn(
-            AREA,
-            spec.cluster() + ": cannot read the nodes' routes to DynamoDB from EC2",
-            "to have them checked, ask for ec2:DescribeInstances, ec2:DescribeRouteTables and"
-                + " ec2:DescribeVpcEndpoints"));
-  }
+  static final NetworkFinding UNREADABLE =
+      NetworkFinding.warn(
+          "cannot read the nodes' routes to DynamoDB from EC2",
+          "to have them checked, ask for ec2:DescribeInstances, ec2:DescribeRouteTables and ec2:DescribeVpcEndpoints");
 
   /**
    * Warns of each node that has neither an endpoint nor a stable default route. That is a warning
    * and no failure, because the node may use a proxy, which EC2 does not show.
    */
-  List<Check> check(
+  List<NetworkFinding> findings(Ec2Calls ec2, Collection<Instance> instances) {
+    return read(ec2, instances)
+        .map(tables ->
+            spec.nodes().stream()
+                .flatMap(node ->
+                    Optional.ofNullable(node.instance()).map(tables::get).stream()
+                        .map(table -> mayLoseStore(node, table)))
+                .toList())
+        .orElse(List.of(UNREADABLE));
+  }
+
+  /**
+   * Returns the route table of each instance that needs an endpoint, by the ID of the instance;
+   * empty: EC2 refuses a lookup, or does not answer.
+   */
+  public Optional<Map<String, RouteTable>> read(Ec2Calls ec2, Collection<Instance> instances) {
+    List<String> vpcs = instances.stream().flatMap(i -> Stream.ofNullable(i.vpcId())).toList();
+    return ec2.endpointsOf(service(), Attempts.ONE)
+                instanceof Listing.Complete<VpcEndpoint>(var endpoints)
+            && ec2.routeTablesOf(vpcs, Attempts.ONE)
+                instanceof Listing.Complete<RouteTable>(var tables)
+        ? Optional.of(withoutStore(instances, tables.values(), endpoints.values()))
+        : Optional.empty();
+  }
+
+  Map<String, RouteTable> withoutStore(
       Collection<Instance> instances,
       Collection<RouteTable> tables,
       Collection<VpcEndpoint> endpoints) {
-    List<Check> checks = new ArrayList<>();
-    for (NodeSpec node : spec.nodes()) {
-      for (Instance instance : instances) {
-        if (instance.instanceId().equals(node.instance())) {
-          routeTableOf(instance, tables)
-              .filter(table -> !hasEndpoint(table, endpoints))
-              .filter(table -> !hasStableDefaultRoute(table, instance))
-              .ifPresent(table -> checks.add(mayLoseStore(node, table)));
-        }
-      }
+    Map<String, RouteTable> found = new TreeMap<>();
+    for (Instance instance : instances) {
+      routeTableOf(instance, tables)
+          .filter(table -> !hasEndpoint(table, endpoints))
+          .filter(table -> !hasStableDefaultRoute(table, instance))
+          .ifPresent(table -> found.put(instance.instanceId(), table));
     }
-    return checks.isEmpty() && !instances.isEmpty()
-        ? List.of(
-            Check.ok(
-                AREA, spec.cluster() + ": each node has a route to DynamoDB that does not move"))
-        : checks;
+    return found;
+  }
+
+  private String service() {
+    return "com.amazonaws." + region + ".dynamodb";
   }
 
   private static Optional<RouteTable> routeTableOf(
@@ -93,7 +88,16 @@ record StorePathChecks(ClusterSpec spec, String service) {
     }
     List<RouteTable> ofVpc =
         tables.stream().filter(table -> table.vpcId().equals(instance.vpcId())).toList();
-    return FallbackChecks.tableOf(instance.subnetId(), ofVpc);
+    return tableOf(instance.subnetId(), ofVpc);
+  }
+
+  /** A subnet without a table of its own uses the main one. */
+  public static Optional<RouteTable> tableOf(String subnet, Collection<RouteTable> tables) {
+    return Stream.<Predicate<RouteTableAssociation>>of(
+            a -> subnet.equals(a.subnetId()), a -> Boolean.TRUE.equals(a.main()))
+        .flatMap(
+            test -> tables.stream().filter(table -> table.associations().stream().anyMatch(test)))
+        .findFirst();
   }
 
   private static boolean hasEndpoint(RouteTable table, Collection<VpcEndpoint> endpoints) {
@@ -138,15 +142,15 @@ record StorePathChecks(ClusterSpec spec, String service) {
 
   private boolean isElasticIpOnPrimaryIp(Address address) {
     return address instanceof Address.ElasticIp ip
-        && spec.nodes().stream().anyMatch(node -> ip.privateIpOn(node.name()) == null);
+        && (!spec.pools().isEmpty()
+            || spec.nodes().stream().anyMatch(node -> ip.privateIpOn(node.name()) == null));
   }
 
-  private Check mayLoseStore(NodeSpec node, RouteTable table) {
-    return Check.warn(
-        AREA,
-        "%s: %s may lose DynamoDB, and could then not take over: %s has no endpoint for it, and no way out that does not depend on a moving address"
-            .formatted(spec.cluster(), node.name(), table.routeTableId()),
+  private NetworkFinding mayLoseStore(NodeSpec node, RouteTable table) {
+    return NetworkFinding.warn(
+        "%s may lose DynamoDB, and could then not take over: %s has no endpoint for it, and no way out that does not depend on a moving address"
+            .formatted(node.name(), table.routeTableId()),
         "add %s to dynamodb_route_tables in terraform.tfvars, or run: aws ec2 create-vpc-endpoint --vpc-id %s --service-name %s --route-table-ids %1$s"
-            .formatted(table.routeTableId(), table.vpcId(), service));
+            .formatted(table.routeTableId(), table.vpcId(), service()));
   }
 }

@@ -1,11 +1,10 @@
-package dev.handoff.commands.doctor;
+package dev.handoff.commands.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.ec2.model.Instance;
@@ -14,7 +13,7 @@ import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
 
-final class StorePathChecksTest {
+final class StorePathsTest {
 
   private static final String ELASTIC_IP = "{type: elastic-ip, allocation: eipalloc-1}";
   private static final String PRIVATE_IP = "{type: private-ip, address: 10.0.0.9, prefix: 24}";
@@ -24,14 +23,14 @@ final class StorePathChecksTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        ELASTIC_IP + "| igw-1 | available | OK",
-        ELASTIC_IP + "| igw-1 | deleted | WARN",
-        ELASTIC_IP + "| nat-1 | deleted | OK",
-        PRIVATE_IP + "| igw-1 | deleted | OK",
-        NAT + "| nat-1 | deleted | WARN"
+        ELASTIC_IP + "| igw-1 | available | false",
+        ELASTIC_IP + "| igw-1 | deleted | true",
+        ELASTIC_IP + "| nat-1 | deleted | false",
+        PRIVATE_IP + "| igw-1 | deleted | false",
+        NAT + "| nat-1 | deleted | true"
       })
   void warnsOfANodeWhoseOnlyPathMoves(
-      String address, String gateway, String endpoint, Check.Outcome expected) {
+      String address, String gateway, String endpoint, boolean needsEndpoint) {
     String text =
         """
         cluster: web
@@ -59,10 +58,10 @@ final class StorePathChecksTest {
             .build();
     VpcEndpoint store = VpcEndpoint.builder().state(endpoint).routeTableIds("rtb-1").build();
 
-    Stream<Check> checks =
-        new StorePathChecks(spec, "dynamodb")
-            .check(List.of(node), List.of(table), List.of(store)).stream();
+    var found =
+        new StorePaths(spec, "eu-west-1")
+            .withoutStore(List.of(node), List.of(table), List.of(store));
 
-    assertEquals(List.of(expected), checks.map(Check::outcome).toList());
+    assertEquals(needsEndpoint, found.containsKey("i-1"));
   }
 }

@@ -1,0 +1,54 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.events.OperatorCommand;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** {@code standby} and {@code ban} ask first only if a served group would have nowhere to run. */
+class LastNodePreviewTest {
+  private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+
+  private ApplyPreview preview(OperatorCommand command) {
+    var readings = cluster.channel.read(cluster.spec);
+    return ApplyPreview.ofCommand(
+        new Evidence(cluster.record(), readings, Map.of(), Duration.ZERO, cluster.time.now()),
+        command);
+  }
+
+  @Test
+  void aMoveToTheOtherNodeNeedsNoConsent() {
+    assertEquals(ApplyPreview.NOTHING, preview(new OperatorCommand.Standby("node-a")));
+  }
+
+  @Test
+  void aStandbyOfTheLastNodeNeedsConsent() {
+    cluster.node("node-b").leave();
+    cluster.evaluate();
+
+    assertTrue(preview(new OperatorCommand.Standby("node-a")).interrupts());
+  }
+
+  @Test
+  void aBanOfTheLastNodeSaysWhatKeepsTheGroupOffTheOther() {
+    cluster.operate(new OperatorCommand.Standby("node-b"));
+
+    String line = preview(new OperatorCommand.Ban("web", null, null)).effects().getFirst();
+
+    assertTrue(line.matches("web STOPS.*node-b: .*standby.*"), line);
+  }
+
+  @Test
+  void aGroupThatIsStoppedAlreadyNeedsNoConsent() {
+    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.advance(3);
+
+    assertEquals(ApplyPreview.NOTHING, preview(new OperatorCommand.Standby("node-a")));
+  }
+}

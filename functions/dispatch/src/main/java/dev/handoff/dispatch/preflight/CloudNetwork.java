@@ -1,0 +1,63 @@
+package dev.handoff.dispatch.preflight;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a cloud has shown of the resources that a spec names. What could not be read is neither in
+ * {@code interfaces} nor in {@code missing}, so nothing is concluded about it.
+ *
+ * @param interfaces those of the nodes, by ID
+ * @param missing the IDs that the cloud does not know
+ * @param primaryIps the spec's private IPs that are the primary IP of an interface in the nodes'
+ *     subnet, with the ID of that interface
+ * @param installations the value of the tag {@code handoff}, empty if there is none, by the ID of
+ *     each resource that needs that tag
+ * @param own what only this cloud's rules find about the addresses, and what could not be read
+ * @param store the nodes that may lose their way to the store
+ */
+public record CloudNetwork(
+    Map<String, Nic> interfaces,
+    Set<String> missing,
+    Map<String, String> primaryIps,
+    Map<String, String> installations,
+    List<NetworkFinding> own,
+    List<NetworkFinding> store) {
+
+  public CloudNetwork {
+    interfaces = Map.copyOf(interfaces);
+    missing = Set.copyOf(missing);
+    primaryIps = Map.copyOf(primaryIps);
+    installations = Map.copyOf(installations);
+    own = List.copyOf(own);
+    store = List.copyOf(store);
+  }
+
+  /**
+   * A network interface.
+   *
+   * @param instance the one that it is attached to; empty: none; null: the cloud has not shown that
+   * @param addresses its private IPs, the primary one first; empty: not known
+   * @param blocks the IPv4 CIDR blocks of its subnet; empty: not known
+   * @param sourceCheck whether the cloud drops packets for addresses that it does not have
+   */
+  public record Nic(
+      String id,
+      @Nullable String instance,
+      List<String> addresses,
+      String subnet,
+      List<String> blocks,
+      boolean sourceCheck) {
+
+    public Nic {
+      addresses = List.copyOf(addresses);
+      blocks = List.copyOf(blocks);
+    }
+
+    boolean hasPrimaryIp(String ip) {
+      return addresses.indexOf(ip) == 0;
+    }
+  }
+}

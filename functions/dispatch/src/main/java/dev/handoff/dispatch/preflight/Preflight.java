@@ -1,0 +1,251 @@
+package dev.handoff.dispatch.preflight;
+
+import dev.handoff.config.Networks;
+import dev.handoff.config.Suggestion;
+import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.text.PlainText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one judge of a spec's network, for {@code init}, {@code apply} and {@code doctor}: do the IDs
+ * exist, and can each address move to each node? It is pure, and knows no SDK.
+ *
+ * @param installation the value that the tag {@code handoff} must have; null: tags are yet to be
+ *     set
+ * @param known IDs that exist, from which a mistyped one may be corrected
+ */
+public record Preflight(
+    CloudNetwork network, @Nullable String installation, Collection<String> known) {
+
+  /** Returns the IDs that a spec names, each with what it stands for, in the spec's order. */
+  public static Map<String, String> ids(ClusterSpec spec) {
+    Map<String, String> ids = new LinkedHashMap<>();
+    for (NodeSpec node : spec.nodes()) {
+      Optional.ofNullable(node.instance()).ifPresent(id -> ids.put(id, "node " + node.name()));
+      Optional.ofNullable(node.networkInterface())
+          .ifPresent(id -> ids.put(id, "the interface of " + node.name()));
+    }
+    for (Address address : spec.addresses().toList()) {
+      switch (address) {
+        case Address.ElasticIp ip -> ids.put(ip.allocation(), ip.name());
+        case Address.PublicIp ip -> ids.put(ip.id(), ip.name());
+        case Address.Route route -> route.tables().forEach(id -> ids.put(id, route.name()));
+        case Address.PrivateIp _ -> {}
+      }
+    }
+    return ids;
+  }
+
+  /** Returns the private IPs that move with the groups of a spec. */
+  public static List<String> privateIps(ClusterSpec spec) {
+    return spec.addresses()
+        .flatMap(address ->
+            switch (address) {
+              case Address.PrivateIp ip -> Stream.of(ip.address());
+              case Address.PublicIp ip -> Stream.ofNullable(ip.privateIp());
+              case Address.ElasticIp _, Address.Route _ -> Stream.<String>empty();
+            })
+        .toList();
+  }
+
+  /**
+   * Returns what is wrong with a spec's IDs and addresses. The way to the store is not among it.
+   */
+  public List<NetworkFinding> findings(ClusterSpec spec) {
+    List<NetworkFinding> found = new ArrayList<>();
+    ids(spec).forEach((id, label) -> ofId(id, label).ifPresent(found::add));
+    Map<String, Nic> nodes = new LinkedHashMap<>();
+    for (NodeSpec node : spec.nodes()) {
+      Optional.ofNullable(node.networkInterface())
+          .map(network.interfaces()::get)
+          .ifPresent(nic -> {
+            nodes.put(node.name(), nic);
+            ofNode(spec, node, nic, found);
+          });
+    }
+    for (String ip : privateIps(spec)) {
+      ofPrivateIp(ip, nodes).or(() -> ofForeignPrimaryIp(ip)).ifPresent(found::add);
+    }
+    found.addAll(network.own());
+    return found;
+  }
+
+  /**
+   * Returns the certain faults that another spec has as well, as far as the network was read. A
+   * cloud's own rules were applied only to the new spec, so their faults count if the other one
+   * names the same culprit.
+   */
+  public List<NetworkFinding> knownFaults(ClusterSpec other) {
+    List<String> named =
+        Stream.concat(ids(other).keySet().stream(), privateIps(other).stream()).toList();
+    return findings(other).stream()
+        .filter(fault -> fault.culprit() != null)
+        .filter(fault -> !network.own().contains(fault) || named.contains(fault.culprit()))
+        .toList();
+  }
+
+  private Optional<NetworkFinding> ofId(String id, String label) {
+    if (network.missing().contains(id)) {
+      return Optional.of(
+          NetworkFinding.certain(
+              id,
+              "the cloud shows no %s (%s)".formatted(id, label),
+              nearest(id)
+                  .map(other -> "did you mean " + other + "?")
+                  .orElse("check the account, the region and the id in the spec")));
+    }
+    String tag = network.installations().get(id);
+    if (installation == null || tag == null || tag.equals(installation)) {
+      return Optional.empty();
+    }
+    String retag =
+        "aws ec2 create-tags --resources %s --tags Key=handoff,Value=%s"
+            .formatted(id, installation);
+    if (tag.isEmpty()) {
+      return Optional.of(
+          NetworkFinding.fail(
+              "%s (%s) has no tag handoff, so the function may not move it".formatted(id, label),
+              retag));
+    }
+    // Production's spec has got into the pipeline for staging.
+    return Optional.of(
+        NetworkFinding.certain(
+            id,
+            "%s belongs to the installation '%s', and this command is connected to '%s'"
+                .formatted(id, PlainText.line(tag, 100), installation),
+            "name the right one with --deployment or --stack, or correct the tag: " + retag));
+  }
+
+  /** The IDs of one kind share a long prefix on Oracle Cloud, so only the rest is compared. */
+  private Optional<String> nearest(String id) {
+    Function<String, String> tail = text -> text.substring(Math.max(0, text.length() - 60));
+    Map<String, String> byTail = new LinkedHashMap<>();
+    known.stream()
+        .filter(other -> !network.missing().contains(other))
+        .forEach(other -> byTail.putIfAbsent(tail.apply(other), other));
+    return Suggestion.nearest(tail.apply(id), byTail.keySet()).map(byTail::get);
+  }
+
+  private void ofNode(ClusterSpec spec, NodeSpec node, Nic nic, List<NetworkFinding> found) {
+    String name = node.name();
+    String at = nic.instance();
+    String instance = node.instance();
+    if (at != null
+        && instance != null
+        && !instance.equals(at)
+        && !network.missing().contains(instance)) {
+      found.add(
+          NetworkFinding.certain(
+              nic.id(),
+              "%s of %s is attached to %s, not to %s"
+                  .formatted(nic.id(), name, at.isEmpty() ? "nothing" : at, instance),
+              "correct 'interface' or 'instance' of " + name + " in the spec"));
+    }
+    if (nic.sourceCheck() && spec.addresses().anyMatch(Address.Route.class::isInstance)) {
+      String fix =
+          nic.id().startsWith("eni-")
+              ? "aws ec2 modify-network-interface-attribute --no-source-dest-check --network-interface-id "
+              : "oci network vnic update --skip-source-dest-check true --vnic-id ";
+      found.add(
+          NetworkFinding.fail(
+              "%s of %s drops routed traffic: its source/destination check is on"
+                  .formatted(nic.id(), name),
+              fix + nic.id()));
+    }
+    for (Address address : spec.addresses().toList()) {
+      if (address instanceof Address.ElasticIp ip) {
+        ofElasticIp(spec, ip, name, nic).ifPresent(found::add);
+      }
+    }
+  }
+
+  /** The spec alone shows neither which private IPs a node has, nor which is its primary one. */
+  private static Optional<NetworkFinding> ofElasticIp(
+      ClusterSpec spec, Address.ElasticIp ip, String node, Nic nic) {
+    String wanted = ip.privateIps().get(node);
+    if (wanted == null) {
+      return Optional.empty();
+    }
+    if (!nic.addresses().contains(wanted)) {
+      return Optional.of(
+          NetworkFinding.certain(
+              wanted,
+              "%s cannot move to %s, which does not have %s".formatted(ip.name(), node, wanted),
+              "aws ec2 assign-private-ip-addresses --network-interface-id %s --private-ip-addresses %s"
+                  .formatted(nic.id(), wanted)));
+    }
+    return spec.addresses()
+        .filter(other -> other instanceof Address.ElasticIp e && e.privateIpOn(node) == null)
+        .filter(_ -> nic.hasPrimaryIp(wanted))
+        .findFirst()
+        .map(other ->
+            NetworkFinding.certain(
+                wanted,
+                "%s would displace %s on %s, whose primary private IP is %s"
+                    .formatted(ip.name(), other.name(), node, wanted),
+                "name a secondary private IP in 'private-ip' of " + ip.name()));
+  }
+
+  /**
+   * Returns why a private IP cannot move between nodes; empty: nothing about them forbids it.
+   *
+   * @param nodes their interfaces, by the name of the node
+   */
+  public static Optional<NetworkFinding> ofPrivateIp(String ip, Map<String, Nic> nodes) {
+    Map<String, List<String>> bySubnet = new TreeMap<>();
+    nodes.forEach(
+        (name, nic) -> bySubnet.computeIfAbsent(nic.subnet(), _ -> new ArrayList<>()).add(name));
+    if (bySubnet.size() > 1) {
+      String where =
+          bySubnet.entrySet().stream()
+              .map(subnet -> String.join(", ", subnet.getValue()) + " in " + subnet.getKey())
+              .collect(Collectors.joining(" and "));
+      return Optional.of(
+          NetworkFinding.certain(
+              ip,
+              "%s cannot move between %s: a private IP cannot leave its subnet"
+                  .formatted(ip, where),
+              "use a route, or a public address without a private IP; or put the nodes' interfaces into one subnet"));
+    }
+    for (Map.Entry<String, Nic> node : nodes.entrySet()) {
+      List<String> blocks = node.getValue().blocks();
+      if (node.getValue().hasPrimaryIp(ip)) {
+        return Optional.of(primaryIp(ip, "node " + node.getKey()));
+      }
+      if (!ip.contains(":")
+          && !blocks.isEmpty()
+          && blocks.stream().noneMatch(block -> Networks.contains(block, ip))) {
+        return Optional.of(
+            NetworkFinding.certain(
+                ip,
+                ip + " is not in the subnet of the nodes",
+                "choose an IP in %s, or use a route".formatted(String.join(" or ", blocks))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<NetworkFinding> ofForeignPrimaryIp(String ip) {
+    return Optional.ofNullable(network.primaryIps().get(ip)).map(nic -> primaryIp(ip, nic));
+  }
+
+  private static NetworkFinding primaryIp(String ip, String holder) {
+    return NetworkFinding.certain(
+        ip,
+        "%s is the primary IP of %s and cannot move".formatted(ip, holder),
+        "choose a free or secondary IP");
+  }
+}
