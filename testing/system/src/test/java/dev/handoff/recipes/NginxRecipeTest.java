@@ -3,8 +3,11 @@ package dev.handoff.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.recipes.LongConnection.Fate;
+import dev.handoff.testing.Turn;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Turn.ONE)
 final class NginxRecipeTest extends RecipeCase {
 
   NginxRecipeTest() {

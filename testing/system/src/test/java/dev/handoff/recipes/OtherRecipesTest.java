@@ -3,15 +3,18 @@ package dev.handoff.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.recipes.LongConnection.Fate;
+import dev.handoff.testing.Turn;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Plays one of the recipes that have no test of their own. Each needs its own bed, which takes
  * minutes, so they take turns by the day. {@link RecipeTable} plays any of them.
  */
+@Tag(Turn.TWO)
 final class OtherRecipesTest extends RecipeCase {
 
   private static final List<Recipe> RECIPES =

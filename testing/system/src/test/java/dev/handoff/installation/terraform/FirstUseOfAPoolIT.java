@@ -10,6 +10,7 @@ import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.Turn;
 import dev.handoff.testing.aws.MotoServer;
 import java.io.IOException;
 import java.net.URI;
@@ -30,6 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -60,6 +62,7 @@ import software.amazon.awssdk.services.ec2.model.ResponseLaunchTemplateData;
   Tool.CURL
 })
 @Isolated("has real timeouts")
+@Tag(Turn.ONE)
 class FirstUseOfAPoolIT {
 
   private static final String GUIDE = "guides/auto-scaling.md";

@@ -10,6 +10,7 @@ import dev.handoff.installation.Policies;
 import dev.handoff.installation.oci.TenancyIam;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.Turn;
 import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.testing.oci.InstanceKeys;
 import dev.handoff.testing.oci.LocalImage;
@@ -38,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -65,6 +67,7 @@ import org.junit.jupiter.api.parallel.Isolated;
   Tool.GCC
 })
 @Isolated("has real timeouts")
+@Tag(Turn.TWO)
 class FirstUseOnOracleIT {
 
   private static final String GUIDE = "get-started/oci.md";

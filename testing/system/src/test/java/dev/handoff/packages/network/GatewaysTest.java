@@ -13,6 +13,7 @@ import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.Turn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.TestInstance;
   Tool.CURL,
   Tool.MOTO
 })
+@Tag(Turn.TWO)
 class GatewaysTest {
 
   private static final String CLUSTER = "nat";

@@ -9,9 +9,11 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;
+import dev.handoff.testing.Turn;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * machines, and on neither only during a handover. This also holds when the beacon cannot act and
  * the kernel removes the address.
  */
+@Tag(Turn.THREE)
 class OwnerFaultsTest extends WebPairCase {
 
   /** The spec's node timeout, plus time for a decision. */
