@@ -188,6 +188,7 @@ final class EligibleTargetOnly implements Invariant {
       String name = beat.node();
       NodeGroundTruth node = truth.node(name);
       return !ledger.mayBeOffline(name, truth, nowNanos)
+          && !beat.beacon().shuttingDown()
           && !ledger.intent().mayBar(group.name(), name)
           && !ledger.mayHaveFailedToStart(group, name, truth, recentNanos())
           && group.services().stream()
