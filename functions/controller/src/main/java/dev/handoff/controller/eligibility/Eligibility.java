@@ -94,7 +94,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   /** Returns a service of which the node does not know yet whether it runs, or could start. */
   Optional<String> uninspected() {
     return group.services().stream()
-        .filter(service -> group.requires(service.name()))
+        .filter(service -> isNeeded(service.name()))
         .filter(service -> state(service).orElse(State.UNKNOWN) == State.UNKNOWN)
         .map(Service::name)
         .findFirst();
@@ -104,8 +104,13 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   Optional<String> neverPassed() {
     return group.services().stream()
         .map(Service::name)
-        .filter(service -> group.requires(service) && beat.neverPassed(service).isPresent())
+        .filter(service -> isNeeded(service) && beat.neverPassed(service).isPresent())
         .findFirst();
+  }
+
+  /** An added service that has never run must not keep an operator from moving the group. */
+  private boolean isNeeded(String service) {
+    return group.requires(service) && !record.trials().isAdded(service);
   }
 
   /** Whether a location of minus infinity names the node. It need not have the services then. */

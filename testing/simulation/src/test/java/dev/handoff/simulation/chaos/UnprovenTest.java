@@ -1,10 +1,12 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
@@ -81,6 +83,32 @@ final class UnprovenTest extends ScriptedCluster {
 
     assertEquals(List.of("b"), running("httpd"));
     assertEquals(List.of("a"), stops);
+  }
+
+  @Test
+  void anOperatorCanMoveAGroupWhoseAddedServiceFailsOnAllNodes() {
+    addExporterThatCannotStart(HTTPD, EXPORTER.replace("]}", "], runs: everywhere}"));
+
+    operate(new OperatorCommand.Move("web", "b", null));
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void aRouteStaysAtItsGatewayWhileTheMonitorIsUnproven() {
+    String route =
+        "route, destination: 0.0.0.0/0, tables: [rtb-1], otherwise: nat-0123456789abcdef0";
+    String good = spec(HTTPD).replace("elastic-ip, allocation: eipalloc-1", route);
+    start(good);
+    machines.keySet().forEach(node -> operate(new OperatorCommand.Standby(node)));
+    pass(Duration.ofMinutes(1));
+
+    apply(good.replace(HTTPD, MISTYPED));
+    operate(new OperatorCommand.Online("a"));
+    pass(Duration.ofMinutes(15));
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertNotNull(record().group("web").fallback());
   }
 
   @Test
