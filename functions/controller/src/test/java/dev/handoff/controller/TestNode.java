@@ -4,6 +4,7 @@ import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.IsolationState;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OnFailAction;
@@ -288,6 +289,12 @@ final class TestNode {
 
   void startsFail(boolean fail) {
     startsFail = fail;
+  }
+
+  /** Stops a group because no reply comes from the store, while its beats still arrive. */
+  void isolatesItself(String group) {
+    standsBy(group);
+    beacon = beacon.withIsolation(IsolationState.CUT_OFF);
   }
 
   void measures(String attribute, String value) {

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.LivenessVerdict.Silent.Doubt;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -26,6 +27,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Monitor.OnFail;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Single steps of one group, each from what was read to what is done. */
@@ -88,6 +90,20 @@ class HandoversTest {
     assertEquals(new Step.PowerOff(scenario.assignment, "node-a"), scenario.advance());
 
     scenario.saidGoodBye("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
+    assertInstanceOf(Step.Move.class, scenario.advance());
+  }
+
+  @Test
+  void aNodeIsNotPoweredOffOnItsPeersWordAlone() {
+    scenario.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.plusSeconds(9)));
+    scenario.heldBy("node-a", 4).chosen("node-b", BETTER);
+    scenario.saidLast("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
+    Set<Doubt> doubts = Set.of(Doubt.ONLY_ACCUSED);
+    scenario.verdicts.computeIfPresent(
+        "node-a",
+        (_, lost) ->
+            new LivenessVerdict.Silent(lost.lastBeat().orElseThrow(), "", Duration.ZERO, doubts));
+
     assertInstanceOf(Step.Move.class, scenario.advance());
   }
 
