@@ -66,7 +66,7 @@ final class OperatorLineTest {
         "~~ | no command; allowed: apply, move",
         "moev web | unknown command 'moev'; allowed: apply, move",
         "cleanup | usage: handoff cleanup GROUP [NODE]",
-        "standby a b | usage: handoff standby NODE",
+        "standby a b | usage: handoff standby [--yes] NODE",
         "maintenance maybe | on, off",
         "move web --lifetime 5 | '5' is not a whole number with its unit",
         "move web --lifetme 5m | --lifetme",

@@ -150,7 +150,11 @@ public final class Functions implements Machine.Controller {
     };
   }
 
-  /** Runs an operator's command. */
+  /**
+   * Runs an operator's command.
+   *
+   * @throws IllegalStateException if the command changes on its way through JSON
+   */
   public void operate(String cluster, OperatorCommand command, Consumer<Operator.Reply> answer) {
     String text = Json.write(command, OperatorCommand.class);
     if (!parsed(text).equals(command)) {

@@ -218,7 +218,7 @@ class ServedDuringFaultsTest {
   @CsvSource({"0, true", "600, false"})
   void aWarningOfANewCheckExcusesOnlyAnOutageThatCameWithItsSpec(int since, boolean excused) {
     Alert alert =
-        new Alert("1", "shop", "down", "it has never passed", "{}", Map.of("group", "web"));
+        new Alert("1", "shop", "down", "httpd is unproven", "{}", Map.of("group", "web"));
     cluster.see(new Fact.Received("shop", alert));
     long sinceNanos = since * CheckedCluster.SECOND_NANOS;
 
