@@ -125,6 +125,8 @@ class StackTest {
     Set<String> known = withoutWhatMotoCannot(plain);
     Files.writeString(folder.resolve("plain.json"), textFor(plain));
     upload(server);
+    // Other classes share the server, and may have left their tables.
+    String tables = aws(server, "dynamodb list-tables --query TableNames").run();
 
     aws(
             server,
@@ -137,7 +139,7 @@ class StackTest {
     JsonObject deployment = JsonParser.parseString(output(server, "Deployment")).getAsJsonObject();
     assertEquals("handoff", deployment.get("tables").getAsString());
     aws(server, "cloudformation delete-stack --stack-name handoff").run();
-    assertEquals("[]", aws(server, "dynamodb list-tables --query TableNames").run().strip());
+    assertEquals(tables, aws(server, "dynamodb list-tables --query TableNames").run());
   }
 
   private static JsonObject plain() {
