@@ -48,7 +48,7 @@ final class DeployedIT {
   @BeforeEach
   void start() throws Exception {
     URI aws = AwsServer.require();
-    cloud = new Ec2Fixture(aws);
+    cloud = Ec2Fixture.withInstances(aws);
     String tables = "deployed-artifact" + COUNT.incrementAndGet();
     function = LocalFunction.start(aws, tables);
     world = new TestInstallation(home, tables);

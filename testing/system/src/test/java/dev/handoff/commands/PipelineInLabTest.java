@@ -118,7 +118,8 @@ final class PipelineInLabTest {
 
   private void failsIfTheGroupIsNotServed() {
     terminal.done("standby node-a");
-    terminal.done("standby node-b");
+    assertEquals(ExitCode.BAD_INPUT, terminal.run("standby node-b"));
+    terminal.done("standby node-b --yes");
     terminal.await(() -> terminal.run("status") == ExitCode.FAILED);
 
     assertEquals(

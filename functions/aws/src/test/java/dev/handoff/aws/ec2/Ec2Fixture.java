@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.ConnectivityType;
@@ -45,8 +46,17 @@ public final class Ec2Fixture implements AutoCloseable {
   private final String network;
   private final AtomicInteger interfaces = new AtomicInteger(10);
 
-  /** Makes the network. */
+  /** Makes the network. Its nodes' instances are only names, because starting one takes long. */
   public Ec2Fixture(URI endpoint) {
+    this(endpoint, false);
+  }
+
+  /** Makes the network, with instances that exist, as {@code handoff apply} demands. */
+  public static Ec2Fixture withInstances(URI endpoint) {
+    return new Ec2Fixture(endpoint, true);
+  }
+
+  private Ec2Fixture(URI endpoint, boolean launches) {
     ec2 = new AwsClients(settings(endpoint), DynamoDbLocalServer.TEST).ec2(Duration.ofMinutes(1));
     network = "10." + NETWORKS.incrementAndGet() + ".0.";
     String vpc = ec2.createVpc(r -> r.cidrBlock(network + "0/24")).vpc().vpcId();
@@ -55,7 +65,10 @@ public final class Ec2Fixture implements AutoCloseable {
     tables = List.of(table(vpc), table(vpc));
     foreign = networkInterface();
     spec =
-        Samples.spec("web", List.of(node("n1"), node("n2")), List.of(eip(), route(), privateIp()));
+        Samples.spec(
+            "web",
+            Stream.of("n1", "n2").map(name -> launches ? launched(name) : node(name)).toList(),
+            List.of(eip(), route(), privateIp()));
   }
 
   /** Returns settings that point EC2 and SNS to this server. */
@@ -101,7 +114,17 @@ public final class Ec2Fixture implements AutoCloseable {
         .networkInterfaceId();
   }
 
-  /** A node with an interface; its instance is a name only, because starting one takes long. */
+  private NodeSpec launched(String name) {
+    String address = network + interfaces.incrementAndGet();
+    var instance =
+        ec2.runInstances(r ->
+                r.imageId(IMAGE).minCount(1).maxCount(1).subnetId(subnet).privateIpAddress(address))
+            .instances()
+            .getFirst();
+    String eni = instance.networkInterfaces().getFirst().networkInterfaceId();
+    return new NodeSpec(name, instance.instanceId(), eni, Map.of());
+  }
+
   private NodeSpec node(String name) {
     String instance = "i-%08x%s".formatted(NETWORKS.get(), name);
     return new NodeSpec(name, instance, networkInterface(), Map.of());

@@ -13,6 +13,9 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.local.LocalClients;
+import dev.handoff.testing.oci.Principal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,8 +23,14 @@ import org.junit.jupiter.api.Test;
 class InspectionTest extends OciFaults {
 
   private List<NetworkFinding> findings(ClusterSpec spec) {
-    var network = Inspection.read(fixture.network(), OciTimeouts.DEFAULT, new PausesOnly(), spec);
-    return new Preflight(network, null, Preflight.ids(fixture.spec).keySet()).findings(spec);
+    // Only the command inspects, with a person's rights.
+    Principal person = fixture.server.user("ann");
+    fixture.server.record(person, "operator", Map.of());
+    try (OciClients clients = LocalClients.of(fixture.server, "handoff", person)) {
+      var network =
+          Inspection.read(clients.virtualNetwork(), OciTimeouts.DEFAULT, new PausesOnly(), spec);
+      return new Preflight(network, null, Preflight.ids(fixture.spec).keySet()).findings(spec);
+    }
   }
 
   private List<NetworkFinding> of(Resource... addresses) {

@@ -217,8 +217,7 @@ class ServedDuringFaultsTest {
   @ParameterizedTest
   @CsvSource({"0, true", "600, false"})
   void aWarningOfANewCheckExcusesOnlyAnOutageThatCameWithItsSpec(int since, boolean excused) {
-    Alert alert =
-        new Alert("1", "shop", "down", "httpd is unproven", "{}", Map.of("group", "web"));
+    Alert alert = new Alert("1", "shop", "down", "httpd is unproven", "{}", Map.of("group", "web"));
     cluster.see(new Fact.Received("shop", alert));
     long sinceNanos = since * CheckedCluster.SECOND_NANOS;
 
