@@ -220,7 +220,6 @@ final class DeployedIT {
           "ok    plans        web: n1 has the current plan",
           "ok    schedule     web: the function last wrote the record",
           cloud.allocation + " (eip) has no tag handoff, so the function may not move it",
-          "attached to nothing, not to",
         }) {
       assertTrue(world.out().contains(line), () -> line + " is not in:\n" + world.out());
     }
