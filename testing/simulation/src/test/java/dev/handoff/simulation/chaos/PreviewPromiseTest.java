@@ -217,7 +217,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
     }
   }
 
-  /** Whoever declares a service external runs it, under whatever name the simulation knows it. */
+  /** Starts each external service that runs nowhere yet, as its operator would. */
   private void startExternalServices(String yaml) {
     ((SpecResult.Valid) SpecReader.read("spec", yaml))
         .spec().groups().stream()
