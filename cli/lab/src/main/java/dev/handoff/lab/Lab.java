@@ -28,6 +28,7 @@ import dev.handoff.lab.net.LabLink;
 import dev.handoff.lab.net.LinkRelays;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.node.Beacons;
+import dev.handoff.lab.node.DemoDatabases;
 import dev.handoff.lab.node.Gateways;
 import dev.handoff.lab.node.LabMachine;
 import dev.handoff.lab.node.LabPlans;
@@ -59,6 +60,7 @@ public final class Lab implements AutoCloseable {
   private final RunDirectory directory;
   private final NodePorts ports = new NodePorts();
   private final Gateways gateways = new Gateways();
+  private final DemoDatabases databases = new DemoDatabases();
   private final LinkRelays relays = new LinkRelays();
   private final LabNetwork network;
   private final CloudApi api;
@@ -101,9 +103,11 @@ public final class Lab implements AutoCloseable {
     pools = cloud.pools().map(embedded -> new LabPools(this, embedded));
     spec = prepared(wanted);
     Ports plain = cloud.ports();
-    network = new LabNetwork(plain.addresses(), ports);
+    network = new LabNetwork(plain.addresses(), ports, databases);
     api = new CloudApi(network, plain.time());
-    LabPlans plans = new LabPlans(ports, Beacons.demoServer(), directory::fault, gateways::port);
+    LabPlans plans =
+        new LabPlans(
+            ports, Beacons.demoServer(), directory::fault, gateways::port, databases::port);
     controllerPorts =
         plain
             .with(api)
@@ -161,6 +165,7 @@ public final class Lab implements AutoCloseable {
   synchronized void bootNodes(Set<String> off) throws IOException {
     for (NodeSpec node : spec().nodes()) {
       String name = node.name();
+      spec.groups().forEach(group -> databases.electFirst(group.name(), name));
       if (!machines.containsKey(name)) {
         LabMachine machine = new LabMachine(name, directory.node(name), beacons, listener::onError);
         machines.put(name, machine);
@@ -383,6 +388,10 @@ public final class Lab implements AutoCloseable {
     }
   }
 
+  public DemoDatabases databases() {
+    return databases;
+  }
+
   public LinkRelays relays() {
     return relays;
   }
@@ -398,6 +407,7 @@ public final class Lab implements AutoCloseable {
     machines.values().forEach(LabMachine::powerOff);
     network.close();
     gateways.close();
+    databases.close();
     relays.close();
     cloud.close();
     directory.close();

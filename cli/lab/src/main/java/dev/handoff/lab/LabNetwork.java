@@ -10,6 +10,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.net.Forwarder;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.net.ProbeClient;
+import dev.handoff.lab.node.DemoDatabases;
 import dev.handoff.lab.node.NodePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,6 +37,7 @@ final class LabNetwork implements Addresses, AutoCloseable {
 
   private final Addresses cloud;
   private final NodePorts ports;
+  private final DemoDatabases databases;
   private final Object refreshing = new Object();
   private final Map<String, Line> lines = new LinkedHashMap<>();
 
@@ -45,7 +47,8 @@ final class LabNetwork implements Addresses, AutoCloseable {
   /** When the cloud accepted the last move of each address. */
   private record Line(Address address, Forwarder forwarder, ProbeClient client) {}
 
-  LabNetwork(Addresses cloud, NodePorts ports) {
+  LabNetwork(Addresses cloud, NodePorts ports, DemoDatabases databases) {
+    this.databases = databases;
     this.cloud = cloud;
     this.ports = ports;
   }
@@ -162,10 +165,17 @@ final class LabNetwork implements Addresses, AutoCloseable {
     }
   }
 
+  /** Returns the port of what answers behind an address on a node. */
+  private Optional<Integer> port(ClusterSpec spec, Address address, String node) {
+    return spec.groupOf(address.name())
+        .flatMap(group -> spec.followedBy(group.name()))
+        .map(check -> databases.port(check.group(), node))
+        .or(() -> NodePorts.behind(spec, address).map(service -> ports.of(node, service.name())));
+  }
+
   private @Nullable InetSocketAddress target(ClusterSpec spec, Located located) {
     return located.place() instanceof Place.AtNode at && !cutOff.contains(at.node())
-        ? NodePorts.behind(spec, located.address())
-            .map(service -> ports.of(at.node(), service.name()))
+        ? port(spec, located.address(), at.node())
             .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .orElse(null)
         : null;

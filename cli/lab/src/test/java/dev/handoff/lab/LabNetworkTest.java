@@ -8,6 +8,7 @@ import dev.handoff.controller.port.Addresses;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.lab.node.DemoDatabases;
 import dev.handoff.lab.node.NodePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,7 +95,7 @@ final class LabNetworkTest {
   void staleLookupDoesNotUndoAMove() throws IOException, InterruptedException {
     SlowCloud cloud = new SlowCloud();
     NodePorts ports = new NodePorts();
-    try (LabNetwork network = new LabNetwork(cloud, ports)) {
+    try (LabNetwork network = new LabNetwork(cloud, ports, new DemoDatabases())) {
       network.open(SPEC);
       List<Address> addresses = SPEC.addresses().toList();
       cloud.holdsUp = true;

@@ -48,9 +48,11 @@ final class ClusterReader {
     }
     List<NodeSpec> nodes = nodes(top);
     List<PoolSpec> pools = pools(top);
-    List<GroupSpec> groups = new GroupReader(problems, names, defaults.meta()).read(top);
+    GroupReader groupReader = new GroupReader(problems, names, defaults.meta());
+    List<GroupSpec> groups = groupReader.read(top);
     List<Placed<Constraint>> constraints = new ConstraintReader(problems).read(top);
-    List<Probe> probes = new ProbeReader(problems, names).read(top);
+    List<Probe> probes = new ArrayList<>(groupReader.followed());
+    probes.addAll(new ProbeReader(problems, names).read(top));
     String topic = topic(top);
     top.refuseUnknown();
     ClusterSpec spec =

@@ -108,7 +108,7 @@ final class ConstraintChecks {
     return published;
   }
 
-  private static Stream<String> attributes(Rule rule) {
+  static Stream<String> attributes(Rule rule) {
     return switch (rule) {
       case Rule.All all -> all.rules().stream().flatMap(ConstraintChecks::attributes);
       case Rule.Any any -> any.rules().stream().flatMap(ConstraintChecks::attributes);
@@ -149,7 +149,7 @@ final class ConstraintChecks {
     return switch (probe) {
       case Probe.Ping ping -> ping.hosts().stream().allMatch(Networks::isPublic);
       case Probe.Tcp tcp -> tcp.endpoints().stream().allMatch(to -> Networks.isPublic(to.host()));
-      case Probe.Command _, Probe.Disk _, Probe.Load _ -> false;
+      case Probe.Command _, Probe.Disk _, Probe.Load _, Probe.Primary _ -> false;
     };
   }
 

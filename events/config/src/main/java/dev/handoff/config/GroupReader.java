@@ -4,6 +4,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Score;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
@@ -18,6 +20,12 @@ import org.yaml.snakeyaml.nodes.Node;
 /** Reads {@code groups} and, through {@link ResourceReader}, what is in them. */
 final class GroupReader {
 
+  /** Clients wait for half of this, on average, after each election. */
+  private static final Duration FOLLOWS_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Duration FOLLOWS_TIMEOUT = Duration.ofSeconds(2);
+
+  private final List<Probe> followed = new ArrayList<>();
   private final Problems problems;
   private final Names names;
   private final Meta defaults;
@@ -74,8 +82,33 @@ final class GroupReader {
             fields.bool("overlap", false),
             own,
             outside(fields));
+    follows(fields, entry.key()).ifPresent(followed::add);
     fields.refuseUnknown();
     return group;
+  }
+
+  /** Returns the probes for which the groups that were read have asked by {@code follows}. */
+  List<Probe> followed() {
+    return followed;
+  }
+
+  private Optional<Probe> follows(Fields group, String name) {
+    Node node = group.optional("follows");
+    if (node == null) {
+      return Optional.empty();
+    }
+    Fields fields = Fields.of(node, "follows", problems);
+    Probe.Primary probe =
+        new Probe.Primary(
+            name,
+            new MonitorReader(problems).checkOf(fields),
+            new Probe.Timing(
+                fields.duration("interval", FOLLOWS_INTERVAL),
+                fields.duration("timeout", FOLLOWS_TIMEOUT),
+                Duration.ZERO));
+    fields.refuseUnknown();
+    names.declareFollowed(probe, fields.place());
+    return Optional.of(probe);
   }
 
   private @Nullable OutsideCheck outside(Fields group) {

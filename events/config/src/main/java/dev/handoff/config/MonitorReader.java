@@ -34,6 +34,8 @@ final class MonitorReader {
   private static final List<String> CHECK_TYPES =
       List.of("http", "tcp", "udp", "dns", "haproxy", "process", "command");
 
+  private static final String FOLLOWS = "follows";
+
   private final Problems problems;
 
   private final CheckReader checkReader;
@@ -77,6 +79,11 @@ final class MonitorReader {
           "an argument list, or {command: [/path/to/check], interval: 10s}");
     }
     return new Monitors(checks, ownCommand);
+  }
+
+  /** Reads the check of a mapping that stands for no service, and so has no check of its own. */
+  Monitor.Check checkOf(Fields fields) {
+    return check(fields, FOLLOWS, new ArrayList<>());
   }
 
   private static boolean isArgumentList(Node node) {
@@ -140,7 +147,9 @@ final class MonitorReader {
       problems.add(
           fields.placeOf(given.getLast()),
           "one monitor with " + String.join(" and ", given),
-          "one check each: write a list of monitors");
+          type.equals(FOLLOWS)
+              ? "one check; for several conditions, a command that tests them all"
+              : "one check each: write a list of monitors");
     }
     // All are read, so that none counts as an unknown key.
     List<Monitor.Check> builtIn =
@@ -163,9 +172,12 @@ final class MonitorReader {
     } else if (command != null) {
       return new Monitor.Check.Command(arguments);
     }
-    boolean hasOwnCheck = !type.equals("external") && !type.equals("command");
+    boolean hasOwnCheck = !List.of("external", "command", FOLLOWS).contains(type);
     if (!hasOwnCheck && given.isEmpty() && fields.readable()) {
-      String none = "a monitor that checks nothing, as type " + type + " has no check of its own";
+      String none =
+          type.equals(FOLLOWS)
+              ? "'follows' has no check"
+              : "a monitor that checks nothing, as type " + type + " has no check of its own";
       problems.add(fields.place(), none, "one of " + String.join(", ", CHECK_TYPES));
     }
     return new Monitor.Check.Own();

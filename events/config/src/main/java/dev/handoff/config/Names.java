@@ -36,7 +36,13 @@ final class Names {
       declareGroup(group.name(), Place.START);
       group.resources().forEach(r -> declareResource(r.name(), Place.START, group.name(), r));
     }
-    allProbes.forEach(probe -> declareProbe(probe.name(), Place.START));
+    for (Probe probe : allProbes) {
+      if (probe instanceof Probe.Primary primary) {
+        declareFollowed(primary, Place.START);
+      } else {
+        declareProbe(probe.name(), Place.START);
+      }
+    }
   }
 
   void declareNode(String name, Place place) {
@@ -45,6 +51,11 @@ final class Names {
 
   void declareGroup(String name, Place place) {
     check("group", name, place, Formats.NAME, groups.putIfAbsent(name, place));
+  }
+
+  /** The name of such a probe is made from that of its group, whose form is checked already. */
+  void declareFollowed(Probe.Primary probe, Place place) {
+    check("probe", probe.name(), place, Formats.ANY, probes.putIfAbsent(probe.name(), place));
   }
 
   void declareProbe(String name, Place place) {

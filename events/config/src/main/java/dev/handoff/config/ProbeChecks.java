@@ -14,9 +14,12 @@ record ProbeChecks(ValueChecks values) {
   /** With more packets per round, none would have time to return. */
   private static final int MAX_ATTEMPTS = 10;
 
-  void check(Origin probes, Probe probe) {
+  void check(Origin top, Probe probe) {
     String what = "probe " + Problems.quoted(probe.name());
-    Origin at = probes.key(probe.name(), what);
+    Origin at =
+        probe instanceof Probe.Primary primary
+            ? FollowChecks.origin(top, primary)
+            : top.key("probes").key(probe.name(), what);
     switch (probe) {
       case Probe.Ping ping -> {
         values.texts(at.key("hosts"), ping.hosts(), Formats.HOST);
@@ -34,6 +37,10 @@ record ProbeChecks(ValueChecks values) {
         values.number(at.key("multiplier"), tcp.multiplier(), 1, MAX_MULTIPLIER);
       }
       case Probe.Command command -> values.command("the command of " + what, command.command());
+      case Probe.Primary primary -> {
+        new MonitorChecks(values).check(at, primary.asMonitor());
+        return;
+      }
       case Probe.Disk disk -> values.text(at.key("path"), disk.path(), Formats.PATH);
       case Probe.Load load -> minutes(at.key("minutes"), what, load.minutes());
     }

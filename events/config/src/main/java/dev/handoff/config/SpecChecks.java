@@ -75,6 +75,7 @@ public final class SpecChecks {
       new CloudChecks(problems, names, values, top.key("beat").key("interval").place()).check(spec);
       new ProgramChecks(values, top.key("groups")).check(spec);
       new PoolChecks(values, top).check(spec);
+      new FollowChecks(values, top).check(spec, constraints);
       new ConstraintChecks(problems, names).check(spec, constraints);
     }
   }
@@ -91,8 +92,7 @@ public final class SpecChecks {
     timing(beat, isolation);
     Origin ofGroups = top.key("groups");
     groups.forEach(group -> new GroupChecks(values).check(ofGroups, group));
-    Origin ofProbes = top.key("probes");
-    probes.forEach(probe -> new ProbeChecks(values).check(ofProbes, probe));
+    probes.forEach(probe -> new ProbeChecks(values).check(top, probe));
   }
 
   ValueChecks values() {

@@ -81,13 +81,16 @@ public sealed interface Cause {
    * Scores changed so that another node is strictly better.
    *
    * @param fact the probe or constraint that decides, and what changed; null: not recorded
-   * @param probe the probe by which the former owner may no longer run the group; null: none
+   * @param probe the probe that has failed on the former owner, or bans it; null: none
    */
   record BetterNode(String node, @Nullable String fact, @Nullable String probe) implements Cause {
     public BetterNode(String node) {
       this(node, null, null);
     }
   }
+
+  /** The check that the group follows now passes on this node. */
+  record NewPrimary(String node) implements Cause {}
 
   /** A node may run the group again, after none could. */
   record NodeEligible(String node) implements Cause {}
@@ -137,6 +140,7 @@ public sealed interface Cause {
           NotReached _,
           FailureDemands _,
           NoEligibleNode _,
+          NewPrimary _,
           Drift _ ->
           true;
       case BetterNode better -> better.probe != null;
@@ -178,6 +182,7 @@ public sealed interface Cause {
               ? c.requester.describeDrill()
               : "operator: " + c.command;
       case BetterNode c -> c.fact == null ? c.node + " is better placed" : c.fact;
+      case NewPrimary c -> c.node + " is the primary";
       case NodeEligible c -> c.node + " can run it again";
       case NoEligibleNode c -> "no eligible node";
       case TargetRoleStopped c -> "target-role is stopped";

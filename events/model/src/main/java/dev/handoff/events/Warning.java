@@ -31,6 +31,7 @@ public record Warning(
     CANNOT_START,
     FAILURE_NOT_HANDLED,
     GROUP_DOWN,
+    SEVERAL_PRIMARIES,
     NOT_REACHED,
     FAILS_EVERYWHERE,
     OWNER_UNREACHABLE,
@@ -76,6 +77,7 @@ public record Warning(
       case CANNOT_LEAVE ->
           group + " will go down with " + node + ", which is about to be terminated";
       case GROUP_DOWN -> group + " is not served";
+      case SEVERAL_PRIMARIES -> group + " has more than one primary";
       case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
       case ADDRESS_UNREADABLE -> "the cloud does not show where " + resource + " points";
       case MOVE_REFUSED -> "the cloud refused to move " + group + " to " + node;

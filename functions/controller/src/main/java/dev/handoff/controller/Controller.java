@@ -120,7 +120,7 @@ public final class Controller {
     if (!record.trials().open().isEmpty()) {
       record = NewDefinitions.update(record, verdicts);
     }
-    if (!record.spec().constraints().isEmpty()) {
+    if (!record.spec().constraints().isEmpty() || !record.spec().probes().isEmpty()) {
       record = ProbeChanges.apply(record, verdicts, now);
     }
     record = Standings.update(read, record, verdicts, now);

@@ -23,7 +23,9 @@ final class CheckText {
   }
 
   static String of(Probe probe) {
-    return describe((Record) probe);
+    return probe instanceof Probe.Primary primary
+        ? describe((Record) primary.check())
+        : describe((Record) probe);
   }
 
   private static String typeName(Object record) {

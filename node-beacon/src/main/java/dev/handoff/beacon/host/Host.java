@@ -270,13 +270,15 @@ public final class Host {
   }
 
   private Measurement probe(Probe probe, Task task) throws InterruptedException {
-    if (probe instanceof Probe.Command check) {
-      String refused = commands.refusal(check.command(), null);
-      if (refused != null) {
-        return new Measurement.Unknown("cannot be run: " + refused);
-      }
-    }
-    return probes.run(probe, task);
+    String refused =
+        switch (probe) {
+          case Probe.Command check -> commands.refusal(check.command(), null);
+          case Probe.Primary primary -> commands.refusal(primary.check());
+          case Probe.Ping _, Probe.Tcp _, Probe.Disk _, Probe.Load _ -> null;
+        };
+    return refused == null
+        ? probes.run(probe, task)
+        : new Measurement.Unknown("cannot be run: " + refused);
   }
 
   private void begin(long number, Task.Work<Event> work, Function<String, Event> onError) {

@@ -96,7 +96,10 @@ public final class Drill {
         node == null && !group.standbyCandidates().isEmpty()
             ? group.standbyCandidates().getFirst()
             : node;
-    if (to == null) {
+    if (record.spec().followedBy(group.name()).isPresent()) {
+      reasons.add(
+          group.name() + " follows a primary, so ask the database for a switchover instead");
+    } else if (to == null) {
       reasons.add("no other node could take " + group.name() + ineligibleReasons(group));
     } else if (to.equals(group.owner())) {
       reasons.add(group.name() + " is on " + to + " already");

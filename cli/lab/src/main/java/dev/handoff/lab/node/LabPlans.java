@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +42,7 @@ public final class LabPlans {
   private final List<String> demoServer;
   private final BiFunction<String, String, Path> faultFile;
   private final ToIntFunction<String> gateways;
+  private final ToIntBiFunction<String, String> databases;
 
   /**
    * Creates the adapter.
@@ -48,12 +50,15 @@ public final class LabPlans {
    * @param demoServer the command line that starts a {@link DemoServer}
    * @param faultFile where a service's fault is kept, by node and resource
    * @param gateways the port of each node's gateway
+   * @param databases the port of a {@linkplain DemoDatabases database}, by group and node
    */
   public LabPlans(
       NodePorts ports,
       List<String> demoServer,
       BiFunction<String, String, Path> faultFile,
-      ToIntFunction<String> gateways) {
+      ToIntFunction<String> gateways,
+      ToIntBiFunction<String, String> databases) {
+    this.databases = databases;
     this.ports = ports;
     this.demoServer = List.copyOf(demoServer);
     this.faultFile = faultFile;
@@ -87,6 +92,12 @@ public final class LabPlans {
               tcp.timing());
       case Probe.Command check when isCheck(check) ->
           new Probe.Command(check.name(), List.of("echo", "1"), check.timing());
+      case Probe.Primary primary ->
+          new Probe.Primary(
+              primary.group(),
+              new Check.Http(
+                  "http://127.0.0.1:" + databases.applyAsInt(primary.group(), node) + "/"),
+              primary.timing());
       case Probe.Command _, Probe.Disk _, Probe.Load _ -> probe;
     };
   }
@@ -164,6 +175,10 @@ public final class LabPlans {
     for (Probe probe : spec.probes()) {
       if (probe instanceof Probe.Ping || probe instanceof Probe.Tcp) {
         lines.add("Probe " + probe.name() + " checks a simulated gateway, one for each node.");
+      } else if (probe instanceof Probe.Primary primary) {
+        lines.add(
+            "%1$s follows a simulated database; 'elect %1$s NODE' changes its primary."
+                .formatted(primary.group()));
       } else if (probe instanceof Probe.Command check && isCheck(check)) {
         lines.add("Probe " + probe.name() + " always passes; its check is not run.");
       }

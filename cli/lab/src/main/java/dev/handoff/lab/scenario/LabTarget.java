@@ -45,8 +45,15 @@ public final class LabTarget implements ScenarioTarget {
         case ScenarioStep.Fail d -> fail(d);
         case ScenarioStep.Heal d ->
             Files.deleteIfExists(lab.directory().fault(d.node(), d.resource()));
-        case ScenarioStep.StopNode d -> machine(d.node()).powerOff();
-        case ScenarioStep.ShutDownNode d -> machine(d.node()).shutDown();
+        case ScenarioStep.Elect d -> lab.databases().elect(d.group(), d.nodes());
+        case ScenarioStep.StopNode d -> {
+          machine(d.node()).powerOff();
+          lab.databases().demote(d.node());
+        }
+        case ScenarioStep.ShutDownNode d -> {
+          machine(d.node()).shutDown();
+          lab.databases().demote(d.node());
+        }
         case ScenarioStep.StartNode d -> machine(d.node()).boot();
         case ScenarioStep.ReplaceNode d -> pools().replace(d.node(), d.broken());
         case ScenarioStep.SpotNotice d -> pools().interrupt(d.node());

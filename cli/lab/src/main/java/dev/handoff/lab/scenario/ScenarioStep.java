@@ -7,6 +7,7 @@ import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.cloud.CloudApi;
 import dev.handoff.lab.net.LabLink;
 import java.time.Duration;
+import java.util.List;
 
 /** One step of a scenario. */
 public sealed interface ScenarioStep {
@@ -18,6 +19,7 @@ public sealed interface ScenarioStep {
     default boolean breaks() {
       return switch (this) {
         case Kill _,
+            Elect _,
             Hang _,
             Fail _,
             StopNode _,
@@ -61,6 +63,13 @@ public sealed interface ScenarioStep {
   record Fail(String node, String resource, int status) implements Action {}
 
   record Heal(String node, String resource) implements Action {}
+
+  /** The check that a group follows passes on these nodes from now on, and on no other. */
+  record Elect(String group, List<String> nodes) implements Action {
+    public Elect {
+      nodes = List.copyOf(nodes);
+    }
+  }
 
   /** Beacon and services die at once. */
   record StopNode(String node) implements Action {}
@@ -143,6 +152,9 @@ public sealed interface ScenarioStep {
       case Resume s -> "resume " + s.resource + " on " + s.node;
       case Fail s -> "let " + s.resource + " on " + s.node + " answer " + s.status;
       case Heal s -> "heal " + s.resource + " on " + s.node;
+      case Elect s ->
+          ("elect " + s.group + " " + String.join(" ", s.nodes)).strip()
+              + (s.nodes.isEmpty() ? ": no node is the primary" : "");
       case StopNode s -> "stop " + s.node + ": beacon and services die at once";
       case ShutDownNode s -> "shut " + s.node + " down: it stops its services and leaves";
       case StartNode s -> "start " + s.node;

@@ -51,6 +51,25 @@ final class SpecNames {
     return declared(fields, key, "group", spec.groups().stream().map(GroupSpec::name).toList());
   }
 
+  String followingGroup(Fields fields) {
+    List<String> following =
+        spec.groups().stream()
+            .map(GroupSpec::name)
+            .filter(g -> spec.followedBy(g).isPresent())
+            .toList();
+    return declared(fields, "group", "group with 'follows'", following);
+  }
+
+  /** Reads the key {@code nodes}, which may be left out. */
+  List<String> nodeList(Fields fields) {
+    List<String> named =
+        fields.optional("nodes") == null
+            ? List.of()
+            : fields.texts("nodes", Formats.ANY, "[node-a]");
+    named.forEach(node -> checkNode(fields.placeOf("nodes"), node));
+    return named;
+  }
+
   String service(Fields fields) {
     return service(fields, "resource");
   }

@@ -27,6 +27,7 @@ final class StepReader {
           "resume",
           "fail",
           "heal",
+          "elect",
           "stop-node",
           "shut-down-node",
           "start-node",
@@ -122,6 +123,8 @@ final class StepReader {
                   names.node(fields),
                   names.service(fields),
                   fields.integer("with", 503, LOWEST_STATUS, HIGHEST_STATUS));
+          case "elect" ->
+              new ScenarioStep.Elect(names.followingGroup(fields), names.nodeList(fields));
           case "stop-node" -> new ScenarioStep.StopNode(names.node(fields));
           case "shut-down-node" -> new ScenarioStep.ShutDownNode(names.node(fields));
           case "start-node" -> new ScenarioStep.StartNode(names.node(fields));

@@ -35,6 +35,7 @@ final class FaultCommandParser {
           "resume",
           "fail",
           "heal",
+          "elect",
           "freeze",
           "thaw",
           "cut",
@@ -114,6 +115,7 @@ final class FaultCommandParser {
       case "delay" -> new ScenarioStep.Delay(nodeOnly(verb, target), delay(words));
       case "jam" -> new ScenarioStep.Jam(nodeOnly(verb, target));
       case "join" -> new ScenarioStep.Join(nodeOnly(verb, target), from(words));
+      case "elect" -> elect(target, words.subList(2, words.size()));
       case "cloud" -> cloud(target);
       case "hang" -> new ScenarioStep.Hang(node(words), service(target));
       case "resume" -> new ScenarioStep.Resume(node(words), service(target));
@@ -121,6 +123,17 @@ final class FaultCommandParser {
       case "heal" -> new ScenarioStep.Heal(node(words), service(target));
       default -> throw new InvalidCommandException(verb + " is not known");
     };
+  }
+
+  private ScenarioStep.Elect elect(String group, List<String> nodes)
+      throws InvalidCommandException {
+    if (spec.followedBy(group).isEmpty()) {
+      throw new InvalidCommandException(group + " follows no check; name " + targets("elect"));
+    }
+    for (String node : nodes) {
+      nodeOnly("elect", node);
+    }
+    return new ScenarioStep.Elect(group, nodes);
   }
 
   private ScenarioStep.Cloud cloud(String word) throws InvalidCommandException {
@@ -198,6 +211,7 @@ final class FaultCommandParser {
       case "kill", "stop" ->
           "a service (" + words(services()) + ") or a node (" + words(nodes()) + ")";
       case "hang", "resume", "fail", "let", "heal" -> "a service: " + words(services());
+      case "elect" -> "a group that has 'follows', and then its primaries: " + words(nodes());
       case "cloud" -> "one of: slow, silent, refusing, normal";
       default -> "a node: " + words(nodes());
     };

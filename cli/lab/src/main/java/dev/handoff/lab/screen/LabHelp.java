@@ -52,6 +52,7 @@ final class LabHelp {
         "  start NODE              boots it again",
         "  hang SERVICE [NODE]     its process stops answering; 'resume' undoes it",
         "  fail SERVICE [NODE]     it answers 503, until 'heal'",
+        "  elect GROUP [NODE...]   the check that it follows passes only there",
         "  freeze NODE             pauses that machine until 'thaw'",
         "  cut NODE [store|peers|gateway|clients]",
         "                          it loses that connection; default: the store",

@@ -25,7 +25,12 @@ final class LabPlansTest {
 
   private final NodePorts ports = new NodePorts();
   private final LabPlans plans =
-      new LabPlans(ports, DEMO, (node, service) -> Path.of("/run", node, service), node -> GATEWAY);
+      new LabPlans(
+          ports,
+          DEMO,
+          (node, service) -> Path.of("/run", node, service),
+          node -> GATEWAY,
+          (_, _) -> 0);
 
   @Test
   void assignsAStablePortPerNode() {

@@ -147,6 +147,7 @@ final class ClusterViewBuilder {
           FAILSAFE,
           CANNOT_LEAVE,
           NEVER_PASSED,
+          SEVERAL_PRIMARIES,
           LINK_DOWN ->
           true;
       case GROUP_DOWN,

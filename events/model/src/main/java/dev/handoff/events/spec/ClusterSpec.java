@@ -161,6 +161,34 @@ public record ClusterSpec(
     return options.contains(ClusterOption.STOP_ALL);
   }
 
+  /** Returns the check that a group follows; empty if the scores place the group. */
+  public Optional<Probe.Primary> followedBy(String group) {
+    for (Probe probe : probes) {
+      if (probe instanceof Probe.Primary primary && primary.group().equals(group)) {
+        return Optional.of(primary);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a copy with other probes. */
+  public ClusterSpec withProbes(List<Probe> others) {
+    return new ClusterSpec(
+        cluster,
+        beat,
+        isolation,
+        fence,
+        limits,
+        symmetric,
+        nodes,
+        groups,
+        constraints,
+        others,
+        options,
+        topic,
+        pools);
+  }
+
   public Optional<NodeSpec> node(String name) {
     for (NodeSpec node : nodes) {
       if (node.name().equals(name)) {

@@ -13,6 +13,22 @@ public sealed interface Probe {
   Timing timing();
 
   /**
+   * Returns whether a value says that the probe's check has failed outright. A probe that measures,
+   * such as {@link Load}, never fails in this sense.
+   *
+   * @param value as published; null: there is none
+   */
+  default boolean isFailure(@Nullable String value) {
+    boolean passesOrFails =
+        switch (this) {
+          case Ping _, Tcp _, Primary _ -> true;
+          case Command command -> command.result == Command.Result.EXIT_CODE;
+          case Disk _, Load _ -> false;
+        };
+    return passesOrFails && "0".equals(value);
+  }
+
+  /**
    * When a probe runs, and how soon its result counts.
    *
    * @param interval from the start of one round to the start of the next
@@ -108,5 +124,29 @@ public sealed interface Probe {
 
     /** The averages that the kernel keeps. */
     public static final List<Integer> AVERAGES = List.of(1, 5, 15);
+  }
+
+  /**
+   * Asks whether this node is the primary that another program has elected. It stands for the key
+   * {@code follows} of a group, and publishes {@link #PASSES}, {@link #FAILS} or {@link #UNKNOWN}.
+   *
+   * @param group the group that belongs on the node where the check passes
+   */
+  record Primary(String group, Monitor.Check check, Timing timing) implements Probe {
+    public static final String PASSES = "1";
+    public static final String FAILS = "0";
+
+    /** The check could not be made. An earlier pass says nothing about the present. */
+    public static final String UNKNOWN = "unknown";
+
+    @Override
+    public String name() {
+      return group + "-primary";
+    }
+
+    /** Returns the check in the form in which a beacon runs it. */
+    public Monitor asMonitor() {
+      return new Monitor(check, timing.interval(), timing.timeout(), Monitor.OnFail.IGNORE);
+    }
   }
 }

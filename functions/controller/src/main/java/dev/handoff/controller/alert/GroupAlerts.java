@@ -101,6 +101,8 @@ final class GroupAlerts {
           "This was a drill. Nothing has failed.";
       case Cause.Drift _ ->
           "Handoff has moved the address back. Find out what took it, such as a change in the cloud console or a 'terraform apply'.";
+      case Cause.NewPrimary _ ->
+          "The address has followed the new primary. If nobody has asked for a switchover, find out why the former one was replaced.";
       case Cause.CalledOff _ -> "The move did not take place.";
       case Cause.MoveFailed _ ->
           "The move has failed, and %s still serves, even on standby or under a ban. Handoff does not try again until you act."

@@ -115,6 +115,14 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
                   subject,
                   "This has lasted too long for a restart or a failover. This alert is repeated daily.",
                   new Command("explain " + w.group(), "shows what would start it"));
+          case SEVERAL_PRIMARIES ->
+              AlertContent.of(
+                  Severity.CRITICAL,
+                  subject,
+                  "Each of these nodes may accept writes. Handoff leaves the address where it is, because it cannot know which one is right. Demote the wrong one with the database's own tools.",
+                  new Command(
+                      "ban " + w.group() + " NODE", "keeps clients away from the wrong one"),
+                  STATUS);
           case ADDRESS_CONTESTED ->
               AlertContent.of(
                   Severity.CRITICAL,
@@ -201,6 +209,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
     return switch (w.kind()) {
       case GROUP_DOWN -> "still not served: " + w.detail();
       case OWNER_UNREACHABLE -> w.node() + " is unreachable, and no other node can take over";
+      case SEVERAL_PRIMARIES -> "it has more than one primary: " + w.detail();
       case CANNOT_FAIL_OVER -> "it cannot fail over";
       case CANNOT_LEAVE -> "it cannot leave " + w.node() + ", which is about to be terminated";
       case ADDRESS_CONTESTED -> "something else keeps taking it";

@@ -6,6 +6,8 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Rule;
 import dev.handoff.placement.AttributeCondition;
 import java.time.Instant;
 import java.util.List;
@@ -22,13 +24,18 @@ public final class ProbeChanges {
 
   public static ClusterRecord apply(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    List<AttributeCondition> conditions =
+    Stream<Rule> rules =
         record.spec().constraints().stream()
-            .flatMap(c ->
-                c instanceof Constraint.ByRule by
-                    ? AttributeCondition.in(by.rule())
-                    : Stream.empty())
-            .toList();
+            .flatMap(
+                c -> c instanceof Constraint.ByRule by ? Stream.of(by.rule()) : Stream.empty());
+    Stream<Rule> elections =
+        record.spec().probes().stream()
+            .filter(Probe.Primary.class::isInstance)
+            .map(probe ->
+                new Rule.Compare(
+                    probe.name(), Rule.Operator.EQ, Probe.Primary.PASSES, Rule.Type.STRING));
+    List<AttributeCondition> conditions =
+        Stream.concat(rules, elections).flatMap(AttributeCondition::in).toList();
     ClusterRecord next = record;
     for (AttributeCondition condition : conditions) {
       for (LivenessVerdict verdict : verdicts.values()) {

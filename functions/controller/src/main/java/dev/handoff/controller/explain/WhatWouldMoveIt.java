@@ -43,6 +43,8 @@ final class WhatWouldMoveIt {
           .flatMap(score -> preview.remedies(group.name(), score.node()).stream())
           .distinct()
           .forEach(lines::add);
+    } else if (preview.record().spec().followedBy(group.name()).isPresent()) {
+      lines.add("the election of another primary, which is up to the database's own tools");
     } else {
       lines.addAll(better(belongs));
       if (!others(belongs).isEmpty()) {

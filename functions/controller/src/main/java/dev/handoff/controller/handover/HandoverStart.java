@@ -13,6 +13,7 @@ import dev.handoff.events.IsolationState;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
@@ -157,7 +158,9 @@ final class HandoverStart {
             || cause instanceof Cause.MoveFailed
             || cause instanceof Cause.NodeStandby
             || cause instanceof Cause.NodeDraining;
+    // The program that elects a primary decides how often that happens.
     if (!manual
+        && c.cluster().followedBy(c.group().name()).isEmpty()
         && to != null
         && now.owner() != null
         && !to.equals(now.owner())
@@ -253,7 +256,7 @@ final class HandoverStart {
    * Returns by how long the fault came before the beat that reports it. A proxy hangs, and clients
    * have waited since the first of its three checks. Or a node shuts down, and sends its last beat
    * only when its server has finished a long download. Or a firewall drops clients, and the check
-   * from outside has to fail for a while.
+   * from outside has to fail for a while. Or a database has had no primary during its election.
    */
   private static Duration timeToNotice(HandoverContext c, Cause cause) {
     Optional<Duration> time =
@@ -269,6 +272,13 @@ final class HandoverStart {
               Optional.ofNullable(c.record().node(node).standing(c.group().name()).unreachedSince())
                   .filter(c.now()::isAfter)
                   .map(since -> Duration.between(since, c.now()));
+          case Cause.NewPrimary _ ->
+              c.record().warnings().stream()
+                  .filter(active -> active.warning().kind() == Warning.Kind.GROUP_DOWN)
+                  .filter(active -> c.group().name().equals(active.warning().group()))
+                  .map(active -> Duration.between(active.since(), c.now()))
+                  .filter(Duration::isPositive)
+                  .findFirst();
           default -> Optional.empty();
         };
     return time.orElse(Duration.ZERO);

@@ -450,13 +450,15 @@ public record ClusterRecord(
                 .anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.UNSEEN));
   }
 
-  /** Whether a group is down, and an evaluation will have to page if that lasts. */
+  /** Whether a group is down or has two primaries, and an evaluation must page if that lasts. */
   public boolean awaitsPage() {
     return deletion == null
         && warnings().stream()
-            .filter(active ->
-                active.raised() == null && active.warning().kind() == Warning.Kind.GROUP_DOWN)
-            .anyMatch(active -> !awaitsBeacons(Objects.requireNonNull(active.warning().group())));
+            .filter(active -> active.raised() == null)
+            .map(ActiveWarning::warning)
+            .filter(w ->
+                w.kind() == Warning.Kind.GROUP_DOWN || w.kind() == Warning.Kind.SEVERAL_PRIMARIES)
+            .anyMatch(warning -> !awaitsBeacons(Objects.requireNonNull(warning.group())));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
+import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -77,8 +78,11 @@ public final class PlacementInput {
       all.addAll(new ConstraintsInForce(record, verdicts, kept).all());
     }
     for (GroupSpec group : record.spec().groups()) {
+      Optional<Primaries> primaries = Primaries.of(record, group, verdicts);
       for (NodeSpec node : record.spec().nodes()) {
-        notReady(group, node.name()).ifPresent(why -> all.add(ban(why, group, node.name())));
+        notReady(group, node.name())
+            .or(() -> primaries.flatMap(found -> found.against(node.name())))
+            .ifPresent(why -> all.add(ban(why, group, node.name())));
       }
     }
     return all;

@@ -1,11 +1,13 @@
 package dev.handoff.controller.selection;
 
+import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.placement.Explanation;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
@@ -123,9 +125,19 @@ public final class PlacementPreview {
 
   /**
    * Returns whether a node that now runs no part of a group could run all of it. Failures do not
-   * count against a node whose services pass now, because the last resort would choose it.
+   * count against a node whose services pass now, because the last resort would choose it. A
+   * replica is judged as if it had been elected.
    */
   public boolean couldTake(String group, String node) {
+    List<Probe> ordinary =
+        record.spec().probes().stream().filter(probe -> !(probe instanceof Probe.Primary)).toList();
+    if (ordinary.size() < record.spec().probes().size()) {
+      ClusterRecord elected = wanted.asked().withSpec(wanted.asked().spec().withProbes(ordinary));
+      return Primaries.of(record, record.spec().group(group).orElseThrow(), verdicts)
+              .filter(primaries -> primaries.cannotCheck(node))
+              .isEmpty()
+          && new PlacementPreview(elected, verdicts, now).couldTake(group, node);
+    }
     if (isAllowed(group, node)) {
       return true;
     }

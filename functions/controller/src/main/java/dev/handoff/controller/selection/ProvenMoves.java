@@ -2,6 +2,7 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
+import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.eligibility.Proof;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
@@ -167,7 +168,14 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
     boolean mayStay =
         owner.obstacles().stream()
             .allMatch(o -> o.kind() == Obstacle.Kind.FAILED && owner.doubt(now).isEmpty());
-    return mayStay && !new ProbeBans(record.spec(), group).excludes(beat) && owner.serves();
+    boolean isDeposed =
+        Primaries.of(record, group, verdicts)
+            .flatMap(found -> found.against(beat.node()))
+            .isPresent();
+    return mayStay
+        && !isDeposed
+        && !new ProbeBans(record.spec(), group).excludes(beat)
+        && owner.serves();
   }
 
   private Optional<String> missing(GroupSpec group, String node) {

@@ -1,5 +1,6 @@
 package dev.handoff.controller.selection;
 
+import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
@@ -99,7 +100,12 @@ public final class TargetSelection {
       Optional<Cause> against =
           gone(record.group(group.name()), owner, verdicts)
               .or(() -> returns ? Optional.of(new Cause.MoveFailed(owner)) : Optional.empty())
-              .or(() -> owner.equals(best) ? Optional.empty() : against(record, group, owner));
+              .or(() -> owner.equals(best) ? Optional.empty() : against(record, group, owner))
+              .or(() ->
+                  Primaries.of(record, group, verdicts)
+                      .flatMap(Primaries::elected)
+                      .filter(primary -> primary.equals(best) && !primary.equals(owner))
+                      .map(Cause.NewPrimary::new));
       if (against.isPresent()) {
         return against.get();
       }

@@ -1,5 +1,6 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.port.Addresses.Located;
@@ -125,6 +126,10 @@ public final class Serving {
             .map(address -> behind(address, group))
             .max(BEST_FIRST)
             .orElseGet(() -> anywhere(group));
+    String node = status.node();
+    if (node != null && status.state() != ServiceStatus.State.NOT_SERVED) {
+      status = withoutPrimary(group, node).orElse(status);
+    }
     if (status.isServed()) {
       status = unreached(group).orElse(status);
     }
@@ -143,6 +148,26 @@ public final class Serving {
       return status.as(Outage.INTENDED);
     }
     return isProgressing(group) ? status.as(Outage.TRANSIENT) : status;
+  }
+
+  private Optional<ServiceStatus> withoutPrimary(GroupSpec group, String node) {
+    return primaries(group)
+        .flatMap(primaries -> primaries.whyNotServedBy(node))
+        .map(why -> ServiceStatus.notServed(node, why));
+  }
+
+  /** Whether the nodes have run the check that a group follows, and have not found one primary. */
+  private boolean awaitsElection(GroupSpec group) {
+    return primaries(group)
+        .filter(found -> found.areKnown() && found.elected().isEmpty())
+        .isPresent();
+  }
+
+  private Optional<Primaries> primaries(GroupSpec group) {
+    return record
+        .spec()
+        .followedBy(group.name())
+        .map(check -> new Primaries(record, group, check, Liveness.judge(evidence())));
   }
 
   private Optional<ServiceStatus> unreached(GroupSpec group) {
@@ -231,7 +256,7 @@ public final class Serving {
       return false;
     }
     if (owner == null) {
-      return assignment.epoch() == 0;
+      return assignment.epoch() == 0 && !awaitsElection(group);
     }
     boolean refused = assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null;
     return assignment.phase().handoverUnderWay() != null

@@ -1,6 +1,7 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ActiveWarning;
@@ -81,6 +82,7 @@ public final class Conditions {
           .finding()
           .map(detail -> new Warning(Kind.NOT_REACHED, group.name(), null, null, detail))
           .ifPresent(conditions.found::add);
+      Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
     }
     verdicts.values().stream()
         .flatMap(verdict -> verdict.heard().stream())
@@ -91,6 +93,14 @@ public final class Conditions {
     }
     conditions.found.addAll(new FailoverWarnings(record, verdicts, now).conditions());
     return conditions.found;
+  }
+
+  private void ofPrimaries(Primaries primaries) {
+    List<String> nodes = primaries.nodes();
+    if (nodes.size() > 1) {
+      String detail = "the check passes on " + String.join(" and ", nodes);
+      found.add(new Warning(Kind.SEVERAL_PRIMARIES, primaries.group().name(), null, null, detail));
+    }
   }
 
   private void ofOperators(Instant now) {

@@ -58,6 +58,8 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
           DECISION_LOOP ->
           true;
       case ADDRESS_UNREADABLE, MOVE_REFUSED -> lasted.test(Duration.ofSeconds(90));
+      // After a planned failover by Redis Sentinel, both nodes say "master" for 11 s.
+      case SEVERAL_PRIMARIES -> lasted.test(Duration.ofSeconds(15));
       case MOVE_FAILED -> lasted.test(ONE_SCHEDULE);
       // Terraform may take a tag away and put it back, so two dry runs have to agree.
       case FAILOVER_DENIED -> lasted.test(Duration.ofSeconds(30));

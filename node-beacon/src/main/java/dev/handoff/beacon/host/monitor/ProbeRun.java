@@ -76,8 +76,19 @@ public final class ProbeRun {
                   .toList(),
               tcp.multiplier());
       case Probe.Command command -> runCommand(command, task);
+      case Probe.Primary primary -> askIfPrimary(primary, task);
       case Probe.Disk disk -> disks.measure(disk.path(), task);
       case Probe.Load load -> LoadAverage.measure(load);
+    };
+  }
+
+  private static Measurement askIfPrimary(Probe.Primary probe, Task task)
+      throws InterruptedException {
+    MonitorRun.OwnCheck none = _ -> new TaskResult.Unknown("there is no check");
+    return switch (MonitorRun.run(probe.asMonitor(), none, task)) {
+      case TaskResult.Ok _ -> new Measurement.Value(Probe.Primary.PASSES);
+      case TaskResult.Failed _ -> new Measurement.Value(Probe.Primary.FAILS);
+      case TaskResult.Unknown unknown -> new Measurement.Unknown(unknown.detail());
     };
   }
 

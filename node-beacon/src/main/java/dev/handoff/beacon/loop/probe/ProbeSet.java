@@ -154,7 +154,7 @@ public final class ProbeSet {
         String roundTimeout = Durations.format(probe.timing().timeout());
         // A check that hangs has failed. As "unknown" it would keep its last success for a while.
         Measurement late =
-            Probe.Command.publishesExitCode(probe)
+            Probe.Command.publishesExitCode(probe) || probe instanceof Probe.Primary
                 ? new Measurement.Value("0")
                 : new Measurement.Unknown("no result within " + roundTimeout);
         conclude(late, nowNanos, out);
@@ -199,6 +199,10 @@ public final class ProbeSet {
             lastError = unknown.detail();
             out.warn("probe %s could not run: %s".formatted(probe.name(), lastError));
           }
+          // A former primary must not go on claiming the address because its check cannot run.
+          if (probe instanceof Probe.Primary) {
+            take(Probe.Primary.UNKNOWN, nowNanos, true);
+          }
         }
       }
     }
@@ -235,7 +239,9 @@ public final class ProbeSet {
     /** Each host gets the probe's full timeout, so the round needs a little longer. */
     private static Duration roundTimeout(Probe probe) {
       Duration timeout = probe.timing().timeout();
-      return probe instanceof Probe.Command ? timeout : timeout.plus(timeout.dividedBy(2));
+      return probe instanceof Probe.Command || probe instanceof Probe.Primary
+          ? timeout
+          : timeout.plus(timeout.dividedBy(2));
     }
 
     private static Duration hold(Duration interval) {

@@ -1,0 +1,118 @@
+package dev.handoff.controller.eligibility;
+
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Beat;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Probe;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes that say they are the primary of a group which follows a check. Placement, status and
+ * alerts all count them here.
+ *
+ * <p>Placement keeps one rule: <em>if exactly one node passes, the group belongs there, and
+ * otherwise it stays where it is</em>. There is no tie-break. After a failover by Redis Sentinel
+ * the newer of two claims is right, and after a restart of the old master it is wrong.
+ */
+public record Primaries(
+    ClusterRecord record,
+    GroupSpec group,
+    Probe.Primary check,
+    Map<String, LivenessVerdict> verdicts) {
+
+  /** Returns the primaries of a group; empty if it follows no check. */
+  public static Optional<Primaries> of(
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    return record
+        .spec()
+        .followedBy(group.name())
+        .map(check -> new Primaries(record, group, check, verdicts));
+  }
+
+  /** Returns the reachable nodes on which the check passes, in the order of the spec. */
+  public List<String> nodes() {
+    return record.spec().nodes().stream()
+        .map(NodeSpec::name)
+        .filter(node -> Probe.Primary.PASSES.equals(result(node)))
+        .toList();
+  }
+
+  /**
+   * Returns the node on which the group belongs; empty: it stays. A node that an operator has
+   * barred does not compete, so a ban settles which of two primaries gets the clients.
+   */
+  public Optional<String> elected() {
+    List<String> allowed =
+        nodes().stream().filter(node -> !Eligibility.isBarred(record, group, node)).toList();
+    // The check is new, and one node reports before the others. It may not be the only primary.
+    return allowed.size() == 1 && !record.pending().probes().contains(check.name())
+        ? Optional.of(allowed.getFirst())
+        : Optional.empty();
+  }
+
+  /** Returns whether every node has a result. */
+  public boolean areKnown() {
+    return record.spec().nodes().stream().allMatch(node -> result(node.name()) != null);
+  }
+
+  /** Returns why the check keeps the group off a node; empty: it does not. */
+  public Optional<String> against(String node) {
+    if (elected().map(node::equals).orElseGet(() -> isThere(node))) {
+      return Optional.empty();
+    }
+    return Optional.of(nodes().contains(node) ? "it is not the only primary" : whyNoPrimary(node));
+  }
+
+  /** A group that is being adopted has no owner yet, but a node may run it. */
+  private boolean isThere(String node) {
+    Assignment now = record.group(group.name());
+    return now.isNew() ? now.holders().containsKey(node) : node.equals(now.destination());
+  }
+
+  private String whyNoPrimary(String node) {
+    return cannotCheck(node)
+        ? "it cannot run the check that the group follows; 'handoff-beacon check' there shows why"
+        : "it is not the primary";
+  }
+
+  /** Returns whether a node could not tell if it became the primary. */
+  public boolean cannotCheck(String node) {
+    return Probe.Primary.UNKNOWN.equals(result(node));
+  }
+
+  /** Returns why clients that reach a node find no primary; empty: they do, or it is not known. */
+  public Optional<String> whyNotServedBy(String node) {
+    String result = result(node);
+    if (result == null || result.equals(Probe.Primary.PASSES)) {
+      return Optional.empty();
+    }
+    List<String> others = nodes();
+    return Optional.of(
+        others.isEmpty()
+            ? cannotCheck(node) ? node + ": " + whyNoPrimary(node) : "no node is the primary"
+            : node + " is not the primary; the check passes on " + String.join(" and ", others));
+  }
+
+  /** Returns the value of the probe on a node; null if the node is lost, or has none. */
+  private @Nullable String result(String node) {
+    Beat beat =
+        Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);
+    if (beat == null) {
+      return null;
+    }
+    // The owner's beacon restarts while two nodes pass. Its missing result must not break the tie.
+    Assignment now = record.group(group.name());
+    boolean restarts =
+        beat.beacon().measuring()
+            && node.equals(now.owner())
+            && beat.boot().equals(now.ownerBoot());
+    String value = beat.attributes().get(check.name());
+    return value == null && restarts ? record.node(node).probes().get(check.name()) : value;
+  }
+}
