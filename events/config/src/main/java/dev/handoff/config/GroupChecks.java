@@ -10,6 +10,7 @@ import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -157,6 +158,16 @@ record GroupChecks(ValueChecks values) {
     for (int i = 0; i < service.monitors().size(); i++) {
       Origin monitor = monitors.element(i, "monitor").orCalled("a monitor of " + what);
       new MonitorChecks(values).check(monitor, service.monitors().get(i));
+    }
+    Origin threshold = at.key("migration-threshold");
+    ResourceOptions written = group.own().get(service.name());
+    if (threshold.isWritten()
+        && written != null
+        && !written.equals(group.options(service.name()))) {
+      values.report(
+          threshold,
+          what + " is external, so it fails only once in an outage",
+          "a migration-threshold of 1; to tolerate failed checks, raise 'fall' of its monitor");
     }
     Origin role = at.key("target-role");
     if (service.runs() == Service.Runs.EVERYWHERE

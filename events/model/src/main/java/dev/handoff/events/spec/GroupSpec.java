@@ -88,7 +88,31 @@ public record GroupSpec(
   /** Returns the effective options of a resource of this group. */
   public ResourceOptions options(String resource) {
     ResourceOptions options = own.get(resource);
-    return options != null ? options : new ResourceOptions(meta, targetRole, managed, true);
+    options = options != null ? options : new ResourceOptions(meta, targetRole, managed, true);
+    return isExternal(resource) ? failingOnce(options) : options;
+  }
+
+  /** Whether a resource is a service that Handoff only monitors. */
+  public boolean isExternal(String resource) {
+    return resource(resource).orElse(null) instanceof Service service
+        && service.kind() instanceof Kind.External;
+  }
+
+  /**
+   * Nothing restarts an external service, so an outage is one failure however long it lasts. A
+   * higher threshold would never be reached. One that turns moves off stays as it is.
+   */
+  private static ResourceOptions failingOnce(ResourceOptions options) {
+    Meta meta = options.meta();
+    Score threshold = meta.migrationThreshold();
+    return threshold.value() <= 1 || threshold.isInfinity()
+        ? options
+        : new ResourceOptions(
+            new Meta(
+                meta.priority(), meta.resourceStickiness(), Score.of(1), meta.failureTimeout()),
+            options.targetRole(),
+            options.managed(),
+            options.critical());
   }
 
   /** Whether any resource of the group is managed. */

@@ -16,7 +16,10 @@ import java.util.stream.Stream;
  * failover needs none of this: it has nothing to lose, and may try any node without an obstacle.
  */
 public enum Proof {
-  /** An operator asks for the move. The node must have inspected each service since its boot. */
+  /**
+   * An operator asks for the move, or a probe fails on the owner and passes there. The node must
+   * have inspected each service since its boot.
+   */
   INSPECTED,
   /**
    * The cloud is about to take the owner away, so a wait would end in a failover to the same node.

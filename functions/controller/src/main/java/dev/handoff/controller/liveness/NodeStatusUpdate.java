@@ -189,7 +189,7 @@ public final class NodeStatusUpdate {
               ? before.disregarding(report.failures())
               : before.reporting(report.failures(), report.detail(), now);
       Failures after = reported.withOnFailAction(report.aftermath()).passing(report.passes(), now);
-      // An external service fails at every check. Beyond the threshold that is no news.
+      // A service that is retried goes on failing. Beyond the threshold that is no news.
       boolean banned = meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
       if (after.count() > before.count() && !banned) {
         if (events.size() >= MAX_EVENTS) {

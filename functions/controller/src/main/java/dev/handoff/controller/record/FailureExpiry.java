@@ -28,7 +28,7 @@ public final class FailureExpiry {
 
   private FailureExpiry() {}
 
-  /** Returns the time by the controller's clock; null: only a cleanup or a reboot ends them. */
+  /** Returns the time by the controller's clock; null: time alone does not end them. */
   public static @Nullable Instant of(
       ClusterRecord record, String service, String node, NodeRecord.Failures failures) {
     // Groups that share a service share its fail-count, so it ends when the first of them is due.
@@ -44,6 +44,9 @@ public final class FailureExpiry {
       String service,
       String node,
       NodeRecord.Failures failures) {
+    if (isOutNow(record, group, service, node, failures)) {
+      return null;
+    }
     Meta meta = group.options(service).meta();
     Instant usual = failures.expiry(meta.failureTimeout());
     Instant last = failures.last();
@@ -66,5 +69,19 @@ public final class FailureExpiry {
         ? turn
         : Collections.max(
             List.of(turn, moves.get(moves.size() - limits.maxMoves()).plus(limits.window())));
+  }
+
+  /** An external service has one failure for a whole outage, so that lasts until it passes. */
+  private static boolean isOutNow(
+      ClusterRecord record,
+      GroupSpec group,
+      String name,
+      String node,
+      NodeRecord.Failures failures) {
+    return group.isExternal(name)
+        && failures.passingSince() == null
+        && (node.equals(record.group(group.name()).owner())
+            || group.exclusiveServices().stream()
+                .noneMatch(service -> service.name().equals(name)));
   }
 }

@@ -135,7 +135,7 @@ final class LastResort {
    *
    * <p>A proxy fails under load, and so passes on whichever node is idle. It gets one such move
    * while it fails everywhere. An external service may be a primary that is elected anew at any
-   * time, so only the move limit stops it.
+   * time, so nothing holds it back.
    */
   private static boolean looksForAPass(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
@@ -144,15 +144,14 @@ final class LastResort {
     if (owner == null || heard(verdicts, owner).isEmpty()) {
       return true;
     }
-    if (isUp(record, group, owner, verdicts)
-        || assignment.hold() instanceof Hold.MoveLimitReached) {
+    if (isUp(record, group, owner, verdicts)) {
       return false;
     }
     boolean hasTried =
         ActiveWarning.raised(record, Warning.Kind.FAILS_EVERYWHERE, group.name())
             .filter(trouble -> assignment.moves().stream().anyMatch(trouble.since()::isBefore))
             .isPresent();
-    return !hasTried
+    return (!hasTried && !(assignment.hold() instanceof Hold.MoveLimitReached))
         || givenUp(record, group, owner).allMatch(s -> s.kind() instanceof Kind.External);
   }
 

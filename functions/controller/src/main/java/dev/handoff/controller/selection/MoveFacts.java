@@ -37,6 +37,14 @@ public record MoveFacts(
     if (record.spec().node(from).isEmpty()) {
       return new Cause.BetterNode(to, from + " was removed from the spec", null);
     }
+    ProbeBans rules = new ProbeBans(record.spec(), record.spec().group(group).orElseThrow());
+    String failed =
+        beat(from)
+            .flatMap(owner -> beat(to).flatMap(other -> rules.failedProbe(owner, other)))
+            .orElse(null);
+    if (failed != null) {
+      return new Cause.BetterNode(to, value(failed, from), failed);
+    }
     Explanation scores =
         Placement.explain(
                 PlacementInput.of(Moves.inForce(record, verdicts, now), verdicts, now), group)

@@ -45,6 +45,7 @@ public final class PlacementInput {
 
   private final ClusterRecord record;
   private final Map<String, LivenessVerdict> verdicts;
+  private final Instant now;
 
   /** Groups whose stickiness is ignored because of a manual move. */
   private final Set<String> released;
@@ -52,7 +53,8 @@ public final class PlacementInput {
   /** The node of each group that stays there since a planned move failed. */
   private final Map<String, String> kept;
 
-  private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
+  private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+    this.now = now;
     this.record = record;
     this.verdicts = verdicts;
     this.released = record.constraints().isEmpty() ? Set.of() : Moves.released(record);
@@ -61,7 +63,7 @@ public final class PlacementInput {
 
   public static PlacementProblem of(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    PlacementInput input = new PlacementInput(record, verdicts);
+    PlacementInput input = new PlacementInput(record, verdicts, now);
     Policy policy =
         new Policy(record.spec().symmetric(), false, record.spec().stopsAll(), Policy.Quorum.HELD);
     return new PlacementProblem(
@@ -142,7 +144,7 @@ public final class PlacementInput {
   private Member.Settings settings(GroupSpec group, Assignment assignment, Resource resource) {
     ResourceOptions options = group.options(resource.name());
     Meta meta = options.meta();
-    Stay stay = kept.containsKey(group.name()) ? Stay.KEPT : stay(assignment);
+    Stay stay = kept.containsKey(group.name()) ? Stay.KEPT : stay(group, assignment);
     if (stay == Stay.FREE && released.contains(group.name())) {
       meta =
           new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
@@ -155,14 +157,26 @@ public final class PlacementInput {
    * A running handover is redirected only by a ban or a node loss, not by a better node. A group
    * also stays if its owner is unreadable, or if it is parked.
    */
-  private Stay stay(Assignment assignment) {
+  private Stay stay(GroupSpec group, Assignment assignment) {
     if (assignment.phase().handoverUnderWay() != null && !assignment.isMovingAhead()) {
       return Stay.HANDED_OVER;
     }
     if (isUnreadable(assignment.owner())) {
       return Stay.UNREADABLE;
     }
-    return isParked(assignment) ? Stay.PARKED : Stay.FREE;
+    return isParked(assignment) && !failsAProbe(group, assignment.owner())
+        ? Stay.PARKED
+        : Stay.FREE;
+  }
+
+  /** Whether a probe of the group's rules fails on its owner, and passes on another node. */
+  private boolean failsAProbe(GroupSpec group, @Nullable String node) {
+    Beat owner = node == null ? null : beat(verdicts.get(node));
+    return owner != null
+        && verdicts.values().stream()
+            .flatMap(verdict -> verdict.heard().stream())
+            .anyMatch(
+                other -> new ProbeBans(record.spec(), group).failedProbe(owner, other).isPresent());
   }
 
   private static boolean isParked(Assignment assignment) {
@@ -183,7 +197,7 @@ public final class PlacementInput {
             // Placement lets a count expire one failure-timeout after the time that it is given.
             Instant expiry = FailureExpiry.of(record, resource.name(), name, failures);
             Duration timeout = group.options(resource.name()).meta().failureTimeout();
-            Instant last = expiry == null ? failures.last() : expiry.minus(timeout);
+            Instant last = expiry == null ? now : expiry.minus(timeout);
             counts.add(new Member.FailCount(name, failures.count(), last));
           }
         });

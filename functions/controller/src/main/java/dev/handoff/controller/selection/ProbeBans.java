@@ -4,9 +4,12 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.placement.AttributeCondition;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The location rules that ban a group from a node only because of what its probes measure. Like a
@@ -30,6 +33,34 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
                     && AttributeCondition.holds(by.rule(), beat.attributes()));
   }
 
+  /**
+   * Returns a probe that fails on the owner and passes on another node, and by which a rule ranks
+   * that node higher. A move there is a failover, as it is under a ban.
+   */
+  Optional<String> failedProbe(Beat owner, Beat other) {
+    return spec.constraints().stream()
+        .flatMap(c ->
+            c instanceof Constraint.ByRule by && favours(by, other, owner)
+                ? AttributeCondition.in(by.rule())
+                : Stream.empty())
+        .filter(test -> test.distinguishes(owner.attributes(), other.attributes()))
+        .flatMap(
+            test -> spec.probes().stream().filter(probe -> probe.name().equals(test.attribute())))
+        .filter(probe -> probe.isFailure(owner.attributes().get(probe.name())))
+        .map(Probe::name)
+        .filter(other.attributes()::containsKey)
+        .findFirst();
+  }
+
+  private boolean favours(Constraint.ByRule by, Beat one, Beat over) {
+    if (!isAboutProbes(by) || by.score().value() == 0) {
+      return false;
+    }
+    boolean isBonus = by.score().value() > 0;
+    return AttributeCondition.holds(by.rule(), one.attributes()) == isBonus
+        && AttributeCondition.holds(by.rule(), over.attributes()) != isBonus;
+  }
+
   /** Returns the spec in which these rules ban every node but this one. */
   ClusterSpec sparing(String node) {
     Rule others = new Rule.Compare("#uname", Rule.Operator.NE, node, Rule.Type.STRING);
@@ -44,8 +75,11 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
   }
 
   private boolean isBan(Constraint.ByRule by) {
-    return by.score().isMinusInfinity()
-        && (by.group().equals(group.name()) || group.requires(by.group()))
+    return by.score().isMinusInfinity() && isAboutProbes(by);
+  }
+
+  private boolean isAboutProbes(Constraint.ByRule by) {
+    return (by.group().equals(group.name()) || group.requires(by.group()))
         && testsOnlyProbes(by.rule());
   }
 

@@ -180,13 +180,17 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
 
   private Optional<String> missing(GroupSpec group, String node) {
     return beat(node)
-        .map(beat -> demanded(group).missing(new Eligibility(record, group, beat), now))
+        .map(beat -> demanded(group, beat).missing(new Eligibility(record, group, beat), now))
         .orElse(Optional.of(node + " does not report"));
   }
 
-  private Proof demanded(GroupSpec group) {
+  private Proof demanded(GroupSpec group, Beat target) {
     Notice notice = notice(group);
-    if (isAsked(group)) {
+    boolean failsOver =
+        beat(owner(group))
+            .flatMap(owner -> new ProbeBans(record.spec(), group).failedProbe(owner, target))
+            .isPresent();
+    if (isAsked(group) || failsOver) {
       return Proof.INSPECTED;
     }
     return notice != null && notice.isFinal() ? Proof.NOT_FAILED : Proof.STEADY;

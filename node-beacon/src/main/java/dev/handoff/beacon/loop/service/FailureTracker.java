@@ -43,6 +43,11 @@ public final class FailureTracker {
   /** The service has failed, and has been neither found healthy nor stopped on purpose since. */
   private boolean awaitsRestart;
 
+  /** The present outage of an external service has been counted. */
+  private boolean isOut;
+
+  private boolean managed = true;
+
   /** By the plan, the service was added to its group and has not run on any node. */
   private boolean added;
 
@@ -113,6 +118,7 @@ public final class FailureTracker {
     for (GroupSpec group : plan.groups()) {
       if (group.resource(service).isPresent()) {
         meta = group.options(service).meta();
+        managed = group.options(service).managed();
       }
     }
     restartsBesideAMove =
@@ -237,9 +243,22 @@ public final class FailureTracker {
     return true;
   }
 
-  /** Counts a failure of a service that this beacon cannot start or stop. */
-  void counted(String detail) {
-    record = isOnTrial() ? record.trialFailed(detail) : record.failed(detail);
+  /**
+   * Notes a failed check of a service that this beacon cannot start or stop. An outage counts once,
+   * and again only if it outlasts a cleanup or a maintenance.
+   */
+  void externalFailed(String detail) {
+    if (isOnTrial()) {
+      record = record.trialFailed(detail);
+    } else if (!isOut || (managed && count() == 0)) {
+      record = record.failed(detail);
+    }
+    isOut = true;
+  }
+
+  /** Notes that no monitor of an external service fails. */
+  void externalPassed() {
+    isOut = false;
   }
 
   void setProblem(String detail) {
@@ -248,6 +267,7 @@ public final class FailureTracker {
 
   /** Marks the service as healthy. */
   void recovered() {
+    isOut = false;
     problem = null;
     excused = false;
     awaitsRestart = false;

@@ -197,7 +197,10 @@ public final class Group {
   private boolean isFreeToStart(int i) {
     // Before the first decision, the dependents of a service that runs everywhere are not stopped.
     // If it waited for them, the node could not become the owner of what it already runs.
-    return members.get(i).isRemoved() || target() == TargetState.LEFT_ALONE || dependentsAreDown(i);
+    return members.get(i).isRemoved()
+        || Health.isExternal(members.get(i).spec())
+        || target() == TargetState.LEFT_ALONE
+        || dependentsAreDown(i);
   }
 
   /**
@@ -305,7 +308,10 @@ public final class Group {
 
   private boolean aDependencyIsOut(int i) {
     for (int j = 0; j < i; j++) {
-      if (dependsOn(i, j) && (members.get(j).phase().isOut() || isAboutToRestart(j))) {
+      // A restarted beacon takes an external service for stopped, until it has begun to check it.
+      if (dependsOn(i, j)
+          && !Health.isExternal(members.get(j).spec())
+          && (members.get(j).phase().isOut() || isAboutToRestart(j))) {
         return true;
       }
     }

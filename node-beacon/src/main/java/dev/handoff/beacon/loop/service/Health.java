@@ -102,7 +102,7 @@ final class Health {
     if (isExternal(spec)) {
       // An external service cannot be stopped or started, whatever on-fail says.
       if (onFail != OnFail.IGNORE) {
-        failures.counted(detail);
+        failures.externalFailed(detail);
       }
       return false;
     }

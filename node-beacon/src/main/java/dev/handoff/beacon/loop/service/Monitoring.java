@@ -92,7 +92,7 @@ final class Monitoring {
     // monitors go on, and show when it is back.
     if (Health.isExternal(spec)) {
       Phase running = running(verifying, nowNanos);
-      health.failures().counted(detail);
+      health.failures().externalFailed(detail);
       return running;
     }
     health.failures().startFailed(detail, nowNanos);
@@ -107,6 +107,9 @@ final class Monitoring {
 
   private Phase apply(Phase phase, MonitorSet.Verdict verdict, long nowNanos, Outbox out) {
     if (phase instanceof Phase.Running running) {
+      if (health.monitors().allOk()) {
+        health.failures().externalPassed();
+      }
       return verdict.outcome() instanceof TaskResult.Failed failure
           ? failed(running, failure, verdict.monitor().onFail(), nowNanos, out)
           : running;
