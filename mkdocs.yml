@@ -83,6 +83,9 @@ nav:
       - HAProxy, active-active: recipes/haproxy-active-active.md
       - nginx: recipes/nginx.md
       - Unbound: recipes/unbound.md
+      - PostgreSQL with Patroni: recipes/patroni.md
+      - Redis with Sentinel: recipes/redis.md
+      - Postfix relay: recipes/postfix.md
       - NAT gateway: recipes/nat.md
       - WireGuard: recipes/wireguard.md
       - strongSwan: recipes/strongswan.md

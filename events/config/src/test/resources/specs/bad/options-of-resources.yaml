@@ -1,5 +1,5 @@
 # expect 14:76: 'resource-stickiness' of elastic-ip 'eip' cannot be 'high'; a whole number from -1000000 to 1000000, INFINITY or -INFINITY
-# expect 15:49: unknown key 'migration-threshold' in private-ip 'ip'; allowed: type, address, prefix, resource-stickiness, target-role, managed, critical
+# expect 15:49: unknown key 'migration-threshold' in private-ip 'ip'; allowed: type, address, prefix, source, resource-stickiness, target-role, managed, critical
 # expect 16:61: 'migration-threshold' of process 's' cannot be '-1'; a whole number from 0 to 1000000 or INFINITY
 # expect 16:82: 'failure-timeout' of process 's' has no unit: 5; a whole number with its unit: ms, s, m, h or d, for example 500ms
 # expect 17:61: 'target-role' of systemd 't' cannot be 'off'; allowed: started, stopped

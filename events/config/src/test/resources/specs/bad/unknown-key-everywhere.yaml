@@ -5,7 +5,7 @@
 # expect 19:29: unknown key 'priority' in defaults; allowed: resource-stickiness, migration-threshold, failure-timeout, start-failure-is-fatal, when-all-fail
 # expect 21:7: unknown key 'instanze' in node 'a'; did you mean 'instance'? (allowed: instance, interface, attributes)
 # expect 21:22: unknown key 'interfaces' in node 'a'; did you mean 'interface'? (allowed: instance, interface, attributes)
-# expect 24:5: unknown key 'target_role' in group 'front'; did you mean 'target-role'? (allowed: resource-stickiness, migration-threshold, failure-timeout, priority, target-role, managed, resources, overlap, outside-check)
+# expect 24:5: unknown key 'target_role' in group 'front'; did you mean 'target-role'? (allowed: resource-stickiness, migration-threshold, failure-timeout, priority, target-role, managed, resources, overlap, outside-check, follows)
 # expect 26:44: unknown key 'stopTimeout' in process 's'; did you mean 'stop-timeout'? (allowed: type, monitor, command, environment, directory, start-timeout, stop-timeout, runs, port, standby-check, resource-stickiness, migration-threshold, failure-timeout, target-role, managed, critical)
 # expect 26:71: unknown key 'intervl' in monitor; did you mean 'interval'? (allowed: http, tcp, udp, dns, haproxy, process, command, interval, timeout, on-fail, start-delay, fall, retry-interval)
 # expect 27:27: unknown key 'command' in external 't'; allowed: type, monitor, start-timeout, stop-timeout, runs, port, resource-stickiness, migration-threshold, failure-timeout, target-role, managed, critical

@@ -67,6 +67,25 @@ final class KeepalivedTest {
     assertFalse(imported.complete());
   }
 
+  @ParameterizedTest
+  @CsvSource({"primary, true", "master, true", "health, false", "primary-db/ping, false"})
+  void onlyACheckThatAsksForThePrimaryIsFollowed(String path, boolean isFollowed)
+      throws IOException {
+    String conf =
+        """
+        vrrp_script leader { script "/usr/bin/curl -sf http://localhost:8008/%s" }
+        vrrp_instance db {
+          virtual_ipaddress { 10.0.0.5/24 }
+          track_script { leader }
+        }
+        """;
+
+    var imported = (Imported) read(conf.formatted(path), "");
+
+    assertEquals(isFollowed, imported.spec().contains("follows: {command: ["), imported::spec);
+    assertEquals(!isFollowed, imported.spec().contains("type: external"), imported::spec);
+  }
+
   @Test
   void theTablesOfALoopAreLeftToFillIn() {
     Imported imported = KeepalivedSamples.imported("nat-routes");

@@ -13,6 +13,7 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for groups and their resources. */
@@ -85,11 +86,25 @@ record GroupChecks(ValueChecks values) {
               "a global or unique local address without a prefix, for example 2001:db8::10");
         }
         values.number(at.key("prefix"), ip.prefix(), 1, v6 ? 128 : 32);
+        if (ip.source() && (v6 || ip.prefix() == null)) {
+          values.report(
+              at.key("source"),
+              at.what() + " cannot be the source",
+              v6
+                  ? "an IPv4 address; for IPv6, bind the service to the address"
+                  : "'prefix', so that the beacon adds the address to the owner's interface");
+        }
       }
       case Address.PublicIp ip -> {
         values.text(at.key("id"), ip.id(), Formats.PUBLIC_IP);
         ipv4(at.key("private-ip"), ip.privateIp());
         values.number(at.key("prefix"), ip.prefix(), 1, 32);
+        if (ip.source() && ip.privateIp() == null) {
+          values.report(
+              at.key("source"),
+              at.what() + " has no 'private-ip', so it is the source of its node already",
+              "remove 'source'");
+        }
         // Traffic would arrive for an address that no node has, while all monitors stay green.
         if ((ip.privateIp() == null) != (ip.prefix() == null)) {
           values.report(
@@ -160,10 +175,10 @@ record GroupChecks(ValueChecks values) {
       new MonitorChecks(values).check(monitor, service.monitors().get(i));
     }
     Origin threshold = at.key("migration-threshold");
-    ResourceOptions written = group.own().get(service.name());
-    if (threshold.isWritten()
-        && written != null
-        && !written.equals(group.options(service.name()))) {
+    ResourceOptions effective = group.options(service.name());
+    ResourceOptions own = group.own().get(service.name());
+    Meta written = own == null ? group.meta() : own.meta();
+    if (threshold.isWritten() && !written.equals(effective.meta())) {
       values.report(
           threshold,
           what + " is external, so it fails only once in an outage",
@@ -204,6 +219,26 @@ record GroupChecks(ValueChecks values) {
       case Kind.InterfaceAddress _ ->
           values.report(at, what + " is an address", "declare it as an address resource");
       case Kind.External _ -> {}
+    }
+  }
+
+  /** Checks that at most one address is the source. Any two may come to be on one node. */
+  void oneSource(Origin groups, List<GroupSpec> all) {
+    String first = null;
+    for (GroupSpec group : all) {
+      for (Service service : group.services()) {
+        if (!(service.kind() instanceof Kind.InterfaceAddress address) || !address.source()) {
+          continue;
+        }
+        if (first != null) {
+          values.report(
+              groups.key(group.name()).key("resources").key(service.name()).key("source"),
+              "both %s and %s want to be the source, but a node has only one"
+                  .formatted(Problems.quoted(first), Problems.quoted(service.name())),
+              "'source: true' on one of them; bind a service to the other");
+        }
+        first = service.name();
+      }
     }
   }
 

@@ -83,13 +83,17 @@ final class ResourceReader {
               fields.optionalText("otherwise"));
       case "private-ip" ->
           new Address.PrivateIp(
-              name, Networks.canonical(fields.text("address")), fields.optionalInteger("prefix"));
+              name,
+              Networks.canonical(fields.text("address")),
+              fields.optionalInteger("prefix"),
+              fields.bool("source", false));
       case "public-ip" ->
           new Address.PublicIp(
               name,
               fields.text("id"),
               fields.optionalText("private-ip"),
-              fields.optionalInteger("prefix"));
+              fields.optionalInteger("prefix"),
+              fields.bool("source", false));
       default -> throw new IllegalStateException("no address is of type " + type);
     };
   }

@@ -67,6 +67,8 @@ public final class SpecChecks {
     boolean linked = spec.beat().link() != null;
     spec.groups()
         .forEach(group -> new GroupChecks(values).completeness(top.key("groups"), group, linked));
+    new GroupChecks(values)
+        .oneSource(top.key("groups"), spec.groups().stream().filter(values::accepted).toList());
     names.refuseNamesOfOtherGroups();
     constraints.forEach(constraint -> references(constraint, spec));
     // A file gets all its errors at once. JSON may hold two groups of one name, which no file can.

@@ -62,6 +62,24 @@ class LastResortTest {
   }
 
   @Test
+  void theMoveLimitDoesNotParkTheGroupOnAnExternalServiceThatFails() {
+    String[] turns =
+        "node-b node-a ".repeat(cluster.record().spec().limits().maxMoves()).split(" ", 0);
+
+    assertEquals(List.of(turns), elect(turns));
+  }
+
+  @Test
+  void theOneFailureOfAnExternalServiceLastsAsLongAsItsOutage() {
+    cluster.node("node-b").reports(new ResourceReport("httpd", State.FAILED, 1, null));
+    cluster.advance(2);
+
+    cluster.after(Duration.ofMinutes(30));
+
+    assertEquals(1, cluster.record().node("node-b").failures("httpd").count());
+  }
+
+  @Test
   void aTimeWithoutAPrimaryDoesNotBarTheNextSwitchover() {
     assertEquals(List.of("node-a", "node-b", "node-a"), elect("none", "node-b", "node-a"));
   }

@@ -4,10 +4,7 @@ import dev.handoff.beacon.transport.FloatingAddresses;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.StandardProtocolFamily;
-import java.nio.channels.DatagramChannel;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,22 +13,22 @@ import org.jspecify.annotations.Nullable;
 final class PrimaryAddress {
 
   /** Reserved for documentation (RFC 5737), so only the default route matches. Nothing is sent. */
-  private static final InetSocketAddress ELSEWHERE =
-      new InetSocketAddress(InetAddress.ofLiteral("203.0.113.1"), 9);
+  private static final InetAddress ELSEWHERE = InetAddress.ofLiteral("203.0.113.1");
 
   private PrimaryAddress() {}
 
-  /** Returns the source address of the default route, or else the machine's only fixed address. */
+  /** Returns the own address of the default route, or else the machine's only fixed address. */
   static InetAddress find() throws IOException {
     List<InetAddress> all =
         NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).toList();
-    return choose(ofDefaultRoute(), all, FloatingAddresses::contains);
+    return choose(
+        FloatingAddresses.fixedSourceFor(ELSEWHERE).orElse(null), all, FloatingAddresses::contains);
   }
 
   static InetAddress choose(
       @Nullable InetAddress routed, List<InetAddress> all, Predicate<InetAddress> floating)
       throws IOException {
-    if (routed != null && !floating.test(routed)) {
+    if (routed != null) {
       return routed;
     }
     List<InetAddress> fixed =
@@ -43,13 +40,5 @@ final class PrimaryAddress {
       throw new IOException("the primary address is unknown; set link.listen in beacon.yaml");
     }
     return fixed.getFirst();
-  }
-
-  private static @Nullable InetAddress ofDefaultRoute() {
-    try (DatagramChannel probe = DatagramChannel.open(StandardProtocolFamily.INET)) {
-      return ((InetSocketAddress) probe.connect(ELSEWHERE).getLocalAddress()).getAddress();
-    } catch (IOException _) {
-      return null;
-    }
   }
 }

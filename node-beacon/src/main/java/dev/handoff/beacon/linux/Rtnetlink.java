@@ -100,9 +100,8 @@ public final class Rtnetlink {
       at += ATTRIBUTE_HEADER + bytes.length;
     }
     attribute(to, at, IFA_CACHEINFO, CACHE_INFO);
-    // The kernel does not expire an address whose preferred lifetime is unlimited. An IPv6 address
-    // stays deprecated, as it was added.
-    to.set(ValueLayout.JAVA_INT, at + ATTRIBUTE_HEADER, ipv6 ? 0 : (int) seconds);
+    // The kernel does not expire an address whose preferred lifetime is unlimited.
+    to.set(ValueLayout.JAVA_INT, at + ATTRIBUTE_HEADER, (int) seconds);
     to.set(ValueLayout.JAVA_INT, at + ATTRIBUTE_HEADER + Integer.BYTES, (int) seconds);
     return to;
   }

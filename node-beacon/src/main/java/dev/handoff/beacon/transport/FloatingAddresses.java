@@ -2,7 +2,13 @@ package dev.handoff.beacon.transport;
 
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.channels.DatagramChannel;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,6 +18,8 @@ import java.util.stream.Stream;
  * them as the source, because replies would be lost. The set is process-wide, like the interfaces.
  */
 public final class FloatingAddresses {
+
+  private static final int DISCARD = 9;
 
   private static volatile Set<InetAddress> known = Set.of();
 
@@ -30,6 +38,40 @@ public final class FloatingAddresses {
   /** Whether the newest plan can move this address. */
   public static boolean contains(InetAddress address) {
     return known.contains(address);
+  }
+
+  /**
+   * Returns the address from which to reach a host: the one that the kernel would choose, unless
+   * that floats, and then the own address of the same interface. Nothing is sent.
+   *
+   * @return empty if there is no route to the host
+   * @throws SocketException if the interface has only floating addresses
+   */
+  public static Optional<InetAddress> fixedSourceFor(InetAddress host) throws SocketException {
+    InetAddress routed;
+    try (DatagramChannel probe = DatagramChannel.open()) {
+      routed =
+          ((InetSocketAddress)
+                  probe.connect(new InetSocketAddress(host, DISCARD)).getLocalAddress())
+              .getAddress();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+    NetworkInterface holder = contains(routed) ? NetworkInterface.getByInetAddress(routed) : null;
+    return Optional.of(holder == null ? routed : ownAddress(holder, routed.getClass()));
+  }
+
+  /**
+   * Returns the primary address among those of an interface that do not float. Only that may have a
+   * public IP. Java lists the addresses in the reverse of the kernel's order.
+   */
+  static InetAddress ownAddress(NetworkInterface nic, Class<? extends InetAddress> family)
+      throws SocketException {
+    return nic.inetAddresses()
+        .filter(family::isInstance)
+        .filter(address -> !contains(address) && !address.isLinkLocalAddress())
+        .reduce((_, earlier) -> earlier)
+        .orElseThrow(() -> new SocketException(nic.getName() + " has no address of its own"));
   }
 
   private static Stream<String> onInterface(Address address) {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class HttpTransport implements Transport {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final URI base;
+  private final @Nullable StoreSockets sockets;
   private final String key;
   private final Map<String, List<String>> headers;
 
@@ -44,6 +46,10 @@ public final class HttpTransport implements Transport {
    */
   public HttpTransport(URI base, String token, String key) {
     this.base = base;
+    this.sockets =
+        "https".equals(base.getScheme())
+            ? new StoreSockets((SSLSocketFactory) SSLSocketFactory.getDefault(), null)
+            : null;
     this.key = key;
     this.headers =
         Map.of(
@@ -106,7 +112,8 @@ public final class HttpTransport implements Transport {
   }
 
   private Response call(String method, String path, String body) throws IOException {
-    return HttpCall.send(method, URI.create(base + path), headers, body, TIMEOUT);
+    var limits = new HttpCall.CallLimits(TIMEOUT, TIMEOUT, HttpCall.MAX_BYTES);
+    return HttpCall.send(method, URI.create(base + path), headers, body, limits, sockets);
   }
 
   private String refusal(String path, Response answer) {

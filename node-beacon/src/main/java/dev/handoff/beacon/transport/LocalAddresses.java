@@ -8,7 +8,8 @@ import java.util.List;
 public interface LocalAddresses {
 
   /**
-   * Returns the private addresses of an interface, of one family.
+   * Returns the private addresses of an interface, of one family; empty if it has none, or the
+   * cloud does not know it.
    *
    * @param mac six bytes in hexadecimal, with colons
    * @param ipv6 whether the IPv6 addresses are wanted

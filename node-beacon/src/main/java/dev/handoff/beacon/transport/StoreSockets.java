@@ -12,6 +12,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class StoreSockets extends SSLSocketFactory {
   /**
    * Creates a factory of sockets for calls to the store.
    *
-   * @param networkInterface whose own address is the source; null: the machine's routing decides.
+   * @param networkInterface whose own address is the source; null: that of the route to the store.
    *     The machine needs a routing rule for that source, which cloud images have
    */
   StoreSockets(SSLSocketFactory tls, @Nullable String networkInterface) {
@@ -78,8 +79,12 @@ final class StoreSockets extends SSLSocketFactory {
       public void connect(SocketAddress endpoint, int timeoutMillis) throws IOException {
         InetSocketAddress first = (InetSocketAddress) endpoint;
         InetAddress target = target(first);
-        if (networkInterface != null) {
-          bind(new InetSocketAddress(source(networkInterface), 0));
+        Optional<InetAddress> source =
+            networkInterface == null
+                ? FloatingAddresses.fixedSourceFor(target)
+                : Optional.of(source(networkInterface));
+        if (source.isPresent()) {
+          bind(new InetSocketAddress(source.get(), 0));
         }
         used = target;
         super.connect(new InetSocketAddress(target, first.getPort()), timeoutMillis);
@@ -134,23 +139,26 @@ final class StoreSockets extends SSLSocketFactory {
     if (!first.isUnresolved() && !failed.contains(first.getAddress())) {
       return first.getAddress();
     }
-    return Stream.of(InetAddress.getAllByName(first.getHostString()))
-        .min(Comparator.comparingInt(failed::indexOf))
-        .orElseThrow();
+    return addressesOf(first).min(Comparator.comparingInt(failed::indexOf)).orElseThrow();
   }
 
-  /** Returns a non-floating address. Java lists addresses in no useful order. */
+  /**
+   * Another tool has made a floating address the source of all packets, and the cloud has moved it.
+   * No name server can answer then. The node must still read the order to give that address up.
+   */
+  private Stream<InetAddress> addressesOf(InetSocketAddress store) throws UnknownHostException {
+    InetAddress last = used;
+    List<InetAddress> known = last == null ? failed : List.of(last);
+    return store.isUnresolved() && !known.isEmpty()
+        ? known.stream()
+        : Stream.of(InetAddress.getAllByName(store.getHostString()));
+  }
+
   private static InetAddress source(String networkInterface) throws SocketException {
     NetworkInterface found = NetworkInterface.getByName(networkInterface);
     if (found == null) {
       throw new SocketException("there is no interface " + networkInterface);
     }
-    return found
-        .inetAddresses()
-        .filter(Inet4Address.class::isInstance)
-        .filter(address -> !FloatingAddresses.contains(address))
-        .findFirst()
-        .orElseThrow(
-            () -> new SocketException(networkInterface + " has no IPv4 address of its own"));
+    return FloatingAddresses.ownAddress(found, Inet4Address.class);
   }
 }

@@ -22,7 +22,7 @@ class PrimaryAddressTest {
 
   @Test
   void neverChoosesAFloatingAddress() throws IOException {
-    assertEquals(OWN, PrimaryAddress.choose(OTHER, ALL, OTHER::equals));
+    assertEquals(OWN, PrimaryAddress.choose(null, ALL, OTHER::equals));
   }
 
   @Test

@@ -78,6 +78,24 @@ class ProbesTest {
   }
 
   @Test
+  void aPrimaryWhoseCheckCannotRunClaimsNothing() {
+    Duration second = Duration.ofSeconds(1);
+    Probe primary =
+        new Probe.Primary(
+            "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
+    LoopHarness world = new LoopHarness();
+    world.plan = PLAN.with(List.of(), List.of(primary));
+    world.measurements.put("db-primary", new Measurement.Value("1"));
+    world.feed(new Event.PlanArrived(world.plan));
+    world.run(second);
+
+    world.measurements.put("db-primary", UNKNOWN);
+    world.run(second.multipliedBy(2));
+
+    assertEquals(Map.of("db-primary", "unknown"), world.lastBeat().attributes());
+  }
+
+  @Test
   void forgetsAValueThatDidNotLast() {
     LoopHarness world = world("1000");
     world.measurements.put("ping", new Measurement.Value("0"));

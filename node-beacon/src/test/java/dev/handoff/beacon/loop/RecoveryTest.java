@@ -211,20 +211,6 @@ class RecoveryTest {
   }
 
   @Test
-  void countsEachFailingCheckOfAnExternalService() {
-    Service external = service("web", new Kind.External(), Plans.http());
-    LoopHarness world = LoopHarness.active(Plans.of("1", 3, external));
-    world.service("web").health = BAD;
-
-    world.run(Duration.ofSeconds(6));
-    assertEquals("STARTING 1", world.progress());
-    world.run(Duration.ofSeconds(10));
-
-    assertEquals("FAILED 1", world.progress());
-    assertEquals(3, world.report("web").failures());
-  }
-
-  @Test
   void givesAnExternalServiceTimeToComeUp() {
     Service external = service("web", new Kind.External(), Plans.http());
     LoopHarness world = LoopHarness.standby(Plans.of("1", 2, external));

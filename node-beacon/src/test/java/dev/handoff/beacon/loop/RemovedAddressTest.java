@@ -67,6 +67,18 @@ class RemovedAddressTest {
   }
 
   @Test
+  void aStartThatTimesOutSaysWhatItWaitedFor() {
+    LoopHarness world = LoopHarness.standby(plan(group()));
+    world.service("vip").startDelay = Duration.ofHours(1);
+
+    world.order(1, Role.ACTIVE);
+    world.run(Address.START_TIMEOUT.plusSeconds(3));
+
+    String why = String.valueOf(world.savedFailures("vip").last());
+    assertTrue(why.contains("waited for the instance metadata to show 10.0.0.9"), why);
+  }
+
+  @Test
   void itCountsAsNoFailureAndTheGroupStays() {
     LoopHarness world = active();
 

@@ -23,7 +23,15 @@ enum Event {
   /** A download holds up the stop of an exclusive server, so this shows the gap without one. */
   MOVE_WITHOUT_DOWNLOAD("`move`, no download"),
 
-  MOVE_WHILE_EC2_IS_DOWN("`move`, EC2 is down");
+  MOVE_WHILE_EC2_IS_DOWN("`move`, EC2 is down"),
+  /** The database is asked to change its primary. */
+  SWITCHOVER("switchover"),
+  /** The database's processes are killed, and stay down. */
+  KILLED_PRIMARY("killed primary"),
+  /** All members of etcd are stopped, for longer than the primary's lease lasts. */
+  LOST_ETCD("lost etcd"),
+  /** The node loses the other members of its database, but neither its clients nor the store. */
+  PARTITION("partition");
 
   /** The events that every recipe meets. */
   static final List<Event> USUAL = List.of(CRASH, HANG, POWER_LOSS, REBOOT, MOVE, STANDBY);
@@ -41,6 +49,6 @@ enum Event {
 
   /** Returns whether the clients can be served afterwards only by the other node. */
   boolean needsAMove() {
-    return this != CRASH && this != HANG && this != MOVE_WHILE_EC2_IS_DOWN;
+    return this != CRASH && this != HANG && this != MOVE_WHILE_EC2_IS_DOWN && this != LOST_ETCD;
   }
 }

@@ -42,11 +42,11 @@ final class FarEnd {
         .start();
   }
 
-  /** Boots a machine in the place of the host {@code internet}. */
-  static VirtualMachine bootSite(TestBed bed, String packages)
+  /** Boots a machine in the place of one of the VPC's own hosts. */
+  static VirtualMachine boot(TestBed bed, Host host, String packages)
       throws IOException, InterruptedException {
-    bed.vpc().unplug(Host.INTERNET);
-    VirtualMachine site = new VirtualMachine(bed.vpc(), Host.INTERNET, packages);
+    bed.vpc().unplug(host);
+    VirtualMachine site = new VirtualMachine(bed.vpc(), host, packages);
     bed.own(site::delete);
     site.boot();
     return site;

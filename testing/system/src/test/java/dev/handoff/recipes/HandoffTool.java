@@ -40,6 +40,11 @@ final class HandoffTool implements FailoverTool {
   @Override
   public void install() throws Exception {
     bed.deploy(build, start);
+    // Only its connections with TLS keep clear of a floating source address, and real ones have
+    // TLS.
+    if (files.recipe() == Recipe.POSTFIX) {
+      bed.encryptStore();
+    }
     bed.enroll(spec.cluster(), files.beaconSettings());
   }
 
@@ -90,7 +95,7 @@ final class HandoffTool implements FailoverTool {
       case STANDBY -> type("online " + struck.name());
       case MOVE, MOVE_WITHOUT_DOWNLOAD -> type("clear " + group);
       case MOVE_WHILE_EC2_IS_DOWN -> bed.handoff("clear " + group);
-      case POWER_LOSS, REBOOT -> {}
+      case POWER_LOSS, REBOOT, SWITCHOVER, KILLED_PRIMARY, LOST_ETCD, PARTITION -> {}
     }
     // With two addresses, each belongs on its own node. The failback would take two minutes.
     if (spec.groups().size() > 1) {

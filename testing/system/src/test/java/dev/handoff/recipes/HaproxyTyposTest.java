@@ -73,7 +73,7 @@ final class HaproxyTyposTest extends RecipeCase {
 
   private Program.Result applyBesideClients() throws InterruptedException {
     Recipe recipe = Recipe.HAPROXY;
-    var requests = new Requests(trial.clients(), recipe.protocol(), recipe.servers().getFirst());
+    var requests = new Requests(trial.request(recipe.servers().getFirst()));
     Program.Result applied;
     try (requests) {
       applied = trial.bed.handoff("apply typo.yaml");

@@ -1,7 +1,8 @@
 package dev.handoff.recipes;
 
 import dev.handoff.testbed.Namespace;
-import dev.handoff.testing.Program;
+import java.nio.file.Path;
+import java.util.List;
 
 /**
  * A short request, as a line for the shell. It exits with 0 if the server at {@code $0} answers.
@@ -15,7 +16,15 @@ enum Protocol {
           + " --header Expect: --upload-file - http://$0/upload"),
 
   /** dig discards an answer that comes from another address than it has asked. */
-  DNS("dig +notcp +short +tries=1 +timeout=1 @$0 db.internal | grep -qxF 10.0.8.10");
+  DNS("dig +notcp +short +tries=1 +timeout=1 @$0 db.internal | grep -qxF 10.0.8.10"),
+  /** Commits a record to the write-ahead log, which a replica refuses. */
+  SQL_WRITE(
+      "PGPASSWORD=CHANGE-THIS-PASSWORD exec timeout 1 /usr/lib/postgresql/15/bin/psql -Xq -h $0 -U postgres"
+          + " -c \"select pg_logical_emit_message(true, 'test', 'a write')\""),
+  REDIS_WRITE("REDISCLI_AUTH=CHANGE-THIS-PASSWORD exec timeout 1 redis-cli -e -h $0 incr writes"),
+  SMTP(
+      "echo Subject: test | curl --noproxy '*' --silent --max-time 1 --upload-file -"
+          + " --mail-from a@example.com --mail-rcpt b@example.org smtp://$0/client.example.com");
 
   final String request;
 
@@ -23,8 +32,14 @@ enum Protocol {
     this.request = request;
   }
 
-  /** Makes one request. */
-  boolean answers(Namespace client, String server) {
-    return Program.of(client.command("sh", "-c", request, server)).run().code() == 0;
+  /**
+   * Returns the command line of one request.
+   *
+   * @param disk whose programs the client uses; {@code /} for those of this machine
+   */
+  List<String> command(Namespace client, Path disk, String server) {
+    return disk.getParent() == null
+        ? client.command("sh", "-c", request, server)
+        : client.command("chroot", disk.toString(), "sh", "-c", request, server);
   }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +71,7 @@ enum Recipe {
     @Override
     Map<String, String> prepare(TestBed bed, RecipeFiles files)
         throws IOException, InterruptedException {
-      VirtualMachine site = FarEnd.bootSite(bed, files.packages());
+      VirtualMachine site = FarEnd.boot(bed, Host.INTERNET, files.packages());
       String own = site.sh("wg genkey");
       String far = site.sh("wg genkey");
       site.write(
@@ -102,7 +103,7 @@ enum Recipe {
     @Override
     Map<String, String> prepare(TestBed bed, RecipeFiles files)
         throws IOException, InterruptedException {
-      VirtualMachine site = FarEnd.bootSite(bed, files.packages());
+      VirtualMachine site = FarEnd.boot(bed, Host.INTERNET, files.packages());
       // The site has the same file with the two sides exchanged, and only answers.
       site.write(
           "/etc/swanctl/conf.d/gateway.conf",
@@ -121,6 +122,49 @@ enum Recipe {
     }
   },
 
+  PATRONI("patroni/cluster.yaml", "patroni", Host.CLIENTS, "10.0.1.50") {
+    @Override
+    Protocol protocol() {
+      return Protocol.SQL_WRITE;
+    }
+
+    @Override
+    List<Event> events() {
+      return List.of(
+          Event.SWITCHOVER,
+          Event.KILLED_PRIMARY,
+          Event.LOST_ETCD,
+          Event.PARTITION,
+          Event.POWER_LOSS);
+    }
+
+    @Override
+    Optional<Database.Kind> database() {
+      return Optional.of(Database.Kind.PATRONI);
+    }
+  },
+  REDIS("redis/cluster.yaml", "redis-server", Host.CLIENTS, "10.0.1.50") {
+    @Override
+    Protocol protocol() {
+      return Protocol.REDIS_WRITE;
+    }
+
+    @Override
+    List<Event> events() {
+      return List.of(Event.SWITCHOVER, Event.KILLED_PRIMARY, Event.PARTITION, Event.POWER_LOSS);
+    }
+
+    @Override
+    Optional<Database.Kind> database() {
+      return Optional.of(Database.Kind.REDIS);
+    }
+  },
+  POSTFIX("postfix/cluster.yaml", "postfix@-", Host.CLIENTS, "10.0.1.50") {
+    @Override
+    Protocol protocol() {
+      return Protocol.SMTP;
+    }
+  },
   /** Not in the manual: an exclusive server that waits for its requests when it is stopped. */
   GRACEFUL_SERVER(
       "../../testing/system/src/test/resources/dev/handoff/recipes/graceful-server/cluster.yaml",
@@ -170,6 +214,11 @@ enum Recipe {
 
   List<Event> events() {
     return Event.USUAL;
+  }
+
+  /** Returns the database whose primary the address follows, if there is one. */
+  Optional<Database.Kind> database() {
+    return Optional.empty();
   }
 
   String crash() {

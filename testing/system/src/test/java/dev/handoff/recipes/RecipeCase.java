@@ -35,15 +35,22 @@ import org.junit.jupiter.api.TestInstance;
 abstract class RecipeCase {
 
   private final Recipe recipe;
+  private final String morePackages;
   Trial trial;
 
   RecipeCase(Recipe recipe) {
+    this(recipe, "");
+  }
+
+  /** Prepares nodes with further packages, each after a blank. */
+  RecipeCase(Recipe recipe, String morePackages) {
     this.recipe = recipe;
+    this.morePackages = morePackages;
   }
 
   @BeforeAll
   void boots() throws Exception {
-    trial = Trial.withHandoff(recipe, Build.OWN, Start.COLD);
+    trial = Trial.withHandoff(recipe, morePackages, Build.OWN, Start.COLD);
   }
 
   @AfterAll

@@ -3,7 +3,6 @@ package dev.handoff.recipes;
 import static java.lang.ProcessBuilder.Redirect.DISCARD;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import dev.handoff.testbed.Namespace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -32,11 +31,8 @@ final class Requests implements AutoCloseable {
   private final Future<?> asking;
   private final long began = System.nanoTime();
 
-  Requests(Namespace client, Protocol protocol, String server) {
-    program =
-        new ProcessBuilder(client.command("sh", "-c", protocol.request, server))
-            .redirectOutput(DISCARD)
-            .redirectError(DISCARD);
+  Requests(List<String> command) {
+    program = new ProcessBuilder(command).redirectOutput(DISCARD).redirectError(DISCARD);
     asking = clock.scheduleAtFixedRate(this::ask, 0, EVERY_MILLIS, MILLISECONDS);
   }
 

@@ -11,11 +11,15 @@ import dev.handoff.testbed.Mail;
 import dev.handoff.testbed.Namespace;
 import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
+import dev.handoff.testing.Program;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
@@ -43,6 +47,9 @@ final class Trial {
   private final ClusterSpec spec;
   private final FailoverTool tool;
 
+  /** The voter of a database, or the receiver of mail; null: the recipe needs neither. */
+  private @Nullable VirtualMachine third;
+
   private interface ToolFactory {
     FailoverTool on(TestBed bed, RecipeFiles files) throws IOException;
   }
@@ -64,7 +71,13 @@ final class Trial {
   }
 
   static Trial withHandoff(Recipe recipe, Build build, Start start) throws Exception {
-    return new Trial(recipe, "", (bed, files) -> new HandoffTool(bed, build, start, files));
+    return withHandoff(recipe, "", build, start);
+  }
+
+  static Trial withHandoff(Recipe recipe, String morePackages, Build build, Start start)
+      throws Exception {
+    return new Trial(
+        recipe, morePackages, (bed, files) -> new HandoffTool(bed, build, start, files));
   }
 
   static Trial withKeepalived(Recipe recipe) throws Exception {
@@ -73,6 +86,12 @@ final class Trial {
 
   private void setUp(RecipeFiles files) throws Exception {
     Map<String, String> placeholders = recipe.prepare(bed, files);
+    if (recipe.database().isPresent()) {
+      third = FarEnd.boot(bed, Host.SERVERS, files.packages());
+      files.setUp(third, placeholders);
+    } else if (recipe == Recipe.POSTFIX) {
+      third = MailReceiver.boot(bed, files.packages());
+    }
     FarEnd.start(bed);
     tool.install();
     for (VirtualMachine node : bed.nodes()) {
@@ -104,6 +123,25 @@ final class Trial {
     return bed.vpc().of(recipe.client);
   }
 
+  /** Returns the command line of one short request. A database's client is on the third machine. */
+  List<String> request(String server) {
+    return recipe
+        .protocol()
+        .command(clients(), third == null ? Path.of("/") : third.root(), server);
+  }
+
+  /**
+   * Returns the recipe's database.
+   *
+   * @throws java.util.NoSuchElementException if it has none
+   */
+  Database database() {
+    return recipe
+        .database()
+        .map(kind -> new Database(kind, bed, Objects.requireNonNull(third)))
+        .orElseThrow();
+  }
+
   /** Plays an event on the owner, and brings the cluster back to rest. */
   Outcome play(Event event) throws Exception {
     VirtualMachine struck = owner();
@@ -113,6 +151,8 @@ final class Trial {
       struck.sh(recipe.repair());
     } else if (!struck.isOn()) {
       struck.boot();
+    } else if (recipe.database().isPresent()) {
+      database().repair(event, struck);
     }
     tool.recover(event, struck);
     awaitRest();
@@ -120,10 +160,13 @@ final class Trial {
   }
 
   private void awaitRest() throws Exception {
+    if (recipe.database().isPresent()) {
+      database().awaitReplica();
+    }
     tool.awaitReady();
     bed.await("the end of all moves", () -> !bed.api().isMoving());
     for (String server : recipe.servers()) {
-      bed.await("an answer from " + server, () -> recipe.protocol().answers(clients(), server));
+      bed.await("an answer from " + server, () -> Program.of(request(server)).run().code() == 0);
     }
   }
 
@@ -131,8 +174,7 @@ final class Trial {
     boolean isHttp = recipe.protocol() == Protocol.HTTP;
     boolean downloads = isHttp && event != Event.MOVE_WITHOUT_DOWNLOAD;
     String first = recipe.servers().getFirst();
-    List<Requests> requests =
-        recipe.servers().stream().map(s -> new Requests(clients(), recipe.protocol(), s)).toList();
+    List<Requests> requests = recipe.servers().stream().map(s -> new Requests(request(s))).toList();
     try (LongConnection download = downloads ? LongConnection.download(clients(), first) : null;
         LongConnection idle = isHttp ? LongConnection.idle(clients(), first) : null) {
       // The event comes at any moment between two checks, beats or adverts.
@@ -145,8 +187,12 @@ final class Trial {
       Duration gap =
           requests.stream().map(Requests::gap).max(Comparator.naturalOrder()).orElseThrow();
       List<String> disagreements =
-          tool.disagreements(
-              new Observation(event, struck.name(), owner().name(), isServed, gap, mails));
+          new ArrayList<>(
+              tool.disagreements(
+                  new Observation(event, struck.name(), owner().name(), isServed, gap, mails)));
+      if (recipe == Recipe.POSTFIX) {
+        disagreements.addAll(new MailReceiver(Objects.requireNonNull(third)).complaints(owner()));
+      }
       int failed = requests.stream().mapToInt(Requests::failed).sum();
       return new Outcome(
           isServed, gap, failed, fate(download), fate(idle), mails.get(), disagreements);
@@ -165,6 +211,7 @@ final class Trial {
       case REBOOT -> struck.goDownForReboot();
       case MOVE, MOVE_WITHOUT_DOWNLOAD, MOVE_WHILE_EC2_IS_DOWN -> tool.move(struck, other);
       case STANDBY -> tool.standby(struck);
+      case SWITCHOVER, KILLED_PRIMARY, LOST_ETCD, PARTITION -> database().cause(event, struck);
     }
   }
 

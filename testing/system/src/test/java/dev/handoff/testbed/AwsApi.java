@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ public final class AwsApi implements AutoCloseable {
   private final Map<String, String> privateIpByAllocation = new ConcurrentHashMap<>();
   private final Map<String, String> interfaceByPrivateIp = new ConcurrentHashMap<>();
   private volatile Delays delays = Delays.USUAL;
+  private volatile Instant lastChange = Instant.EPOCH;
   private volatile boolean isEc2Down;
 
   /** What StopInstances does to a machine. */
@@ -80,6 +82,11 @@ public final class AwsApi implements AutoCloseable {
     return List.copyOf(mails);
   }
 
+  /** Returns when the latest call arrived that changes an address. */
+  public Instant lastChange() {
+    return lastChange;
+  }
+
   /** Returns whether a change is unanswered, or the packets have not followed it yet. */
   public boolean isMoving() {
     return unanswered.get() > 0 || !changes.stream().allMatch(Future::isDone);
@@ -107,6 +114,7 @@ public final class AwsApi implements AutoCloseable {
       power.cut(account.nodeWith(call.get("InstanceId.1")));
       AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
     } else {
+      lastChange = Instant.now();
       change(call, moto, exchange, body);
     }
   }

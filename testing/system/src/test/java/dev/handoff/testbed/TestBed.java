@@ -41,8 +41,8 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
  *
  * <p>The beacon, the function, the command, systemd and the servers are real. The network is a
  * {@link Vpc}, {@link AwsApi} adds the cloud's delays, and {@link LambdaService} invokes the
- * function. There is no TLS and no IAM. A test requires root, debootstrap, iproute2, nftables and
- * moto.
+ * function. There is no IAM, and no TLS unless a test asks for it. A test requires root,
+ * debootstrap, iproute2, nftables and moto.
  */
 public final class TestBed {
 
@@ -66,8 +66,7 @@ public final class TestBed {
    * The SDK's own variable leaves beacon.yaml as a user has it. And a real node does not share its
    * processors with other tests.
    */
-  private static final String UNIT =
-      "[Service]\nEnvironment=AWS_ENDPOINT_URL_DYNAMODB=" + STORE + "\nNice=-15\n";
+  private static final String UNIT = "[Service]\nNice=-15\nEnvironment=AWS_ENDPOINT_URL_DYNAMODB=";
 
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
   private final List<VirtualMachine> nodes = new ArrayList<>();
@@ -78,6 +77,9 @@ public final class TestBed {
   private final AwsAccount account;
   private final AwsApi api;
   private @Nullable LambdaService lambda;
+
+  /** The store's URL for a beacon, and any further variables that it needs for it. */
+  private String store = STORE;
 
   private TestBed(List<Host> hosts) throws IOException {
     account = own(new AwsAccount(installation, hosts));
@@ -161,6 +163,36 @@ public final class TestBed {
     Files.writeString(folder.resolve("deployment.json"), new Gson().toJson(deployment));
   }
 
+  /** Lets the beacons that are enrolled from now on reach the store with TLS. */
+  public void encryptStore() throws IOException {
+    Program.shell(
+            """
+            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=store \\
+              -addext subjectAltName=IP:%s -keyout store.key -out store.crt &&
+            %s/bin/keytool -importcert -noprompt -file store.crt -keystore trust.jks -storetype jks -storepass public
+            """
+                .formatted(Vpc.ENDPOINTS, System.getProperty("java.home")))
+        .run(folder)
+        .orFail();
+    String listen =
+        "OPENSSL-LISTEN:443,fork,nodelay,verify=0,cert=store.crt,key=store.key,bind="
+            + Vpc.ENDPOINTS;
+    Process socat =
+        new ProcessBuilder(
+                vpc.router()
+                    .command(
+                        "socat", listen, "TCP:" + URI.create(STORE).getAuthority() + ",nodelay"))
+            .directory(folder.toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    parts.push(socat::destroy);
+    for (VirtualMachine node : nodes) {
+      node.write("/etc/trust.jks", Files.readAllBytes(folder.resolve("trust.jks")));
+    }
+    store =
+        "https://" + Vpc.ENDPOINTS + " JDK_JAVA_OPTIONS=-Djavax.net.ssl.trustStore=/etc/trust.jks";
+  }
+
   /**
    * Installs and starts the deployed build's beacon on each node, as {@code handoff enroll} would.
    *
@@ -168,7 +200,7 @@ public final class TestBed {
    */
   public void enroll(String cluster, String settings) throws IOException, InterruptedException {
     for (VirtualMachine node : nodes) {
-      node.write("/etc/systemd/system/handoff-beacon.service.d/test-bed.conf", UNIT);
+      node.write("/etc/systemd/system/handoff-beacon.service.d/test-bed.conf", UNIT + store + "\n");
       node.install(artifact("handoff-beacon_*_" + node.sh("dpkg --print-architecture") + ".deb"));
       node.write(
           "/etc/handoff/beacon.yaml",

@@ -75,6 +75,11 @@ public final class VirtualMachine {
     return host.name();
   }
 
+  /** Returns the folder of this machine that holds its disk. */
+  public Path root() {
+    return disk.root();
+  }
+
   public boolean isOn() {
     return running != null;
   }

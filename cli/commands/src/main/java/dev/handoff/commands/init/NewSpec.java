@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Builds a spec with one group from options and answers. */
 record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup lookup) {
@@ -56,6 +57,7 @@ outside-check: {tcp: PORT}
             ? new Services(
                 NatGateway.resources(lookup.routeTables("default", options.routeTables)),
                 "",
+                "",
                 List.of())
             : services(!kind.equals("private-ip"));
     // Without a private IP, only the link shows the nodes each other's address.
@@ -69,7 +71,7 @@ outside-check: {tcp: PORT}
         groups:
           # The resources of a group run on one node and start in this order.
           %1$s:
-            resources:
+        %6$s    resources:
               address:
         %3$s%4$s\
         """
@@ -79,7 +81,8 @@ outside-check: {tcp: PORT}
                 address.indent(8),
                 services.yaml().indent(6)
                     + (checked ? OUTSIDE.replace("PORT", services.port()).indent(4) : ""),
-                linked ? LINK : "");
+                linked ? LINK : "",
+                services.follows().indent(4));
     List<String> notes = new ArrayList<>(linked ? List.of(FIREWALL) : List.of());
     notes.addAll(services.notes());
     return Draft.of(text, notes, true);
@@ -232,10 +235,11 @@ outside-check: {tcp: PORT}
   /**
    * The services of the group.
    *
+   * @param follows the key of a group whose address follows a primary; otherwise empty
    * @param port on which clients reach them; empty: not known
    * @param notes what the user should check
    */
-  private record Services(String yaml, String port, List<String> notes) {}
+  private record Services(String yaml, String follows, String port, List<String> notes) {}
 
   private Services services(boolean mayRunEverywhere) throws InvalidInputException, IOException {
     List<String> units =
@@ -248,12 +252,15 @@ outside-check: {tcp: PORT}
       throw new InvalidInputException("--port needs a --service");
     }
     StringBuilder yaml = new StringBuilder();
-    String port = "";
-    List<String> notes = new ArrayList<>();
-    for (String unit : units) {
+    Optional<ElectedServer> elected = ElectedServer.among(units);
+    List<String> others =
+        units.stream().filter(unit -> elected.filter(db -> db.includes(unit)).isEmpty()).toList();
+    String port = others.isEmpty() && options.port.matches("[0-9]+") ? options.port : "";
+    List<String> notes = new ArrayList<>(elected.map(db -> db.note).stream().toList());
+    for (String unit : others) {
       String name = unit.replaceFirst("\\.service$", "").replaceAll("[^\\w-]", "-");
       KnownServer server = KnownServer.of(unit);
-      String answer = unit.equals(units.getLast()) ? port(unit, server) : "";
+      String answer = unit.equals(others.getLast()) ? port(unit, server) : "";
       port = answer.equals(NONE) ? "" : answer;
       String checked = answer.isEmpty() ? server.usualPort() : port;
       if (answer.isEmpty() && !checked.isEmpty()) {
@@ -266,7 +273,7 @@ outside-check: {tcp: PORT}
                   .formatted(Draft.scalar(name), Draft.scalar(unit)))
           .append(server.yaml(checked, mayRunEverywhere).indent(2));
     }
-    return new Services(yaml.toString(), port, notes);
+    return new Services(yaml.toString(), elected.map(db -> db.yaml).orElse(""), port, notes);
   }
 
   /** Returns a port, {@link #NONE}, or an empty text for no answer. */

@@ -13,6 +13,7 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
@@ -316,6 +317,16 @@ final class InitCommandTest {
     assertEquals(
         check instanceof Check.Own || (check instanceof Check.Tcp tcp && tcp.expect() == null),
         Files.readString(folder.resolve("cluster.yaml")).contains("misses a hang"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"patroni", "etcd,patroni.service", "redis-server,redis-sentinel"})
+  void aDatabaseThatElectsItsPrimaryIsFollowedAndNeverStopped(String units) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service " + units);
+
+    GroupSpec group = spec().groups().getFirst();
+    assertTrue(spec().followedBy(group.name()).isPresent());
+    assertEquals(List.of(), group.services());
   }
 
   @Test

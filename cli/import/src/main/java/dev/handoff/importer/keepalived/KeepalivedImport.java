@@ -244,7 +244,7 @@ public final class KeepalivedImport {
       case "virtual_server", "virtual_server_group" ->
           "Handoff does not balance load: keep keepalived for this block";
       case "virtual_routes", "virtual_rules", "static_routes", "static_rules", "static_ipaddress" ->
-          "Handoff does not manage a node's own routing: add a service of type command";
+          "to send from the floating address, give it 'source: true'; for other routes, add a service of type command";
       case "track_interface", "track_file", "vrrp_track_file" ->
           "write a probe and a location rule";
       case "notify_fifo", "notify_fifo_script", "vrrp_notify_fifo", "vrrp_notify_fifo_script" ->

@@ -33,6 +33,11 @@ final class VrrpChecks {
   private static final Pattern PROCESS =
       Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0 -x|pidof|pgrep -x) (\\w[\\w.-]*)");
 
+  /** A request for one of the paths at which Patroni answers 200 only on the primary. */
+  private static final Pattern ASKS_FOR_PRIMARY =
+      Pattern.compile(
+          ".*https?://(127\\.0\\.0\\.1|localhost)(:\\d+)?/(primary|master|leader|read-write)\\b(?![-/]).*");
+
   private static final String SHELLS = "(ba|da|k|z)?sh";
 
   /** What a check looks at. */
@@ -327,6 +332,30 @@ final class VrrpChecks {
                 "it monitors " + unit + ", which is restarted when it fails"));
     checks.values().removeIf(names);
     return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
+  }
+
+  /** Takes a check that asks whether its node is a database's primary: the group follows it. */
+  List<Field> follows() {
+    for (Tracked check : checks.values()) {
+      if (check.weight() == 0
+          && ASKS_FOR_PRIMARY.matcher(String.join(" ", check.command())).matches()) {
+        checks.remove(check.name());
+        remarks.add(
+            Kind.CHANGED,
+            check.at(),
+            check.name(),
+            "it asks for a primary, so the group follows it; while no node passes, or several do, the address stays");
+        return List.of(
+            Field.of(
+                "follows",
+                "{command: %s, interval: %s, timeout: %s}"
+                    .formatted(
+                        yaml(check.command()),
+                        Durations.format(check.interval()),
+                        Durations.format(check.timeout()))));
+      }
+    }
+    return List.of();
   }
 
   /** Returns the services for the weighted or the unweighted checks. */

@@ -10,6 +10,7 @@ import dev.handoff.importer.draft.Remark.Kind;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -142,6 +143,7 @@ final class VrrpGroup {
         new NotifyScripts.Units(
             claim(named.onOwner(), programs, first.instance()),
             claim(named.everywhere(), programs, first.instance()));
+    List<Field> keys = new ArrayList<>(checks.follows());
     Map<String, List<Field>> services = services(units);
     int gap = ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0;
     // A check may fail on every standby if it needs something that only the owner has.
@@ -167,9 +169,9 @@ final class VrrpGroup {
       return List.of();
     }
     names.put(name, new ImportedNames.Named(name, name, -1));
-    return List.of(
-        Field.of("resource-stickiness", first.preempts() ? "0" : "INFINITY"),
-        Field.of("resources", resources));
+    keys.add(Field.of("resource-stickiness", first.preempts() ? "0" : "INFINITY"));
+    keys.add(Field.of("resources", resources));
+    return keys;
   }
 
   /** Returns the units that no earlier group has, and reports the others. */

@@ -1,5 +1,6 @@
 package dev.handoff.events.spec;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,8 @@ public sealed interface Address extends Resource {
           new Kind.InterfaceAddress(
               destination.substring(0, slash),
               Integer.parseInt(destination.substring(slash + 1)),
-              true);
+              true,
+              false);
       return Optional.of(Address.onMachine(name, kind, Service.Runs.EVERYWHERE));
     }
 
@@ -117,8 +119,15 @@ public sealed interface Address extends Resource {
    * @param address IPv4, or IPv6 in the form of RFC 5952, in which clouds print it
    * @param prefix length with which the owner puts it on its interface; null: it does not, because
    *     a tool of the machine does, such as Amazon Linux's
+   * @param source the owner opens its connections from this address; needs IPv4 and a prefix
    */
-  record PrivateIp(String name, String address, @Nullable Integer prefix) implements Address {
+  record PrivateIp(
+      String name, String address, @Nullable Integer prefix, @OmittedIfFalse boolean source)
+      implements Address {
+    /** Creates one that only receives connections. */
+    public PrivateIp(String name, String address, @Nullable Integer prefix) {
+      this(name, address, prefix, false);
+    }
 
     @Override
     public Optional<Service> onMachine() {
@@ -126,7 +135,9 @@ public sealed interface Address extends Resource {
           ? Optional.empty()
           : Optional.of(
               Address.onMachine(
-                  name, new Kind.InterfaceAddress(address, prefix, false), Service.Runs.ACTIVE));
+                  name,
+                  new Kind.InterfaceAddress(address, prefix, false, source),
+                  Service.Runs.ACTIVE));
     }
 
     @Override
@@ -143,13 +154,24 @@ public sealed interface Address extends Resource {
    *     it; null: it is assigned to the primary private IP of the owner's interface
    * @param prefix length with which the owner puts {@code privateIp} on its interface; null exactly
    *     if that is null
+   * @param source the owner opens its connections from {@code privateIp}, and so from this address
    */
-  record PublicIp(String name, String id, @Nullable String privateIp, @Nullable Integer prefix)
+  record PublicIp(
+      String name,
+      String id,
+      @Nullable String privateIp,
+      @Nullable Integer prefix,
+      @OmittedIfFalse boolean source)
       implements Address {
+    /** Creates one that only receives connections. */
+    public PublicIp(String name, String id, @Nullable String privateIp, @Nullable Integer prefix) {
+      this(name, id, privateIp, prefix, false);
+    }
 
     /** Returns the secondary private IP that gets the traffic of this address, if there is one. */
     public Optional<PrivateIp> carrier() {
-      return Optional.ofNullable(privateIp).map(address -> new PrivateIp(name, address, prefix));
+      return Optional.ofNullable(privateIp)
+          .map(address -> new PrivateIp(name, address, prefix, source));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.handoff.events.spec;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -109,9 +110,13 @@ public sealed interface Kind {
    *
    * @param address IPv4, or on loopback also IPv6
    * @param prefix its length, from 1 to 32 or 128
-   * @param loopback it is put on {@code lo}; else on the interface of its subnet
+   * @param loopback it is put on {@code lo}; else on the interface that the cloud has assigned it
+   *     to
+   * @param source the node opens its connections from it
    */
-  record InterfaceAddress(String address, int prefix, boolean loopback) implements Kind {}
+  record InterfaceAddress(
+      String address, int prefix, boolean loopback, @OmittedIfFalse boolean source)
+      implements Kind {}
 
   /** The service is started and stopped externally, and only monitored. */
   record External() implements Kind {}

@@ -26,7 +26,7 @@ class AddressTest {
     Service vip = new Address.PrivateIp("vip", "10.0.0.9", 24).onMachine().orElseThrow();
 
     assertEquals("vip", vip.name());
-    assertEquals(new Kind.InterfaceAddress("10.0.0.9", 24, false), vip.kind());
+    assertEquals(new Kind.InterfaceAddress("10.0.0.9", 24, false, false), vip.kind());
     assertEquals(Service.Runs.ACTIVE, vip.runs());
   }
 
@@ -42,9 +42,11 @@ class AddressTest {
 
     assertEquals(Service.Runs.EVERYWHERE, four.onMachine().orElseThrow().runs());
     assertEquals(
-        new Kind.InterfaceAddress("10.9.0.1", 32, true), four.onMachine().orElseThrow().kind());
+        new Kind.InterfaceAddress("10.9.0.1", 32, true, false),
+        four.onMachine().orElseThrow().kind());
     assertEquals(
-        new Kind.InterfaceAddress("2001:db8::1", 128, true), six.onMachine().orElseThrow().kind());
+        new Kind.InterfaceAddress("2001:db8::1", 128, true, false),
+        six.onMachine().orElseThrow().kind());
   }
 
   @Test

@@ -147,6 +147,9 @@ public final class Serving {
         || (record.spec().stopsAll() && group.isManaged())) {
       return status.as(Outage.INTENDED);
     }
+    if (record.group(group.name()).isNew() && awaitsElection(group)) {
+      return ServiceStatus.notServed(null, "it starts when exactly one node is the primary");
+    }
     return isProgressing(group) ? status.as(Outage.TRANSIENT) : status;
   }
 
@@ -256,7 +259,7 @@ public final class Serving {
       return false;
     }
     if (owner == null) {
-      return assignment.epoch() == 0 && !awaitsElection(group);
+      return assignment.epoch() == 0;
     }
     boolean refused = assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null;
     return assignment.phase().handoverUnderWay() != null

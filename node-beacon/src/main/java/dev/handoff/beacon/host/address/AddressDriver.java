@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -28,11 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AddressDriver implements ServiceDriver {
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-
-  /** The metadata service is skipped after this many failures. */
-  private static final int MAX_METADATA_FAILURES = 3;
-
   /**
    * How long a start waits for a DHCP lease. Shorter than the loop's timeout for restoring an
    * address.
@@ -42,22 +38,21 @@ public final class AddressDriver implements ServiceDriver {
   private static final String LOOPBACK = "lo";
   private static final Path CONF = Path.of("/proc/sys/net/ipv4/conf");
 
-  private final @Nullable String configured;
-  private final @Nullable LocalAddresses cloud;
+  private final NicChoice choice;
+  private final AddressRouting routing = new AddressRouting();
   private final AddressWatch watch;
 
   /**
    * Creates a driver for the addresses of this machine.
    *
-   * @param configured the interface for addresses; null: the one in their network
+   * @param configured the interface for addresses; null: the one that the cloud names
    * @param cloud lists the addresses assigned to an interface; null: not available
    * @param removed called when another program removes an address, with the task that added or
    *     found it
    */
   public AddressDriver(
       @Nullable String configured, @Nullable LocalAddresses cloud, LongConsumer removed) {
-    this.configured = configured;
-    this.cloud = cloud;
+    this.choice = new NicChoice(configured, cloud);
     this.watch = new AddressWatch(removed);
   }
 
@@ -70,6 +65,10 @@ public final class AddressDriver implements ServiceDriver {
         return new InspectionResult.IsStopped();
       }
       watch.begin(address(kind(service)), task.number());
+      if (!kind(service).loopback()) {
+        routing.keep(kind(service));
+        routing.updateInBackground();
+      }
       return new InspectionResult.Runs();
     } catch (IOException e) {
       return new InspectionResult.Unclear("the interfaces cannot be read: " + e.getMessage());
@@ -80,15 +79,16 @@ public final class AddressDriver implements ServiceDriver {
   public TaskResult start(Service service, Task task) throws InterruptedException {
     Kind.InterfaceAddress kind = kind(service);
     try {
-      Nic nic = kind.loopback() ? null : awaitTarget(service, task);
+      Duration leaseLimit =
+          Collections.min(List.of(LEASE_LIMIT, service.startTimeout().dividedBy(2)));
+      Nic nic =
+          kind.loopback()
+              ? null
+              : choice.await(address(kind), Nic::all, leaseLimit, task).orElse(null);
       if (nic == null && !kind.loopback()) {
         return new TaskResult.Failed(
-            "no interface of this machine is in the network of %s: name one as 'interface' in beacon.yaml"
+            "no interface of this machine has an address of its own in the network of %s: name one as 'interface' in beacon.yaml"
                 .formatted(kind.address()));
-      }
-      if (nic != null && !awaitAssignment(nic.mac(), kind.address(), task)) {
-        return new TaskResult.Failed(
-            "the cloud has not assigned %s to %s yet".formatted(kind.address(), nic.name()));
       }
       String name = nic == null ? LOOPBACK : nic.name();
       TaskResult outcome = put(kind, name, task);
@@ -96,6 +96,8 @@ public final class AddressDriver implements ServiceDriver {
         watch.begin(address(kind), task.number());
         if (nic != null) {
           announce(kind, name);
+          routing.keep(kind);
+          return failureOf(routing.update());
         }
       }
       return outcome;
@@ -117,6 +119,8 @@ public final class AddressDriver implements ServiceDriver {
         outcome = remove(address, nic.get(), task);
         nic = findInterface(service);
       }
+      // A rule without its address does no harm, so the next owner does not wait for this.
+      routing.updateInBackground();
       return nic.isEmpty() ? TaskResult.OK : outcome;
     } catch (IOException e) {
       return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
@@ -136,16 +140,20 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   @Override
-  public TaskResult check(Service service, Task task) {
-    String address = kind(service).address();
+  public TaskResult check(Service service, Task task) throws InterruptedException {
     try {
-      return findInterface(service)
-          .<TaskResult>map(
-              nic -> nic.up() ? TaskResult.OK : new TaskResult.Failed(nic.name() + " is down"))
-          .orElse(new TaskResult.Failed(address + " is on no interface", true));
+      Nic nic = findInterface(service).orElse(null);
+      if (nic == null) {
+        return new TaskResult.Failed(kind(service).address() + " is on no interface", true);
+      }
+      return nic.up() ? failureOf(routing.retry()) : new TaskResult.Failed(nic.name() + " is down");
     } catch (IOException e) {
       return new TaskResult.Unknown("the interfaces cannot be read: " + e.getMessage());
     }
+  }
+
+  private static TaskResult failureOf(@Nullable String problem) {
+    return problem == null ? TaskResult.OK : new TaskResult.Failed(problem);
   }
 
   /** Returns the interface that has the address. */
@@ -154,67 +162,24 @@ public final class AddressDriver implements ServiceDriver {
     return Nic.all().stream().filter(nic -> nic.has(address)).findFirst();
   }
 
-  /** An interface that is being reconfigured has no address and no route for a moment. */
-  private @Nullable Nic awaitTarget(Service service, Task task)
-      throws IOException, InterruptedException {
-    long endNanos =
-        System.nanoTime() + Math.min(LEASE_LIMIT.toNanos(), service.startTimeout().toNanos() / 2);
-    Nic nic = target(kind(service));
-    while (nic == null && System.nanoTime() < endNanos && !task.isKilled()) {
-      Thread.sleep(POLL_INTERVAL);
-      nic = target(kind(service));
-    }
-    return task.isKilled() ? null : nic;
-  }
-
-  private @Nullable Nic target(Kind.InterfaceAddress kind) throws IOException {
-    List<Nic> nics = Nic.all();
-    if (configured == null) {
-      Optional<Nic> near = Nic.forAddress(address(kind), nics);
-      if (near.isPresent()) {
-        return near.get();
-      }
-    }
-    String name = configured == null ? Nic.ofDefaultRoute() : configured;
-    return nics.stream().filter(nic -> nic.name().equals(name)).findFirst().orElse(null);
-  }
-
-  /**
-   * Waits until the cloud assigns the address to this interface. Before that, a service on it is
-   * unreachable. An unreachable metadata service does not block the start.
-   */
-  boolean awaitAssignment(@Nullable String mac, String address, Task task)
-      throws InterruptedException {
-    if (cloud == null || mac == null) {
-      return true;
-    }
-    InetAddress wanted = InetAddress.ofLiteral(address);
-    for (int failures = 0; failures < MAX_METADATA_FAILURES && !task.isKilled(); ) {
-      try {
-        if (cloud.of(mac, wanted instanceof Inet6Address).stream()
-            .anyMatch(each -> is(each, wanted))) {
-          return !task.isKilled(); // The start may have been cancelled during the request.
-        }
-      } catch (IOException _) {
-        failures++; // The call has its own timeout. Beats reveal missing credentials.
-      }
-      Thread.sleep(POLL_INTERVAL);
-    }
-    return !task.isKilled();
-  }
-
-  /** An IPv6 address has many spellings. */
-  private static boolean is(String text, InetAddress address) {
-    try {
-      return InetAddress.ofLiteral(text).equals(address);
-    } catch (IllegalArgumentException _) {
-      return false;
-    }
-  }
-
   private static TaskResult put(Kind.InterfaceAddress kind, String nic, Task task)
       throws IOException, InterruptedException {
     InetAddress address = address(kind);
+    if (address instanceof Inet6Address) {
+      // Linux would take the newest address as the source of the node's own connections, and they
+      // would break at the next move. It avoids one whose label no destination has (RFC 6724, rule
+      // 6). The label stays after a stop, and adding it again fails harmlessly.
+      CommandRun.run(
+          List.of(
+              "ip",
+              "addrlabel",
+              "add",
+              "prefix",
+              kind.address() + "/128",
+              "label",
+              AddressRouting.PROTOCOL),
+          task);
+    }
     if (Nic.all().stream().anyMatch(each -> each.has(address))) {
       return TaskResult.OK;
     }
@@ -223,9 +188,6 @@ public final class AddressDriver implements ServiceDriver {
             List.of("ip", "addr", "add", kind.address() + "/" + kind.prefix(), "dev", nic));
     if (address instanceof Inet6Address) {
       command.add("nodad"); // The previous owner has released it, and any delay is downtime.
-      // Linux would take the newest address as the source of the node's own connections, and they
-      // would break at the next move. It avoids a deprecated one, on which services work as usual.
-      command.addAll(List.of("preferred_lft", "0"));
     }
     Result result = CommandRun.run(command, task);
     return Nic.all().stream().anyMatch(each -> each.has(address)) ? TaskResult.OK : failure(result);

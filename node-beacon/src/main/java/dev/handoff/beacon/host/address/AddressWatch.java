@@ -1,9 +1,8 @@
 package dev.handoff.beacon.host.address;
 
-import dev.handoff.beacon.linux.AddressRemovals;
+import dev.handoff.beacon.linux.KernelEvents;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,9 +18,6 @@ import java.util.function.LongConsumer;
  * process exits.
  */
 final class AddressWatch {
-
-  /** Long enough for a tool to add the address again with another prefix. */
-  private static final Duration SETTLE = Duration.ofMillis(100);
 
   private final Map<InetAddress, Long> watched = new ConcurrentHashMap<>();
   private final AtomicBoolean listening = new AtomicBoolean();
@@ -51,10 +47,10 @@ final class AddressWatch {
 
   private void listen() {
     try {
-      AddressRemovals removals = AddressRemovals.open();
+      KernelEvents removals = KernelEvents.ofAddressRemovals();
       while (true) {
         removals.await();
-        Thread.sleep(SETTLE);
+
         checkAddresses();
       }
     } catch (IOException _) {

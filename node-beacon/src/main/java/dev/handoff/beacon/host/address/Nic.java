@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host.address;
 
+import dev.handoff.beacon.transport.FloatingAddresses;
 import inet.ipaddr.IPAddressNetwork.IPAddressGenerator;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -146,15 +147,45 @@ record Nic(
     return address instanceof Inet6Address;
   }
 
-  /** Returns the interface with the smallest network that contains the address. */
-  static Optional<Nic> forAddress(InetAddress address, List<Nic> nics) {
+  /**
+   * Returns the interface with the smallest network that contains the address.
+   *
+   * @param usual the interface that wins a tie, and is taken if no network contains the address
+   */
+  static Optional<Nic> forAddress(InetAddress address, List<Nic> nics, @Nullable String usual) {
     return nics.stream()
-        .filter(nic -> !nic.loopback())
-        .filter(nic -> nic.longestPrefix(address) > 0)
-        .max(Comparator.comparingInt(nic -> nic.longestPrefix(address)));
+        .filter(
+            nic -> nic.name().equals(usual) || (!nic.loopback() && nic.longestPrefix(address) > 0))
+        .max(
+            Comparator.<Nic>comparingInt(nic -> nic.longestPrefix(address))
+                .thenComparing(nic -> nic.name().equals(usual)));
   }
 
-  private int longestPrefix(InetAddress address) {
+  /** Returns the addresses of the same family that stay with this machine. */
+  List<InetAddress> ownAddresses(InetAddress floating) {
+    return otherAddresses(floating).stream()
+        .map(Network::address)
+        .filter(address -> !FloatingAddresses.contains(address))
+        .toList();
+  }
+
+  /** For IPv6 an IPv4 address will do, because a node often has none but the one that moves. */
+  boolean hasOwnAddress(InetAddress floating) {
+    return !ownAddresses(floating).isEmpty()
+        || (isV6(floating) && !ownAddresses(InetAddress.ofLiteral("0.0.0.0")).isEmpty());
+  }
+
+  /** Returns whether a text is one of the many spellings of an address. */
+  static boolean is(String text, InetAddress address) {
+    try {
+      return InetAddress.ofLiteral(text).equals(address);
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  /** Returns the length of the smallest network of this interface with the address; 0: none. */
+  int longestPrefix(InetAddress address) {
     return otherAddresses(address).stream()
         .filter(network -> network.contains(address))
         .mapToInt(Network::prefix)

@@ -5,6 +5,7 @@ import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.service.Phase.Launching.Purpose;
 import dev.handoff.beacon.loop.time.Nanos;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.text.Durations;
 
@@ -60,7 +61,13 @@ final class Starts {
 
   Phase timedOut(Phase.Launching launching, long nowNanos, Outbox out) {
     String limit = Durations.format(launching.limit(definition.current()));
-    countFailure(launching, "did not start within " + limit + SLOW_START, nowNanos, out);
+    // All else that the start of an address waits for has a shorter limit of its own.
+    String why =
+        definition.current().kind() instanceof Kind.InterfaceAddress address && !address.loopback()
+            ? ": it waited for the instance metadata to show %s on an interface that has an address of its own"
+                .formatted(address.address())
+            : SLOW_START;
+    countFailure(launching, "did not start within " + limit + why, nowNanos, out);
     return abort(launching, nowNanos, out);
   }
 

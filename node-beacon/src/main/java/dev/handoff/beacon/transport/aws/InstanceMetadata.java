@@ -71,7 +71,7 @@ public final class InstanceMetadata implements LocalAddresses {
   @Override
   public List<String> of(String mac, boolean ipv6) throws IOException {
     String path = INTERFACES + mac + (ipv6 ? "/ipv6s" : "/local-ipv4s");
-    return fetch(path, session()).lines().map(String::strip).toList();
+    return find(path, session()).orElse("").lines().map(String::strip).toList();
   }
 
   String instanceId() throws IOException {

@@ -35,7 +35,8 @@ class NicTest {
     Nic front = nic("ens5", false, "10.0.1.7/24");
     Nic back = nic("ens6", false, "10.0.2.7/24");
 
-    assertEquals(Optional.of(back), Nic.forAddress(at("10.0.2.200"), List.of(LO, front, back)));
+    assertEquals(
+        Optional.of(back), Nic.forAddress(at("10.0.2.200"), List.of(LO, front, back), null));
   }
 
   @Test
@@ -43,19 +44,31 @@ class NicTest {
     Nic wide = nic("ens5", false, "10.0.0.7/16");
     Nic narrow = nic("ens6", false, "10.0.2.7/24");
 
-    assertEquals(Optional.of(narrow), Nic.forAddress(at("10.0.2.200"), List.of(narrow, wide)));
+    assertEquals(
+        Optional.of(narrow), Nic.forAddress(at("10.0.2.200"), List.of(narrow, wide), null));
+  }
+
+  @Test
+  void theInterfaceOfTheDefaultRouteWinsATie() {
+    Nic first = nic("ens5", false, "10.0.1.7/24");
+    Nic second = nic("ens6", false, "10.0.1.8/24");
+
+    assertEquals(
+        Optional.of(first), Nic.forAddress(at("10.0.1.200"), List.of(first, second), "ens5"));
+    assertEquals(
+        Optional.of(second), Nic.forAddress(at("10.0.1.200"), List.of(first, second), "ens6"));
   }
 
   @Test
   void ignoresTheAddressItself() {
     Nic left = nic("ens5", false, "10.0.2.200/32");
 
-    assertEquals(Optional.empty(), Nic.forAddress(at("10.0.2.200"), List.of(left)));
+    assertEquals(Optional.empty(), Nic.forAddress(at("10.0.2.200"), List.of(left), null));
   }
 
   @Test
   void ignoresLoopback() {
-    assertEquals(Optional.empty(), Nic.forAddress(at("127.0.0.2"), List.of(LO)));
+    assertEquals(Optional.empty(), Nic.forAddress(at("127.0.0.2"), List.of(LO), null));
   }
 
   @Test

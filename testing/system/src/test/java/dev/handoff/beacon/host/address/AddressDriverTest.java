@@ -1,9 +1,7 @@
 package dev.handoff.beacon.host.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.Task;
@@ -14,14 +12,12 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import java.io.IOException;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -146,83 +142,9 @@ class AddressDriverTest {
 
     assertEquals(
         new TaskResult.Failed(
-            "no interface of this machine is in the network of 127.77.0.2: name one as"
+            "no interface of this machine has an address of its own in the network of 127.77.0.2: name one as"
                 + " 'interface' in beacon.yaml"),
         new AddressDriver("nothing0", null, _ -> {}).start(other, new Task(1)));
-  }
-
-  @Test
-  void waitsForCloudAssignment() throws Exception {
-    AtomicInteger asked = new AtomicInteger();
-    AddressDriver waiting =
-        new AddressDriver(
-            null,
-            (_, _) -> asked.incrementAndGet() < 3 ? List.of("10.0.0.7") : List.of("10.0.0.9"),
-            _ -> {});
-
-    assertTrue(waiting.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", new Task(1)));
-    assertEquals(3, asked.get());
-  }
-
-  @Test
-  void findsItsIpv6AddressInAnySpelling() throws Exception {
-    Task task = new Task(1);
-    AtomicInteger asked = new AtomicInteger();
-    AddressDriver waiting =
-        new AddressDriver(
-            null,
-            (_, ipv6) -> {
-              if (asked.incrementAndGet() > 1) {
-                task.kill();
-              }
-              return List.of(ipv6 ? "2001:db8:0:0:0:0:0:9" : "10.0.0.9");
-            },
-            _ -> {});
-
-    assertTrue(waiting.awaitAssignment("02:00:00:00:00:01", "2001:db8::9", task));
-  }
-
-  @Test
-  void waitsForAssignmentUntilCancelled() throws Exception {
-    Task given = new Task(1);
-    AddressDriver waiting =
-        new AddressDriver(
-            null,
-            (_, _) -> {
-              given.kill();
-              return List.of();
-            },
-            _ -> {});
-
-    assertFalse(waiting.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", given));
-  }
-
-  @Test
-  void addsNoAddressAfterCancellation() throws Exception {
-    Task given = new Task(1);
-    AddressDriver late =
-        new AddressDriver(
-            null,
-            (_, _) -> {
-              given.kill();
-              return List.of("10.0.0.9");
-            },
-            _ -> {});
-
-    assertFalse(late.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", given));
-  }
-
-  @Test
-  void unreachableMetadataServiceDoesNotBlockStart() throws Exception {
-    AddressDriver blind =
-        new AddressDriver(
-            null,
-            (_, _) -> {
-              throw new IOException("no answer");
-            },
-            _ -> {});
-
-    assertTrue(blind.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", new Task(1)));
   }
 
   private static Service onMachine(Address address) {

@@ -11,6 +11,7 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
 import dev.handoff.testing.HostNetwork;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -70,15 +71,10 @@ class AddressLifetimesTest {
   }
 
   @Test
-  void ipv6AddressNeverBecomesTheSourceOfTheNodesOwnConnections() throws Exception {
+  void anIpv6AddressGetsALabelThatNoDestinationHas() throws Exception {
     driver.start(VIP6, new Task(2));
-    assertTrue(ipOutput("fd77::3").contains("deprecated"), () -> ipOutput("fd77::3"));
 
-    lifetimes.set(new Action.RenewLease(VIP6, NOW + Duration.ofMinutes(10).toNanos()));
-
-    assertTrue(
-        ipOutput("fd77::3").contains("valid_lft 600sec preferred_lft 0sec"),
-        () -> ipOutput("fd77::3"));
+    Program.of("ip", "addrlabel", "del", "prefix", "fd77::3/128", "label", "104").run().orFail();
   }
 
   @Test

@@ -1,0 +1,71 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Rule;
+import dev.handoff.events.spec.Score;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A rule with a finite score ranks the nodes by a probe. */
+class WeightedProbeTest {
+  private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Probe.Timing TIMING = new Probe.Timing(SECOND, SECOND, Duration.ZERO);
+  private static final Probe CHECK =
+      new Probe.Command("fit", List.of("check"), TIMING, Probe.Command.Result.EXIT_CODE);
+
+  private static TestCluster rankedBy(Probe probe) {
+    Rule fit = new Rule.Compare("fit", Rule.Operator.EQ, "1", Rule.Type.NUMBER);
+    ClusterSpec spec =
+        Specs.twoNodes()
+            .limits(Limits.DEFAULT)
+            .resources(Specs.EIP)
+            .ruled(fit, Score.of(5000))
+            .spec();
+    TestCluster cluster = TestCluster.serving(spec.withProbes(List.of(probe)));
+    onlyFit(cluster, "node-a");
+    return cluster;
+  }
+
+  private static void onlyFit(TestCluster cluster, String fit) {
+    cluster.actors.forEach((name, node) -> node.measures("fit", name.equals(fit) ? "1" : "0"));
+    cluster.advance(3);
+    cluster.evaluate();
+  }
+
+  @Test
+  void aCheckThatFailsOnlyOnTheOwnerIsAFailover() {
+    TestCluster cluster = rankedBy(CHECK);
+
+    onlyFit(cluster, "node-b");
+
+    assertEquals("node-b", cluster.owner());
+    assertTrue(cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause().isUnplanned());
+  }
+
+  @Test
+  void theMoveLimitDoesNotParkTheGroupWhereItsCheckFails() {
+    TestCluster cluster = rankedBy(CHECK);
+
+    for (int i = 0; i < 2 * Limits.DEFAULT.maxMoves(); i++) {
+      String fit = i % 2 == 0 ? "node-b" : "node-a";
+      onlyFit(cluster, fit);
+      assertEquals(fit, cluster.owner());
+    }
+  }
+
+  @Test
+  void aProbeThatMeasuresWaitsForTheFailbackDelay() {
+    TestCluster cluster = rankedBy(new Probe.Load("fit", 1, TIMING));
+
+    onlyFit(cluster, "node-b");
+
+    assertEquals("node-a", cluster.owner());
+  }
+}

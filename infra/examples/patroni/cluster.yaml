@@ -1,0 +1,14 @@
+# A floating private IP that follows Patroni's primary. Both nodes are in the subnet 10.0.1.0/24.
+cluster: patroni
+link: {}
+
+nodes:
+  node-a: {instance: i-0aaa, interface: eni-0aaa}
+  node-b: {instance: i-0bbb, interface: eni-0bbb}
+
+groups:
+  writer:
+    # Patroni answers 200 here only on the primary.
+    follows: {http: "http://127.0.0.1:8008/primary"}
+    resources:
+      address: {type: private-ip, address: 10.0.1.50, prefix: 24}

@@ -1,0 +1,36 @@
+# /etc/patroni/config.yml. setup.sh fills in the node's name and address.
+scope: db
+name: OWN-NAME
+etcd3:
+  host: 127.0.0.1:2379
+restapi:
+  listen: 0.0.0.0:8008
+  # Never the floating address: the members must reach each other, whichever is the primary.
+  connect_address: OWN-ADDRESS:8008
+
+bootstrap:
+  dcs:
+    # The shortest times that Patroni allows. After a crash, clients wait for about ttl.
+    ttl: 20
+    loop_wait: 5
+    retry_timeout: 5
+    # The primary goes on without etcd, as long as it reaches all other members.
+    failsafe_mode: true
+    postgresql:
+      use_pg_rewind: true
+  initdb: [data-checksums]
+
+postgresql:
+  # This includes the floating address, whenever the node has it.
+  listen: 0.0.0.0:5432
+  connect_address: OWN-ADDRESS:5432
+  bin_dir: /usr/lib/postgresql/15/bin
+  data_dir: /var/lib/postgresql/15/db
+  authentication:
+    superuser: {username: postgres, password: CHANGE-THIS-PASSWORD}
+    replication: {username: replicator, password: CHANGE-THIS-PASSWORD}
+  pg_hba:
+    - host all all 127.0.0.1/32 scram-sha-256
+    - host all all 10.0.0.0/16 scram-sha-256
+    - host replication replicator 127.0.0.1/32 scram-sha-256
+    - host replication replicator 10.0.0.0/16 scram-sha-256

@@ -1,0 +1,99 @@
+package dev.handoff.beacon.host.address;
+
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.transport.LocalAddresses;
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the interface on which a floating address belongs. Where the cloud's metadata answers, it
+ * is the one that lists the address, however long that takes. Elsewhere it is a guess by subnet.
+ *
+ * @param configured the only interface to consider; null: all
+ * @param cloud lists the addresses assigned to an interface; null: not available
+ */
+record NicChoice(@Nullable String configured, @Nullable LocalAddresses cloud) {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /** The guess counts after the metadata has said nothing this many times. */
+  private static final int MAX_METADATA_FAILURES = 3;
+
+  /** Lists the interfaces of a machine. */
+  interface Nics {
+    List<Nic> list() throws IOException;
+  }
+
+  /**
+   * Waits for the interface.
+   *
+   * @param leaseLimit how long to wait for an interface that has an address of its own
+   * @return empty if there is none, or the task was killed
+   */
+  Optional<Nic> await(InetAddress address, Nics machine, Duration leaseLimit, Task task)
+      throws IOException, InterruptedException {
+    long endNanos = System.nanoTime() + leaseLimit.toNanos();
+    int failures = cloud == null ? MAX_METADATA_FAILURES : 0;
+    while (!task.isKilled()) {
+      List<Nic> nics = candidates(address, machine.list());
+      Optional<Nic> found = Optional.empty();
+      if (cloud != null && failures < MAX_METADATA_FAILURES && !nics.isEmpty()) {
+        try {
+          found = assigned(cloud, address, nics);
+        } catch (IOException _) {
+          failures++; // The call has its own timeout. Beats reveal missing credentials.
+        }
+      } else {
+        found = guess(address, nics);
+        if (found.isEmpty() && System.nanoTime() >= endNanos) {
+          break;
+        }
+      }
+      // The start may have been cancelled during a request.
+      if (found.isPresent() && !task.isKilled()) {
+        return found;
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the interfaces that can take the address, the likeliest first. One has lost its DHCP
+   * lease for a moment. If an IPv4 address were added then, Linux would make it the primary one,
+   * and all connections of the node would leave from it.
+   */
+  private List<Nic> candidates(InetAddress address, List<Nic> all) {
+    return all.stream()
+        .filter(nic -> configured == null ? !nic.loopback() : nic.name().equals(configured))
+        .filter(nic -> nic.hasOwnAddress(address))
+        .sorted(Comparator.comparingInt(nic -> -nic.longestPrefix(address)))
+        .toList();
+  }
+
+  private static Optional<Nic> assigned(LocalAddresses cloud, InetAddress address, List<Nic> nics)
+      throws IOException {
+    boolean knowsOne = false;
+    for (Nic nic : nics) {
+      List<String> listed =
+          nic.mac() == null ? List.of() : cloud.of(nic.mac(), address instanceof Inet6Address);
+      if (listed.stream().anyMatch(each -> Nic.is(each, address))) {
+        return Optional.of(nic);
+      }
+      knowsOne |= !listed.isEmpty();
+    }
+    if (!knowsOne) {
+      throw new IOException("the metadata lists no address of these interfaces");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Nic> guess(InetAddress address, List<Nic> nics) throws IOException {
+    return Nic.forAddress(address, nics, configured == null ? Nic.ofDefaultRoute() : configured);
+  }
+}

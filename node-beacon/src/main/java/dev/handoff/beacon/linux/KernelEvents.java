@@ -1,0 +1,99 @@
+package dev.handoff.beacon.linux;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.time.Duration;
+
+/** Kernel notifications of changes to addresses, rules and routes (rtnetlink(7)). */
+public final class KernelEvents {
+
+  private static final int RTMGRP_IPV4_IFADDR = 0x10;
+  private static final int RTMGRP_IPV6_IFADDR = 0x100;
+  private static final int RTMGRP_IPV4_ROUTE = 0x40;
+  private static final int RTMGRP_IPV4_RULE = 0x80;
+  private static final int RTMGRP_IPV6_RULE = 1 << 18;
+  private static final short RTM_NEWADDR = 20;
+
+  /** Size of {@code sockaddr_nl}, and the offset of its groups. */
+  private static final int ADDRESS = 12;
+
+  private static final int GROUPS = 8;
+
+  /** Only the header is read. The kernel drops the rest of a longer message. */
+  private static final int MAX_MESSAGE_BYTES = 1024;
+
+  /** Offset of the message type in {@code nlmsghdr}. */
+  private static final int TYPE = 4;
+
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** Long enough for a tool to add an address again with another prefix. */
+  private static final Duration SETTLE = Duration.ofMillis(100);
+
+  private final int socket;
+  private final MemorySegment message;
+
+  private KernelEvents(int socket, MemorySegment message) {
+    this.socket = socket;
+    this.message = message;
+  }
+
+  /**
+   * Subscribes to removed addresses, for the lifetime of the process.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public static KernelEvents ofAddressRemovals() throws IOException {
+    return open(RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR);
+  }
+
+  /**
+   * Subscribes to changes of routing rules, for the lifetime of the process.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public static KernelEvents ofRules() throws IOException {
+    return open(RTMGRP_IPV4_RULE | RTMGRP_IPV6_RULE);
+  }
+
+  /**
+   * Subscribes to changes of IPv4 routes, for the lifetime of the process.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public static KernelEvents ofRoutes() throws IOException {
+    return open(RTMGRP_IPV4_ROUTE);
+  }
+
+  private static KernelEvents open(int groups) throws IOException {
+    int socket = CLibrary.socket(Rtnetlink.AF_NETLINK, Rtnetlink.SOCK_RAW, Rtnetlink.NETLINK_ROUTE);
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment address = arena.allocate(ADDRESS, Integer.BYTES);
+      address.set(ValueLayout.JAVA_SHORT, 0, (short) Rtnetlink.AF_NETLINK);
+      address.set(ValueLayout.JAVA_INT, GROUPS, groups);
+      CLibrary.bind(socket, address);
+    }
+    return new KernelEvents(socket, Arena.ofAuto().allocate(MAX_MESSAGE_BYTES, Integer.BYTES));
+  }
+
+  /**
+   * Waits until something may have changed, and then until a tool has had time for its next steps.
+   * Those are not reported again. An address that is added or renewed is no change.
+   *
+   * @throws IOException if the netlink socket fails
+   * @throws InterruptedException if the thread is interrupted during a pause
+   */
+  public void await() throws IOException, InterruptedException {
+    long received;
+    do {
+      received = CLibrary.await(socket, message);
+    } while (received > 0 && message.get(ValueLayout.JAVA_SHORT, TYPE) == RTM_NEWADDR);
+    // If messages were lost, and that continues, the caller polls.
+    Thread.sleep(received <= 0 ? PAUSE : SETTLE);
+    do {
+      received = CLibrary.receive(socket, message);
+    } while (received > 0);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.handoff.beacon.host.address;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The listings have the format of iproute2 6.1. */
+class ReturnRulesTest {
+  private static final String OWN = "32765:\tfrom 10.0.2.10 lookup 101 proto static\n";
+  private static final String OURS = "32765:\tfrom 10.0.2.200 lookup 101 proto 104\n";
+  private static final String WORDS = "priority 32765 from 10.0.2.200 lookup 101 protocol 104";
+  private static final Map<InetAddress, List<InetAddress>> HELD =
+      Map.of(InetAddress.ofLiteral("10.0.2.200"), List.of(InetAddress.ofLiteral("10.0.2.10")));
+
+  private static List<String> changes(String listing) {
+    return ReturnRules.changes("0:\tfrom all lookup local\n" + listing, HELD, _ -> true);
+  }
+
+  @Test
+  void theRuleOfTheOwnAddressIsCopiedOnce() {
+    assertEquals(List.of("rule add " + WORDS), changes(OWN));
+    assertEquals(List.of(), changes(OWN + OURS));
+  }
+
+  @Test
+  void aRuleThatAnotherToolHasAddedIsEnough() {
+    assertEquals(List.of(), changes(OWN + "10001:\tfrom 10.0.2.200 lookup 101\n"));
+  }
+
+  @Test
+  void theCopyGoesWithItsModel() {
+    assertEquals(List.of("rule del " + WORDS), changes(OURS));
+  }
+
+  @Test
+  void theCopyGoesWithItsAddress() {
+    assertEquals(
+        List.of("rule del " + WORDS), ReturnRules.changes(OWN + OURS, Map.of(), _ -> false));
+  }
+
+  @Test
+  void theRuleOfAnotherBeaconStays() {
+    assertEquals(List.of(), ReturnRules.changes(OWN + OURS, Map.of(), _ -> true));
+  }
+}

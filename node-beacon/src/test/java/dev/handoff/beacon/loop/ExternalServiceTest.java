@@ -1,0 +1,65 @@
+package dev.handoff.beacon.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The beacon only monitors an external service. */
+class ExternalServiceTest {
+  private static final TaskResult BAD = new TaskResult.Failed("status 503");
+  private static final Duration A_WHILE = Duration.ofSeconds(30);
+  private static final Service DB =
+      Plans.everywhere(Plans.service("db", new Kind.External(), Plans.http()));
+
+  private static LoopHarness failing() {
+    LoopHarness world = LoopHarness.active(Plans.of("1", DB));
+    world.service("db").health = BAD;
+    world.run(A_WHILE);
+    return world;
+  }
+
+  @Test
+  void anOutageIsOneFailure() {
+    assertEquals(1, failing().report("db").failures());
+  }
+
+  @Test
+  void theNextOutageIsAnotherFailure() {
+    LoopHarness world = failing();
+    world.service("db").health = TaskResult.OK;
+    world.run(A_WHILE);
+    world.service("db").health = BAD;
+    world.run(A_WHILE);
+
+    assertEquals(2, world.report("db").failures());
+  }
+
+  @Test
+  void anOutageThatOutlastsACleanupCountsOnceMore() {
+    LoopHarness world = failing();
+    world.order(1, Role.ACTIVE, Map.of("db", 1L));
+    world.run(A_WHILE);
+
+    assertEquals(2, world.report("db").failures());
+  }
+
+  @Test
+  void aRestartOfTheBeaconLeavesTheServicesAfterItRunning() {
+    LoopHarness world = LoopHarness.active(Plans.of("1", DB, Plans.process("web", List.of("web"))));
+    world.service("db").runs = false; // What the inspection of an external service always finds.
+    world.done.clear();
+
+    world.restartBeacon();
+    world.run(A_WHILE);
+
+    assertEquals("start db", world.steps());
+  }
+}

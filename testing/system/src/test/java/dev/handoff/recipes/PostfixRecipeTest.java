@@ -1,0 +1,68 @@
+package dev.handoff.recipes;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.testbed.Host;
+import dev.handoff.testbed.VirtualMachine;
+import dev.handoff.testbed.Vpc;
+import dev.handoff.testing.Turn;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The Postfix recipe, and the routes and rules of a node that sends from its floating address. */
+@Tag(Turn.THREE)
+final class PostfixRecipeTest extends RecipeCase {
+  private static final String FLOATING = "10.0.1.50";
+
+  PostfixRecipeTest() {
+    super(Recipe.POSTFIX);
+  }
+
+  private static boolean sendsFrom(VirtualMachine node, String source, String destination)
+      throws Exception {
+    return node.sh("ip route get " + destination).contains("src " + source + " ");
+  }
+
+  @Test
+  void theReceiverGetsAllMailFromTheFloatingAddressAfterAMove() throws Exception {
+    play(Event.MOVE);
+  }
+
+  @Test
+  void theOwnerStillSendsFromTheAddressAfterItsRoutesWereReplaced() throws Exception {
+    VirtualMachine owner = trial.owner();
+
+    owner.sh("ip route flush proto 104; ip route del default; ip route add default via 10.0.1.1");
+
+    owner.await("the source", () -> sendsFrom(owner, FLOATING, Host.SERVERS.primary()));
+    assertTrue(sendsFrom(owner, owner.host().primary(), Vpc.RESOLVER));
+    assertTrue(sendsFrom(owner, owner.host().primary(), Vpc.METADATA));
+  }
+
+  @Test
+  void theBeaconReachesTheStoreFromThePrimaryAddress() throws Exception {
+    VirtualMachine owner = trial.owner();
+    assertTrue(sendsFrom(owner, FLOATING, Vpc.ENDPOINTS));
+    owner.sh("systemctl kill --signal=KILL --kill-whom=main handoff-beacon");
+
+    String connections = "ss -Htn state established dst " + Vpc.ENDPOINTS + ":443";
+    owner.await("a connection", () -> owner.sh(connections).contains(owner.host().primary() + ":"));
+
+    assertFalse(owner.sh(connections).contains(FLOATING));
+  }
+
+  @Test
+  void theAddressIsRoutedLikeTheOwnOneWhileOtherToolsChangeRules() throws Exception {
+    VirtualMachine owner = trial.owner();
+    String model = " from " + owner.host().primary() + " lookup 101";
+    String copy = "ip rule show from " + FLOATING;
+
+    owner.sh("ip rule add" + model);
+    owner.await("the copy", () -> owner.sh(copy).contains("lookup 101"));
+    owner.sh("ip rule del from " + FLOATING);
+    owner.await("the copy again", () -> owner.sh(copy).contains("lookup 101"));
+    owner.sh("ip rule del" + model);
+    owner.await("the end of the copy", () -> owner.sh(copy).isEmpty());
+  }
+}
