@@ -47,13 +47,14 @@ final class SsmShell implements NodeShell {
         JSON.toJson(
             Map.of("commands", List.of(script), "executionTimeout", List.of(TIMEOUT_SECONDS)));
     String command =
-        aws(
+        awsWithInput(
+                parameters,
                 "ssm",
                 "send-command",
                 "--document-name=AWS-RunShellScript",
                 "--instance-ids=" + instance,
                 "--timeout-seconds=" + TIMEOUT_SECONDS,
-                "--parameters=" + parameters,
+                "--parameters=file:///dev/stdin",
                 "--query=Command.CommandId",
                 "--output=text")
             .orFail();
@@ -109,8 +110,9 @@ final class SsmShell implements NodeShell {
   @Override
   public String offer(NodeSpec node, Path file) throws IOException {
     stage(file);
-    return "curl --fail --silent --show-error "
-        + NodeShell.quote(aws("s3", "presign", url(file)).orFail());
+    // The link is a secret, and the arguments of curl would show it to every user of the node.
+    String link = "url = \"" + aws("s3", "presign", url(file)).orFail() + "\"";
+    return "echo " + NodeShell.quote(link) + " | curl --fail --silent --show-error --config -";
   }
 
   private String url(Path file) {
@@ -122,9 +124,13 @@ final class SsmShell implements NodeShell {
   }
 
   private ProgramResult aws(String... arguments) throws IOException {
+    return awsWithInput("", arguments);
+  }
+
+  private ProgramResult awsWithInput(String input, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("env", "aws", "--region=" + region));
     command.addAll(List.of(arguments));
-    ProgramResult result = ProgramResult.of(command, environment, "");
+    ProgramResult result = ProgramResult.of(command, environment, input);
     if (result.code() == 127) {
       throw new IOException("--ssm needs the AWS CLI, but 'aws' is not on the PATH");
     }

@@ -62,7 +62,7 @@ refuse_edits() {
   [ "$now" = "$(cat "$written")" ] || [ "$now" = "$(printf %s "$1")" ] ||
     fail "$config was changed by hand:
 $(diff -U 0 "$written" "$config" 2>/dev/null | tail -n +3 || :)
-Put that into beacon_settings in terraform.tfvars, and run 'terraform apply'. Then run
+Put that into beacon_settings: in terraform.tfvars, followed by 'terraform apply', or in beacon_settings.yaml. Then run
 'handoff enroll --overwrite', which keeps the edited file as $config.edited."
 }
 
@@ -144,7 +144,7 @@ start_beacon() {
   package=
   if [ $# -gt 1 ] && [ "$3" != "$(installed_digest)" ]; then
     package=$work/$2
-    sh -c "$4" >"$package"
+    (eval "$4") >"$package"
     echo "$3  $package" | sha256sum --check --status || fail "$2 was damaged on its way"
   fi
   if handoff-beacon metrics 2>/dev/null | grep -q '^handoff_beats_acknowledged_total [1-9]'; then

@@ -2,6 +2,7 @@ package dev.handoff.installation.terraform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -19,6 +20,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,23 @@ final class FetchPackageTest {
   }
 
   @Test
+  void noProgramGetsASecretAsAnArgument() throws IOException {
+    Path spies = Files.createDirectory(folder.resolve("spies"));
+    for (String program :
+        List.of("curl", "openssl", "sed", "tr", "od", "sha256sum", "printf", "echo")) {
+      String spy =
+          "#!/bin/sh\necho \"$*\" >>arguments\nPATH=${PATH#*:} exec " + program + " \"$@\"\n";
+      assertTrue(Files.writeString(spies.resolve(program), spy).toFile().setExecutable(true));
+    }
+
+    assertEquals(0, fetch("ASIANODE", SHA_256).code());
+
+    String arguments = Files.readString(folder.resolve("arguments"));
+    assertTrue(arguments.contains("/bucket/beacon"), arguments);
+    assertFalse(arguments.matches("(?s).*(secret|-token:|Signature).*"), arguments);
+  }
+
+  @Test
   void aBucketThatCannotBeReadGetsOneError() throws IOException {
     assertFails(
         fetch("ASIAOTHER", SHA_256), "cannot download " + PACKAGE + " (status 403 AccessDenied)");
@@ -76,7 +95,7 @@ final class FetchPackageTest {
         Policies.root().resolve("infra/terraform/aws-node/fetch-package.sh").toAbsolutePath();
     try (Ec2Metadata instance = new Ec2Metadata("1", "i-1", accessKey)) {
       return Program.shell(
-              "set -eu; sleep() { :; }; . '%s'; fetch_package '%s' %s package %s eu-central-1"
+              "set -eu; PATH=$PWD/spies:$PATH; sleep() { :; }; . '%s'; fetch_package '%s' %s package %s eu-central-1"
                   .formatted(script, PACKAGE, digest, endpoint))
           .with(
               Map.of(
