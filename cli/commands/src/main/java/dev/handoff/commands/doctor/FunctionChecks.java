@@ -103,6 +103,17 @@ record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable Stri
     var source = ours.getFirst();
     String state = Objects.toString(source.state(), "");
     String last = Objects.toString(source.lastProcessingResult(), "");
+    // The event source stays enabled while every delivery fails, so failovers wait for the
+    // schedule.
+    if (last.startsWith("PROBLEM")) {
+      return Check.fail(
+          SOURCES,
+          "urgent beats do not reach the function: " + last,
+          "read the log "
+              + LOG_GROUP
+              + deployment.functionName()
+              + ", and check that the function's role may read the stream; the next urgent beat that arrives clears this");
+    }
     return state.equals("Enabled") || state.isEmpty()
         ? Check.ok(SOURCES, "urgent beats reach the function" + (last.isEmpty() ? "" : ": " + last))
         : Check.fail(
