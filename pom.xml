@@ -432,6 +432,11 @@
         <version>${testcontainers.version}</version>
       </dependency>
       <dependency>
+        <groupId>software.amazon.event.ruler</groupId>
+        <artifactId>event-ruler</artifactId>
+        <version>2.1.0</version>
+      </dependency>
+      <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>bom</artifactId>
         <version>${aws.version}</version>

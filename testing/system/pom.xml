@@ -228,6 +228,18 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- AWS's own matcher applies the stream's filter. -->
+          <groupId>software.amazon.event.ruler</groupId>
+          <artifactId>event-ruler</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Terraform's provider speaks CBOR to the fake of CloudWatch. -->
+          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <artifactId>jackson-dataformat-cbor</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- AWS's own runtime interface client starts the built artifact as Lambda would. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>aws-lambda-java-runtime-interface-client</artifactId>
