@@ -67,6 +67,7 @@ nav:
       - Try it in the lab: get-started/lab.md
       - Install the command: get-started/install.md
       - Set up on AWS: get-started/init.md
+      - Install with SAM: get-started/sam.md
       - Set up on AWS by hand: get-started/aws.md
       - Set up on Oracle Cloud: get-started/oci.md
       - Fall back to a NAT gateway: guides/fallback-gateway.md

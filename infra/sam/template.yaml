@@ -41,7 +41,7 @@ Parameters:
     Default: "false"
     AllowedValues: ["true", "false"]
     Description: Whether "handoff destroy --addresses release" may disassociate Elastic IPs. Not needed for failover. See docs/reference/permissions.md.
-  LinkVpcId:
+  VpcId:
     Type: String
     Default: ""
     AllowedPattern: "|vpc-[0-9a-f]+"
@@ -53,11 +53,10 @@ Parameters:
     MinValue: 1
     MaxValue: 65535
     Description: The UDP port of the peer link (link.port in the spec).
-  DeletionProtection:
-    Type: String
-    Default: "true"
-    AllowedValues: ["true", "false"]
-    Description: Protects the tables from deletion. Set to false and deploy before you delete the stack.
+  EndpointRouteTables:
+    Type: CommaDelimitedList
+    Default: ""
+    Description: Route tables in that VPC whose nodes would not reach DynamoDB without a public IP. They get a free gateway endpoint.
   KmsKeyArn:
     Type: String
     Default: ""
@@ -114,10 +113,9 @@ Metadata:
   AWS::CloudFormation::Interface:
     ParameterGroups:
       - Label: {default: This installation}
-        Parameters: [Name, AlertEmail, AlarmTopicArn, Fence, Pools, AutoScalingGroup, Release, LinkVpcId, LinkPort]
+        Parameters: [Name, AlertEmail, AlarmTopicArn, Fence, Pools, AutoScalingGroup, Release, VpcId, LinkPort, EndpointRouteTables]
       - Label: {default: Operation}
         Parameters:
-          - DeletionProtection
           - KmsKeyArn
           - OperationsKmsKeyArn
           - LogRetentionDays
@@ -131,7 +129,6 @@ Metadata:
 
 Conditions:
   HasEmail: !Not [!Equals [!Ref AlertEmail, ""]]
-  IsProtected: !Equals [!Ref DeletionProtection, "true"]
   HasSecondTopic: !Not [!Equals [!Ref AlarmTopicArn, ""]]
   HasKey: !Not [!Equals [!Ref KmsKeyArn, ""]]
   HasOperationsKey: !Not [!Equals [!Ref OperationsKmsKeyArn, ""]]
@@ -139,7 +136,8 @@ Conditions:
   HasWriteLimit: !Not [!Equals [!Ref MaxWritesPerSecond, ""]]
   HasAllAlarms: !Equals [!Ref AllAlarms, "true"]
   HasDashboard: !Equals [!Ref CreateDashboard, "true"]
-  HasLink: !Not [!Equals [!Ref LinkVpcId, ""]]
+  HasLink: !Not [!Equals [!Ref VpcId, ""]]
+  HasEndpoint: !Not [!Equals [!Join ["", !Ref EndpointRouteTables], ""]]
   MayFence: !Equals [!Ref Fence, "true"]
   HasGroup: !Not [!Equals [!Ref AutoScalingGroup, ""]]
   HasPools: !Or [!Equals [!Ref Pools, "true"], !Not [!Equals [!Ref AutoScalingGroup, ""]]]
@@ -149,6 +147,8 @@ Resources:
 
   # ------------------------------------------------------------------ state
 
+  # A protected table would keep a failed first deployment from rolling back. So "handoff enroll" turns on the deletion
+  # protection of both tables, and "handoff enroll --remove" turns it off.
   Nodes:
     Type: AWS::DynamoDB::Table
     DeletionPolicy: Delete
@@ -167,7 +167,6 @@ Resources:
         - {AttributeName: node, KeyType: HASH}
         - {AttributeName: kind, KeyType: RANGE}
       StreamSpecification: {StreamViewType: NEW_IMAGE}
-      DeletionProtectionEnabled: !If [IsProtected, true, false]
       SSESpecification: !If
         - HasKey
         - {SSEEnabled: true, SSEType: KMS, KMSMasterKeyId: !Ref KmsKeyArn}
@@ -196,12 +195,22 @@ Resources:
           Projection: {ProjectionType: KEYS_ONLY}
       TimeToLiveSpecification: {AttributeName: expires, Enabled: true}
       PointInTimeRecoverySpecification: {PointInTimeRecoveryEnabled: true}
-      DeletionProtectionEnabled: !If [IsProtected, true, false]
       SSESpecification: !If
         - HasKey
         - {SSEEnabled: true, SSEType: KMS, KMSMasterKeyId: !Ref KmsKeyArn}
         - !Ref AWS::NoValue
       Tags: [{Key: handoff, Value: !Ref Name}]
+
+  # A route table has only one endpoint for DynamoDB, so other machines may come to rely on this one. It outlives the stack.
+  StoreEndpoint:
+    Type: AWS::EC2::VPCEndpoint
+    Condition: HasEndpoint
+    DeletionPolicy: RetainExceptOnCreate
+    UpdateReplacePolicy: Retain
+    Properties:
+      VpcId: !Ref VpcId
+      ServiceName: !Sub "com.amazonaws.${AWS::Region}.dynamodb"
+      RouteTableIds: !Ref EndpointRouteTables
 
   # ------------------------------------------------------------------ the controller
 
@@ -745,7 +754,7 @@ Resources:
     Condition: HasLink
     Properties:
       GroupDescription: Handoff peer link - UDP and ICMP port unreachable between the nodes
-      VpcId: !Ref LinkVpcId
+      VpcId: !Ref VpcId
       # This rule matches no traffic. It replaces the default rule, which allows all outbound traffic.
       SecurityGroupEgress: [{IpProtocol: "-1", CidrIp: 127.0.0.1/32}]
       Tags: [{Key: Name, Value: !Sub "${Name}-link"}]
@@ -794,6 +803,8 @@ Resources:
 
   ControllerSilent:
     Type: AWS::CloudWatch::Alarm
+    # Before its schedule exists, the controller is rightly silent. SAM names the schedule after the function's event.
+    DependsOn: ControllerEveryMinute
     Properties:
       AlarmName: !Sub "${Name}-controller-silent"
       AlarmDescription: !Sub "The controller has not run for three minutes. Nodes keep running, but nothing fails over. Next: run handoff doctor --stack ${AWS::StackName} to check the schedule and the function."

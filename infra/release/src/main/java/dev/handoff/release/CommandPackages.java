@@ -74,7 +74,7 @@ final class CommandPackages {
         home.resolve("libexec/create-class-archive"));
     copy(tree.resolve("LICENSE"), home.resolve("LICENSE"));
     copy(commands.resolve("classes/META-INF/THIRD-PARTY.txt"), home.resolve("THIRD-PARTY.txt"));
-    for (var file : tree.infra("examples", "terraform", "policies").entrySet()) {
+    for (var file : tree.infra("examples", "terraform", "sam", "policies").entrySet()) {
       copy(file.getValue(), home.resolve("infra/" + file.getKey()));
     }
     for (Path schema : tree.schemas()) {

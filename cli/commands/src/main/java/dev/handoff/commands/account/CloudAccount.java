@@ -1,6 +1,7 @@
 package dev.handoff.commands.account;
 
 import dev.handoff.commands.pool.PoolSetup;
+import dev.handoff.commands.stack.StackSetup;
 import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -14,9 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One region of an account. Only {@link #attach}, {@link #detach} and {@link #poolSetup} change it.
- * A call throws an {@link IOException} with the cloud's message if the cloud denies it or does not
- * answer.
+ * One region of an account. Only {@link #attach}, {@link #detach}, {@link #poolSetup} and {@link
+ * #stackSetup} change it. A call throws an {@link IOException} with the cloud's message if the
+ * cloud denies it or does not answer.
  */
 public interface CloudAccount extends AutoCloseable {
 
@@ -57,6 +58,15 @@ public interface CloudAccount extends AutoCloseable {
    */
   default PoolSetup poolSetup() throws IOException {
     throw new IOException("only AWS has pools");
+  }
+
+  /**
+   * Returns the object that completes a CloudFormation stack in this account.
+   *
+   * @throws IOException if the account is not on AWS
+   */
+  default StackSetup stackSetup() throws IOException {
+    throw new IOException("only AWS has stacks");
   }
 
   /**
@@ -127,8 +137,8 @@ public interface CloudAccount extends AutoCloseable {
   List<String> tablesWithoutStore(ClusterSpec spec, List<String> instances) throws IOException;
 
   /**
-   * Gives a node what Terraform cannot add to a machine that it does not manage. It can be
-   * repeated.
+   * Gives a node what Terraform or a stack cannot add to a machine that it does not manage. It can
+   * be repeated.
    *
    * @param attachment on AWS, the name of the instance profile for a node that has none; on Oracle
    *     Cloud, the OCID of the peer link's security group

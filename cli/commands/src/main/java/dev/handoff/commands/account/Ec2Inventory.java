@@ -8,6 +8,7 @@ import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.commands.network.Ec2Network;
 import dev.handoff.commands.network.StorePaths;
 import dev.handoff.commands.pool.PoolSetup;
+import dev.handoff.commands.stack.StackSetup;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.events.spec.ClusterSpec;
@@ -31,6 +32,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
+import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.DescribeInstancesRequest;
@@ -44,6 +46,7 @@ import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.TagDescription;
+import software.amazon.awssdk.services.iam.IamClient;
 
 /** An AWS account, through EC2's API. */
 public final class Ec2Inventory implements CloudAccount {
@@ -58,6 +61,7 @@ public final class Ec2Inventory implements CloudAccount {
   private final Region region;
 
   private final PoolSetup poolSetup;
+  private final StackSetup stackSetup;
 
   /**
    * Prepares the calls.
@@ -73,13 +77,35 @@ public final class Ec2Inventory implements CloudAccount {
         LIMITS.configure(Ec2Client.builder(), region, endpoints.apply("EC2"), credentials).build();
     this.region = region;
     URI scaling = endpoints.apply("AUTO_SCALING");
-    URI store = endpoints.apply("DYNAMODB");
+    URI stacks = endpoints.apply("CLOUDFORMATION");
+    URI iam = endpoints.apply("IAM");
+    Supplier<DynamoDbClient> store =
+        () ->
+            LIMITS
+                .configure(
+                    DynamoDbClient.builder(), region, endpoints.apply("DYNAMODB"), credentials)
+                .build();
     this.poolSetup =
         new PoolSetup(
             ec2,
             () ->
                 LIMITS.configure(AutoScalingClient.builder(), region, scaling, credentials).build(),
-            () -> LIMITS.configure(DynamoDbClient.builder(), region, store, credentials).build());
+            store);
+    this.stackSetup =
+        new StackSetup(
+            region,
+            ec2,
+            () ->
+                LIMITS
+                    .configure(CloudFormationClient.builder(), region, stacks, credentials)
+                    .build(),
+            () -> LIMITS.configure(IamClient.builder(), region, iam, credentials).build(),
+            store);
+  }
+
+  @Override
+  public StackSetup stackSetup() {
+    return stackSetup;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.handoff.commands.account;
 
 import com.oracle.bmc.ClientConfiguration;
+import com.oracle.bmc.Region;
 import com.oracle.bmc.auth.AuthenticationDetailsProvider;
 import com.oracle.bmc.common.RegionalClientBuilder;
 import com.oracle.bmc.core.ComputeClient;
@@ -31,6 +32,7 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.network.Inspection;
 import dev.handoff.oci.network.ServiceRoutes;
 import java.io.IOException;
@@ -96,6 +98,12 @@ public final class OciInventory implements CloudAccount {
         ClientConfiguration.builder()
             .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
             .build());
+    // Compute and networking share one host.
+    OciClients.useProxy(
+        builder,
+        endpoint.isEmpty()
+            ? Region.formatDefaultRegionEndpoint(ComputeClient.SERVICE, region)
+            : endpoint);
     return endpoint.isEmpty() ? builder.region(region) : builder.endpoint(endpoint);
   }
 

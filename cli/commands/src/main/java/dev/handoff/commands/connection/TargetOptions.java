@@ -209,7 +209,7 @@ public final class TargetOptions implements OptionSection {
           yield new OciInstallation(
               deployed, OciAccess.credentials(environment), environment, time);
         } catch (NoCredentialsException e) {
-          throw new NoControllerException(e.getMessage() + "; 'oci setup config' makes them");
+          throw new NoControllerException(String.valueOf(e.getMessage()));
         }
       }
     };
@@ -227,7 +227,7 @@ public final class TargetOptions implements OptionSection {
     try {
       access().check();
     } catch (NoCredentialsException e) {
-      throw new NoControllerException(e.getMessage() + "; " + NoCredentialsException.FIX);
+      throw new NoControllerException(String.valueOf(e.getMessage()));
     }
   }
 

@@ -23,7 +23,7 @@ public record UserAccounts(Map<String, String> environment) implements CloudAcco
       throws InvalidInputException, IOException {
     try {
       return cloud == CloudName.aws ? aws(region) : oci(region, compartment);
-    } catch (NoCredentialsException | IllegalArgumentException e) {
+    } catch (IllegalArgumentException e) {
       // The SDKs report a missing key file or a malformed endpoint as an illegal argument.
       throw new IOException(e.getMessage(), e);
     }

@@ -81,8 +81,7 @@ public final class Doctor {
     try {
       access.check();
     } catch (NoCredentialsException e) {
-      results.accept(
-          Check.fail("credentials", String.valueOf(e.getMessage()), NoCredentialsException.FIX));
+      results.accept(Check.fail("credentials", e.problem(), e.fix()));
       return false;
     }
     try {

@@ -14,7 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Terraform of {@code handoff init} writes into deployment.json for the nodes.
+ * What deployment.json says about the nodes. The Terraform of {@code handoff init} writes it, or
+ * else {@link StackEnrollment}.
  *
  * @param version of the function and the modules
  * @param attachment what each node needs from the cloud, or null; see {@code CloudAccount.attach}
@@ -28,6 +29,8 @@ record DeploymentFile(
     @Nullable String attachment,
     Map<String, String> beacons,
     @Nullable MemberNeeds launch) {
+
+  static final String NAME = "deployment.json";
 
   private record Members(
       @Nullable String cloud,

@@ -2,6 +2,7 @@ package dev.handoff.commands.enroll;
 
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.pool.PoolSetup.Member;
+import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
@@ -30,9 +31,12 @@ import picocli.CommandLine.Parameters;
     name = "enroll",
     description = {
       "Install, upgrade or remove the beacon on the nodes.",
-      "Run it in the directory of 'handoff init', after 'terraform apply'. For each node it"
+      "Run it in the directory of 'handoff init', after 'terraform apply' or 'sam deploy'. For each node it"
           + " installs the matching package, writes beacon.yaml, and waits for the first beat. It"
           + " stops no service, and you can repeat it.",
+      "After 'sam deploy' it also does what a stack cannot do to existing machines: it tags the"
+          + " addresses and interfaces, gives the nodes their permissions, and opens the peer link."
+          + " Run it again when cluster.yaml names a new address or node.",
       "It begins with the standbys, and stops at the first failure. If a beacon that worked"
           + " refuses the new configuration or stores no beat, its package and configuration are"
           + " restored.",
@@ -77,7 +81,7 @@ public final class EnrollCommand extends BaseCommand {
       names = "--remove",
       description =
           "Remove the beacon. A node that still serves a group is refused. If no node is named, this"
-              + " also undoes --launch-template.")
+              + " also undoes --launch-template, and all that was done for a stack.")
   private boolean remove;
 
   @Option(
@@ -115,12 +119,12 @@ public final class EnrollCommand extends BaseCommand {
           "--launch-template takes no nodes. To undo it, run 'handoff enroll --remove' without it.");
     }
     ClusterSpec declared = spec();
-    DeploymentFile deployment =
-        DeploymentFile.read(directory.resolve("deployment.json"), declared.cluster());
+    if (SamConfig.isIn(directory)) {
+      return enrollInStack(declared, SamConfig.read(directory));
+    }
+    DeploymentFile deployment = deployment(declared);
     try (CloudAccount account = accounts.open(deployment.cloud(), deployment.region(), "")) {
-      PoolEnrollment pools =
-          new PoolEnrollment(
-              declared, deployment, account, (name, line) -> print(out(), name, line));
+      PoolEnrollment pools = new PoolEnrollment(declared, deployment, account, this::report);
       if (launchTemplate) {
         pools.prepareLaunches();
         return ExitCode.DONE;
@@ -128,26 +132,72 @@ public final class EnrollCommand extends BaseCommand {
       if (remove && nodes.isEmpty()) {
         pools.restoreLaunches();
       }
-      List<Member> members = pools.members();
-      ClusterSpec spec =
-          declared.with(
-              Stream.concat(declared.nodes().stream(), members.stream().map(Member::node)).toList(),
-              declared.groups());
-      Map<String, String> hosts = hosts(spec);
-      // ssh does not know a member by its name, which is its instance ID.
-      members.forEach(m -> hosts.replace(m.node().name(), m.node().name(), m.address()));
-      NodeShell shell = shell(deployment, hosts);
-      List<Enrollment> chosen = new ArrayList<>();
-      for (String name : hosts.keySet()) {
-        NodeSpec node = spec.node(name).orElseThrow();
-        chosen.add(
-            new Enrollment(
-                node, deployment, shell, account, overwrite, line -> print(out(), name, line)));
-      }
-      Rollout rollout = new Rollout(chosen, (name, problem) -> print(err(), name, problem));
-      boolean done = remove ? rollout.remove() : rollout.install(packages(deployment));
+      Rollout rollout = rollout(declared, pools.members(), deployment, account);
+      boolean done = remove ? rollout.remove() : rollout.install(packages(deployment), () -> {});
       return done ? ExitCode.DONE : ExitCode.FAILED;
     }
+  }
+
+  private int enrollInStack(ClusterSpec spec, SamConfig sam)
+      throws InvalidInputException, IOException {
+    if (launchTemplate) {
+      throw new InvalidInputException("--launch-template is for pools, which need Terraform");
+    }
+    try (CloudAccount account =
+        accounts.open(CloudName.aws, sam.region().isEmpty() ? null : sam.region(), "")) {
+      var stack =
+          new StackEnrollment(spec, account.stackSetup().read(sam.stack()), account, this::report);
+      if (!remove) {
+        stack.check();
+      }
+      stack.writeDeployment(directory);
+      DeploymentFile deployment = deployment(spec);
+      Rollout rollout = rollout(spec, List.of(), deployment, account);
+      List<NodeSpec> chosen = rollout.nodes().stream().map(Enrollment::node).toList();
+      if (!remove) {
+        return rollout.install(packages(deployment), () -> stack.attach(chosen))
+            ? ExitCode.DONE
+            : ExitCode.FAILED;
+      }
+      // A node that refuses still serves, and the cluster needs its tags to fail over.
+      if (!rollout.remove()) {
+        return ExitCode.FAILED;
+      }
+      if (chosen.size() == spec.nodes().size()) {
+        stack.releaseAll();
+      } else {
+        stack.release(chosen);
+      }
+      return ExitCode.DONE;
+    }
+  }
+
+  private DeploymentFile deployment(ClusterSpec spec) throws InvalidInputException, IOException {
+    return DeploymentFile.read(directory.resolve(DeploymentFile.NAME), spec.cluster());
+  }
+
+  private Rollout rollout(
+      ClusterSpec declared, List<Member> members, DeploymentFile deployment, CloudAccount account)
+      throws InvalidInputException {
+    ClusterSpec spec =
+        declared.with(
+            Stream.concat(declared.nodes().stream(), members.stream().map(Member::node)).toList(),
+            declared.groups());
+    Map<String, String> hosts = hosts(spec);
+    // ssh does not know a member by its name, which is its instance ID.
+    members.forEach(m -> hosts.replace(m.node().name(), m.node().name(), m.address()));
+    NodeShell shell = shell(deployment, hosts);
+    List<Enrollment> chosen = new ArrayList<>();
+    for (String name : hosts.keySet()) {
+      NodeSpec node = spec.node(name).orElseThrow();
+      chosen.add(
+          new Enrollment(node, deployment, shell, account, overwrite, line -> report(name, line)));
+    }
+    return new Rollout(chosen, (name, problem) -> print(err(), name, problem));
+  }
+
+  private void report(String name, String line) {
+    print(out(), name, line);
   }
 
   private ClusterSpec spec() throws InvalidInputException {

@@ -15,12 +15,16 @@ import java.util.function.BiConsumer;
  */
 record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
 
-  private interface Step {
+  interface Step {
     void run() throws IOException;
   }
 
-  /** Inspects all nodes, and then installs until the first failure. Returns whether none failed. */
-  boolean install(BeaconPackages packages) {
+  /**
+   * Inspects all nodes, and then installs until the first failure. Returns whether none failed.
+   *
+   * @param prepare the first change, which is made once all nodes have passed the inspection
+   */
+  boolean install(BeaconPackages packages, Step prepare) throws IOException {
     List<Enrollment.Inspected> order = new ArrayList<>();
     for (Enrollment node : nodes) {
       attempt(node, () -> order.add(node.inspect(packages)));
@@ -33,6 +37,7 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
     if (!packagesAreWithinReach(order)) {
       return false;
     }
+    prepare.run();
     // A new permission may take minutes to reach a node. So all nodes wait for it side by side.
     if (!nodes.stream().allMatch(node -> attempt(node, node::attach))) {
       return false;

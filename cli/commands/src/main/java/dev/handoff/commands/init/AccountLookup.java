@@ -227,6 +227,7 @@ final class AccountLookup implements IdLookup {
   @Override
   public Map<String, String> variables(ClusterSpec spec) throws IOException {
     Map<String, String> variables = new HashMap<>(account.variables());
+    variables.put("vpc_id", first().network());
     variables.put("subnet_id", first().subnet());
     variables.put("network_compartment_ids", String.join(",", account.networkCompartments(spec)));
     return variables;

@@ -1,5 +1,6 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.Formats;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
@@ -38,6 +39,10 @@ record ExistingProject(Path directory, CloudName cloud, String variables) {
     Prompter.require(cluster, Formats.CLUSTER_NAME);
     Path variables = directory.resolve(ProjectFiles.VARIABLES);
     Path first = directory.resolve(ProjectFiles.SPEC);
+    if (SamConfig.isIn(directory)) {
+      throw new InvalidInputException(
+          "with SAM, each cluster has a stack of its own; run 'handoff init --sam' in a new directory");
+    }
     if (!Files.exists(variables) || !Files.exists(first)) {
       throw new InvalidInputException(
           "%s has no installation; run this in the directory that 'handoff init' wrote, or name it with --output"

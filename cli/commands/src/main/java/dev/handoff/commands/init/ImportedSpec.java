@@ -61,8 +61,7 @@ final class ImportedSpec {
     if (spec.groups().stream()
         .flatMap(group -> group.services().stream())
         .anyMatch(ImportedSpec::runsAProgram)) {
-      notes.add(
-          "The spec runs agents or commands. Allow them with 'beacon_settings' (see main.tf).");
+      notes.add("The spec runs agents or commands. Allow them in beacon_settings.");
     }
     notes.add(
         "Stop the old cluster manager before 'handoff apply', or both will move the address.");

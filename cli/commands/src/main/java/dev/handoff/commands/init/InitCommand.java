@@ -1,6 +1,8 @@
 package dev.handoff.commands.init;
 
 import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.commands.installation.NoCredentialsException;
+import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.ui.Artifacts;
 import dev.handoff.ui.CloudName;
@@ -27,16 +29,17 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Write a cluster spec and Terraform for existing instances.",
+      "Write a cluster spec, and Terraform or SAM, for existing instances.",
       "On a terminal, the command asks for what the options leave open. It looks up instances"
           + " and addresses with your credentials and changes nothing in the account.",
-      "It writes cluster.yaml, main.tf, terraform.tfvars and the folder vendor, and prints the"
+      "It writes cluster.yaml, the files for Terraform or SAM and the folder vendor, and prints the"
           + " commands to run next. Only --upgrade overwrites files. The exit code is 1 if an"
           + " import is incomplete."
     },
     footer = {
       "handoff init --output web",
       "handoff init --cloud aws --address elastic-ip --node a,b --service haproxy",
+      "handoff init --sam",
       "handoff init --cloud aws --from-pacemaker cib.xml",
       "handoff init --add-cluster api"
     })
@@ -88,7 +91,11 @@ public final class InitCommand implements Callable<Integer> {
     }
     new ProjectFiles(options.output).checkUnused();
     CloudName cloud =
-        prompter.get("--cloud", options.cloud, "Which cloud, aws or oci?", InitCommand::cloud);
+        prompter.get(
+            "--cloud",
+            options.sam && options.cloud.isEmpty() ? "aws" : options.cloud,
+            "Which cloud, aws or oci?",
+            InitCommand::cloud);
     options.check(cloud);
     new VendorFolder(home, options.output).checkSources(cloud);
     return withLookup(cloud, prompter, "", ids -> run(cloud, prompter, ids));
@@ -109,6 +116,8 @@ public final class InitCommand implements Callable<Integer> {
     try (CloudAccount account =
         accounts.open(cloud, options.region.isEmpty() ? null : options.region, compartment)) {
       return writing.with(new AccountLookup(cloud, account, prompter, installation));
+    } catch (NoCredentialsException e) {
+      throw new IOException(e.getMessage() + "; or use --offline to write placeholders", e);
     } catch (IOException e) {
       throw new IOException(
           "cannot read the account: "
@@ -120,14 +129,17 @@ public final class InitCommand implements Callable<Integer> {
 
   private int upgrade() throws InvalidInputException, IOException {
     List<String> missing = new VendorFolder(home, options.output).upgrade();
-    String message =
-        missing.isEmpty()
-            ? """
-            vendor/ now has Handoff %s. Run 'terraform apply' here, and then in the directory of each cluster:
+    String next =
+        SamConfig.isIn(options.output)
+            ? "Run 'sam deploy' here, and then 'handoff enroll'."
+            : """
+            Run 'terraform apply' here, and then in the directory of each cluster:
               handoff enroll
               handoff enroll --launch-template   # only for a cluster with pools\
-            """
-                .formatted(Artifacts.version())
+            """;
+    String message =
+        missing.isEmpty()
+            ? "vendor/ now has Handoff %s. %s".formatted(Artifacts.version(), next)
             : String.join("\n", missing);
     command.commandLine().getOut().append(message + "\n").flush();
     return missing.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -211,6 +223,10 @@ public final class InitCommand implements Callable<Integer> {
     known.putAll(lookup.variables(draft.spec()));
     List<String> endpointTables = lookup.tablesWithoutStore(draft.spec());
 
+    if (options.sam) {
+      return writeSam(
+          draft, new SamFiles(draft.spec(), emails, known, endpointTables), lookup, notes);
+    }
     TerraformFiles terraform = new TerraformFiles(cloud);
     ProjectFiles files = new ProjectFiles(options.output);
     String variables = terraform.variables(draft.spec(), emails, known, endpointTables);
@@ -224,9 +240,6 @@ public final class InitCommand implements Callable<Integer> {
           "Terraform's state stays on this machine, so a colleague's 'terraform apply' fails, and only you can upgrade or remove the installation. To share it, add a file with a 'backend' block.");
     } else {
       texts.put(ProjectFiles.BACKEND, TerraformFiles.backend(bucket, variables));
-      notes.add(
-          "backend.tf keeps Terraform's state in %s. That needs Terraform 1.10 or later."
-              .formatted(bucket));
     }
     files.write(texts);
     files.writeGitignore();
@@ -241,6 +254,23 @@ public final class InitCommand implements Callable<Integer> {
         .commandLine()
         .getOut()
         .append(NextSteps.of(options.output, cloud, draft.spec(), notes))
+        .flush();
+    return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
+  }
+
+  private int writeSam(Draft draft, SamFiles sam, IdLookup lookup, List<String> notes)
+      throws InvalidInputException, IOException {
+    Map<String, String> texts = new HashMap<>(sam.texts());
+    texts.put(ProjectFiles.SPEC, draft.text());
+    new ProjectFiles(options.output).write(texts);
+    notes.addAll(new VendorFolder(home, options.output).write(CloudName.aws));
+    notes.addAll(toFinish(CloudName.aws, draft, lookup));
+    notes.addAll(NextSteps.changesOnAws(sam.endpointTables()));
+    notes.addAll(sam.notes());
+    command
+        .commandLine()
+        .getOut()
+        .append(NextSteps.ofStack(options.output, draft.spec(), notes))
         .flush();
     return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
   }

@@ -80,6 +80,12 @@ final class InitOptions {
   List<String> emails = new ArrayList<>();
 
   @Option(
+      names = "--sam",
+      description =
+          "AWS: write files for 'sam deploy' instead of Terraform. A pool needs Terraform.")
+  boolean sam;
+
+  @Option(
       names = "--state-bucket",
       paramLabel = "BUCKET",
       description =
@@ -140,7 +146,8 @@ final class InitOptions {
   void takeFrom(ExistingProject project) throws InvalidInputException {
     if (!(cloud + cluster + region + image + stateBucket + compartment).isEmpty()
         || !emails.isEmpty()
-        || upgrade) {
+        || upgrade
+        || sam) {
       throw new InvalidInputException(
           "--add-cluster takes cloud, region, compartment, image, state and e-mail addresses from the installation, and is the cluster's name; remove the other option");
     }
@@ -160,6 +167,10 @@ final class InitOptions {
     }
     if (target != CloudName.aws && !stateBucket.isEmpty()) {
       throw new InvalidInputException("--state-bucket applies only to --cloud aws");
+    }
+    if (sam && (target != CloudName.aws || !stateBucket.isEmpty())) {
+      throw new InvalidInputException(
+          "--sam applies only to --cloud aws, and needs no --state-bucket");
     }
     if (pacemaker != null && !((address + port).isEmpty() && services.isEmpty())) {
       throw new InvalidInputException(

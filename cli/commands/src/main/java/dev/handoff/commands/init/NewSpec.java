@@ -64,7 +64,7 @@ outside-check: {tcp: PORT}
     boolean checked = !services.port().isEmpty() && (linked || kind.equals("private-ip"));
     String text =
         """
-        # Check changes with 'handoff validate cluster.yaml'. Terraform reads this file, too.
+        # Check changes with 'handoff validate cluster.yaml'.
         cluster: %1$s
         %5$s
         %2$s

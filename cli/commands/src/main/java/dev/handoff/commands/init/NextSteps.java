@@ -6,6 +6,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.CloudName;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +36,27 @@ final class NextSteps {
     return text(files, TERRAFORM, directory, cloud, spec, notes);
   }
 
+  /** Returns the message for a new installation that SAM deploys. */
+  static String ofStack(Path directory, ClusterSpec spec, List<String> notes) {
+    String files = "cluster.yaml, samconfig.toml, beacon_settings.yaml and vendor/";
+    String deploy =
+        "sam deploy                    # creates the controller; then confirm the subscription e-mail";
+    return text(files, deploy, directory, CloudName.aws, spec, notes);
+  }
+
+  /** Returns what the next steps will do to the user's own resources on AWS. */
+  static List<String> changesOnAws(List<String> endpointTables) {
+    List<String> notes = new ArrayList<>();
+    if (!endpointTables.isEmpty()) {
+      notes.add(
+          "A node without a public IP cannot reach DynamoDB, so the installation adds a free gateway endpoint to %s. That resets open connections to DynamoDB from its subnets."
+              .formatted(String.join(", ", endpointTables)));
+    }
+    notes.add(
+        "The installation adds a policy to the nodes' IAM roles. Every instance with such a role can then read all heartbeats and write to their table, so give the nodes a role of their own.");
+    return notes;
+  }
+
   /** Returns the message for a further cluster of an installation. */
   static String ofAdded(Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
     String folder = "clusters/" + spec.cluster();
@@ -47,7 +69,7 @@ final class NextSteps {
 
   private static String text(
       String files,
-      String terraform,
+      String deploy,
       Path directory,
       CloudName cloud,
       ClusterSpec spec,
@@ -82,7 +104,7 @@ final class NextSteps {
                     ? ""
                     : "\nBefore you continue:\n- " + String.join("\n- ", notes) + "\n",
                 OwnTerraform.additions(cloud, spec).indent(2),
-                terraform,
+                deploy,
                 spec.pools().isEmpty() ? ENROLL : MEMBERS)
         + (spec.pools().isEmpty() ? "" : LATER_MEMBERS);
   }

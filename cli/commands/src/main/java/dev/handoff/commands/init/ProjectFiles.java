@@ -1,5 +1,6 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ record ProjectFiles(Path directory) {
                 ",",
                 SPEC,
                 VARIABLES,
+                SamConfig.FILE,
                 "deployment.json",
                 VendorFolder.NAME,
                 "*.tf",

@@ -80,8 +80,6 @@ record TerraformFiles(CloudName cloud) {
     return """
     # Keeps Terraform's state where colleagues and pipelines find it, and lets only one of them apply at a time.
     terraform {
-      required_version = ">= 1.10"
-
       backend "s3" {
         bucket       = %s
         key          = %s
@@ -101,7 +99,7 @@ record TerraformFiles(CloudName cloud) {
    * No lookup could show that a name is free: IAM shares names among regions, and a colleague's
    * files may not be applied yet. So the name ends in one of a million suffixes.
    */
-  private static String freeName(String cluster) {
+  static String freeName(String cluster) {
     String stem = "handoff-" + cluster.toLowerCase(Locale.ROOT);
     int first = 36 * 36 * 36;
     String suffix = Integer.toString(new SecureRandom().nextInt(first, 36 * first), 36);
@@ -116,14 +114,8 @@ record TerraformFiles(CloudName cloud) {
     if (!missing.isEmpty()) {
       notes.add("Set in terraform.tfvars: " + String.join(", ", missing) + ".");
     }
-    if (!endpointTables.isEmpty()) {
-      notes.add(
-          "A node without a public IP cannot reach DynamoDB, so Terraform adds a free gateway endpoint to %s. That resets open connections to DynamoDB from its subnets."
-              .formatted(String.join(", ", endpointTables)));
-    }
     if (cloud == CloudName.aws) {
-      notes.add(
-          "Terraform adds a policy to the nodes' IAM roles. Every instance with such a role can then read all heartbeats and write to their table, so give the nodes a role of their own.");
+      notes.addAll(NextSteps.changesOnAws(endpointTables));
     }
     if (known.getOrDefault("network_compartment_ids", "").contains("ocid1.tenancy.")) {
       notes.add(

@@ -1,6 +1,7 @@
 package dev.handoff.commands.init;
 
 import dev.handoff.commands.enroll.NodeScript;
+import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.ui.Artifacts;
@@ -15,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The copy of the Terraform modules, the function and the script for the nodes in a project. With
- * it, the project decides which version runs, not the locally installed command.
+ * The copy of the Terraform modules or the SAM template, the function and the script for the nodes
+ * in a project. With it, the project decides which version runs, not the locally installed command.
  *
  * @param home the clone or the installed package
  */
@@ -39,7 +40,7 @@ record VendorFolder(Path home, Path project) {
   List<String> upgrade() throws InvalidInputException, IOException {
     if (!Files.exists(folder().resolve(VERSION))) {
       throw new InvalidInputException(
-          "%s has no vendor/ from 'handoff init'; run this in the directory that has main.tf, or name it with --output"
+          "%s has no vendor/ from 'handoff init'; run this in the directory that it wrote, or name it with --output"
               .formatted(project.toAbsolutePath()));
     }
     CloudName cloud =
@@ -81,6 +82,22 @@ record VendorFolder(Path home, Path project) {
     Files.writeString(
         Files.createDirectories(folder()).resolve(VERSION), Artifacts.version() + "\n");
     Files.writeString(folder().resolve("enroll.sh"), NodeScript.text());
+    if (SamConfig.isIn(project)) {
+      Files.copy(home.resolve("infra/sam/template.yaml"), folder().resolve("template.yaml"));
+    } else {
+      copyModules(cloud);
+    }
+    if (cloud == CloudName.aws) {
+      if (!Files.exists(zip())) {
+        return List.of(
+            "This clone has no Lambda zip. Build it with './mvnw package -DskipTests', and then run 'handoff init --upgrade'.");
+      }
+      Files.copy(zip(), folder().resolve(ZIP));
+    }
+    return List.of();
+  }
+
+  private void copyModules(CloudName cloud) throws IOException {
     String policies = cloud == CloudName.aws ? "policies" : "policies/oci";
     for (String part : List.of("terraform/" + cloud, "terraform/" + cloud + "-node", policies)) {
       Path target = Files.createDirectories(folder().resolve(part));
@@ -91,14 +108,6 @@ record VendorFolder(Path home, Path project) {
         }
       }
     }
-    if (cloud == CloudName.aws) {
-      if (!Files.exists(zip())) {
-        return List.of(
-            "This clone has no Lambda zip. Build it with './mvnw package -DskipTests', and then run 'handoff init --upgrade'.");
-      }
-      Files.copy(zip(), folder().resolve(ZIP));
-    }
-    return List.of();
   }
 
   private Path folder() {

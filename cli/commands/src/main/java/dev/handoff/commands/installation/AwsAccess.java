@@ -5,12 +5,14 @@ import dev.handoff.aws.client.CallLimits;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProcessCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
@@ -36,13 +38,23 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   private static final CallLimits STACK_LIMITS =
       CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
 
+  private static final List<String> EXPORT =
+      List.of("aws", "configure", "export-credentials", "--format", "process");
+
   public AwsAccess {
     environment = Map.copyOf(environment);
   }
 
-  /** Uses the default chain: environment, profile, single sign-on. */
+  /**
+   * Uses the SDK's default chain. The SDK does not know every way in which the AWS CLI can be
+   * signed in, so the CLI itself is asked if the chain finds nothing.
+   */
   public static AwsAccess of(Map<String, String> environment) {
-    return new AwsAccess(environment, DefaultCredentialsProvider.builder().build());
+    return new AwsAccess(
+        environment,
+        AwsCredentialsProviderChain.of(
+            DefaultCredentialsProvider.builder().build(),
+            ProcessCredentialsProvider.builder().command(EXPORT).build()));
   }
 
   /** Returns the region from the environment or the profile. */
@@ -62,17 +74,19 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   }
 
   /**
-   * Checks early that credentials exist.
+   * Prepares the way to AWS, and checks early that credentials exist.
    *
-   * @throws NoCredentialsException if there are none
+   * @throws NoCredentialsException if there are none, or the proxy or the CA bundle cannot be used
    */
   public void check() throws NoCredentialsException {
+    Egress.configure(environment, "AWS_CA_BUNDLE");
     try {
       credentials.resolveCredentials();
-    } catch (SdkException e) {
+    } catch (RuntimeException _) {
       throw new NoCredentialsException(
           "there are no AWS credentials: neither in the environment, nor by a profile (%s)"
-              .formatted(profileError()));
+              .formatted(profileError()),
+          NoCredentialsException.FIX);
     }
   }
 
@@ -81,8 +95,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     try (ProfileCredentialsProvider profile = ProfileCredentialsProvider.create()) {
       profile.resolveCredentials();
       return "the profile has credentials now";
-    } catch (SdkException e) {
-      return String.valueOf(e.getMessage());
+    } catch (RuntimeException e) {
+      // Providers throw all kinds: a credential_process that fails gives an IllegalStateException.
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      return String.valueOf(cause.getMessage()).strip().replaceAll("\\s+", " ");
     }
   }
 
@@ -125,27 +141,9 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws NoDeploymentException if there is none, or the call fails
    */
   public Deployment deployment(String stack, Region region) throws NoDeploymentException {
-    Map<String, String> outputs = new TreeMap<>();
     try (CloudFormationClient client =
         configure(CloudFormationClient.builder(), "CLOUDFORMATION", region, STACK_LIMITS).build()) {
-      client.describeStacks(request -> request.stackName(stack)).stacks().stream()
-          .flatMap(found -> found.outputs().stream())
-          .forEach(output -> outputs.put(output.outputKey(), output.outputValue()));
-      String json = outputs.get("Deployment");
-      if (json == null) {
-        throw new NoDeploymentException(
-            ("the stack '%s' has no output Deployment, so it is not an installation of this "
-                    + "version; it has %s")
-                .formatted(stack, outputs.isEmpty() ? "none" : outputs.keySet()));
-      }
-      return Deployment.parse(json);
-    } catch (SdkException e) {
-      throw new NoDeploymentException(
-          "asking CloudFormation in %s for the stack '%s': %s"
-              .formatted(region, stack, e.getMessage()));
-    } catch (Deployment.MalformedDeploymentException e) {
-      throw new NoDeploymentException(
-          "the output Deployment of the stack '" + stack + "': " + e.getMessage());
+      return DeployedStack.read(client, region, stack).deployment();
     }
   }
 

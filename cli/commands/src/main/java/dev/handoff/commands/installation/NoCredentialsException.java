@@ -1,14 +1,34 @@
 package dev.handoff.commands.installation;
 
-/** Credentials are missing or expired. The message says what to do. */
-public final class NoCredentialsException extends Exception {
+import java.io.IOException;
 
-  /** The suggested fix. */
+/**
+ * The user cannot sign in: credentials are missing or expired, or the way to the cloud is set up
+ * wrongly. The message is one sentence, which ends with what to do.
+ */
+public final class NoCredentialsException extends IOException {
+
+  /** What to do about AWS's credentials. */
   public static final String FIX =
-      "choose a profile (AWS_PROFILE), log in (aws sso login), or set AWS_ACCESS_KEY_ID and"
-          + " AWS_SECRET_ACCESS_KEY";
+      "sign in with 'aws login' or 'aws sso login', choose a profile with AWS_PROFILE, or set"
+          + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
 
-  NoCredentialsException(String message) {
-    super(message);
+  private final String problem;
+  private final String fix;
+
+  NoCredentialsException(String problem, String fix) {
+    super(problem + "; " + fix);
+    this.problem = problem;
+    this.fix = fix;
+  }
+
+  /** Returns the first half of the message. */
+  public String problem() {
+    return problem;
+  }
+
+  /** Returns the second half of the message. */
+  public String fix() {
+    return fix;
   }
 }

@@ -45,6 +45,7 @@ public final class OciAccess {
    */
   public static AuthenticationDetailsProvider credentials(Map<String, String> environment)
       throws NoCredentialsException {
+    Egress.configure(environment, "OCI_CLI_CERT_BUNDLE");
     String file = environment.getOrDefault(FILE, USUAL_FILE);
     String profile = environment.getOrDefault(PROFILE, DEFAULT);
     try {
@@ -55,7 +56,8 @@ public final class OciAccess {
     } catch (IOException | IllegalArgumentException | NullPointerException | JsonParseException e) {
       throw new NoCredentialsException(
           "there are no credentials for Oracle Cloud: profile %s of %s: %s"
-              .formatted(profile, file, e.getMessage()));
+              .formatted(profile, file, e.getMessage()),
+          "'oci setup config' makes them");
     }
   }
 

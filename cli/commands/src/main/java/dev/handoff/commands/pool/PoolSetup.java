@@ -10,9 +10,9 @@ import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,7 +24,6 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.ArchitectureValues;
 import software.amazon.awssdk.services.ec2.model.Filter;
-import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
@@ -89,12 +88,11 @@ public record PoolSetup(
    * @throws IOException if EC2 denies a call or does not answer
    */
   public void join(NodeSpec member, MemberNeeds needs) throws IOException {
-    if (needs.securityGroup() != null) {
-      addSecurityGroup(member, needs.securityGroup());
-    }
-    callAws(() ->
-        ec2.createTags(r ->
-            r.resources(member.name(), member.networkInterface()).tags(installationTag(needs))));
+    callAws(() -> {
+      Optional.ofNullable(needs.securityGroup()).ifPresent(groupsOf(member)::add);
+      return ec2.createTags(
+          r -> r.resources(member.name(), member.networkInterface()).tags(installationTag(needs)));
+    });
   }
 
   /**
@@ -104,45 +102,15 @@ public record PoolSetup(
    * @throws IOException if EC2 denies a call or does not answer
    */
   public void leave(NodeSpec member, MemberNeeds needs) throws IOException {
-    if (needs.securityGroup() != null) {
-      removeSecurityGroup(member, needs.securityGroup());
-    }
-    callAws(() ->
-        ec2.deleteTags(r ->
-            r.resources(member.name(), member.networkInterface()).tags(installationTag(needs))));
+    callAws(() -> {
+      Optional.ofNullable(needs.securityGroup()).ifPresent(groupsOf(member)::remove);
+      return ec2.deleteTags(
+          r -> r.resources(member.name(), member.networkInterface()).tags(installationTag(needs)));
+    });
   }
 
-  private void addSecurityGroup(NodeSpec member, String securityGroup) throws IOException {
-    List<String> groups = new ArrayList<>(securityGroupsOf(member));
-    if (!groups.contains(securityGroup)) {
-      groups.add(securityGroup);
-      setSecurityGroups(member, groups);
-    }
-  }
-
-  private void removeSecurityGroup(NodeSpec member, String securityGroup) throws IOException {
-    List<String> groups = new ArrayList<>(securityGroupsOf(member));
-    if (groups.contains(securityGroup)) {
-      groups.remove(securityGroup);
-      setSecurityGroups(member, groups);
-    }
-  }
-
-  private List<String> securityGroupsOf(NodeSpec member) throws IOException {
-    return callAws(() ->
-            ec2.describeNetworkInterfaces(r -> r.networkInterfaceIds(member.networkInterface())))
-        .networkInterfaces()
-        .stream()
-        .flatMap(found -> found.groups().stream())
-        .map(GroupIdentifier::groupId)
-        .toList();
-  }
-
-  /** EC2 has no call that adds or removes one security group; this replaces the whole list. */
-  private void setSecurityGroups(NodeSpec member, List<String> groups) throws IOException {
-    callAws(() ->
-        ec2.modifyNetworkInterfaceAttribute(
-            r -> r.networkInterfaceId(member.networkInterface()).groups(groups)));
+  private SecurityGroups groupsOf(NodeSpec member) {
+    return new SecurityGroups(ec2, Objects.requireNonNull(member.networkInterface()));
   }
 
   /**
@@ -278,8 +246,15 @@ public record PoolSetup(
 
   /** Returns the ID of the default security group of the VPC that the instances start in. */
   private String defaultSecurityGroup(AutoScalingGroup group) {
-    String subnet = group.vpcZoneIdentifier().split(",", -1)[0];
-    String vpc = ec2.describeSubnets(r -> r.subnetIds(subnet)).subnets().getFirst().vpcId();
+    String subnet = Objects.requireNonNullElse(group.vpcZoneIdentifier(), "").split(",", -1)[0];
+    // A group that names only zones launches into the default VPC.
+    String vpc =
+        subnet.isEmpty()
+            ? ec2.describeVpcs(r -> r.filters(filter("is-default", "true")))
+                .vpcs()
+                .getFirst()
+                .vpcId()
+            : ec2.describeSubnets(r -> r.subnetIds(subnet)).subnets().getFirst().vpcId();
     return ec2.describeSecurityGroups(
             r -> r.filters(filter("vpc-id", vpc), filter("group-name", "default")))
         .securityGroups()

@@ -1,8 +1,8 @@
 terraform {
-  required_version = ">= 1.9"
+  required_version = ">= 1.10"
 
   required_providers {
-    aws = { source = "hashicorp/aws", version = ">= 6.20" }
+    aws = { source = "hashicorp/aws", version = ">= 6.46, < 7.0" }
   }
 }
 
@@ -56,10 +56,12 @@ module "node" {
 data "aws_subnet" "first" {
   for_each = local.clusters
 
-  id = flatten([
+  # A group may name zones instead of subnets. Then its members tell.
+  id = compact(flatten([
     [for node in keys(each.value.nodes) : data.aws_instance.node["${each.key}/${node}"].subnet_id],
     [for pool in each.value.pools : split(",", data.aws_autoscaling_group.pool[pool].vpc_zone_identifier)],
-  ])[0]
+    [for pool in each.value.pools : [for id in data.aws_instances.pool[pool].ids : data.aws_instance.member[id].subnet_id]],
+  ]))[0]
 }
 
 data "aws_route_table" "store" {

@@ -94,6 +94,9 @@ public record CallLimits(Duration attempt, Duration call, RetryStrategy retries)
             o -> o.apiCallAttemptTimeout(attempt).apiCallTimeout(call).retryStrategy(retries))
         .httpClientBuilder(
             UrlConnectionHttpClient.builder()
+                // The SDK would use HTTP_PROXY even for https. This leaves the choice to the JDK.
+                .proxyConfiguration(proxy ->
+                    proxy.useSystemPropertyValues(false).useEnvironmentVariablesValues(false))
                 .connectionTimeout(half.compareTo(MAX_CONNECT) < 0 ? half : MAX_CONNECT)
                 // Once an answer has begun, only this timeout ends a blocked read.
                 .socketTimeout(attempt));

@@ -32,7 +32,7 @@ final class WarningAlerts {
               AlertContent.of(
                   Severity.WARNING,
                   subject,
-                  "The node goes on with the spec that it had before. Correct the spec, or add the program that it names to 'allow' in beacon_settings, and run 'terraform apply' and 'handoff enroll'.",
+                  "The node goes on with the spec that it had before. Correct the spec, or add the program that it names to 'allow' in beacon_settings, and enroll the node again.",
                   STATUS);
           case CANNOT_START ->
               AlertContent.of(

@@ -118,7 +118,8 @@ public record Preflight(
       return Optional.of(
           NetworkFinding.fail(
               "%s (%s) has no tag handoff, so the function may not move it".formatted(id, label),
-              retag));
+              "run 'handoff enroll' again, or 'terraform apply' if you have installed with Terraform; by hand: "
+                  + retag));
     }
     // Production's spec has got into the pipeline for staging.
     return Optional.of(

@@ -1,6 +1,8 @@
 package dev.handoff.oci.client;
 
 import com.oracle.bmc.ClientConfiguration;
+import com.oracle.bmc.Region;
+import com.oracle.bmc.Service;
 import com.oracle.bmc.auth.AbstractAuthenticationDetailsProvider;
 import com.oracle.bmc.common.ClientBuilderBase;
 import com.oracle.bmc.common.RegionalClientBuilder;
@@ -10,6 +12,8 @@ import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.VirtualNetworkClient;
 import com.oracle.bmc.functions.FunctionsInvoke;
 import com.oracle.bmc.functions.FunctionsInvokeClient;
+import com.oracle.bmc.http.client.ProxyConfiguration;
+import com.oracle.bmc.http.client.StandardClientProperties;
 import com.oracle.bmc.http.client.jersey3.ApacheClientProperties;
 import com.oracle.bmc.monitoring.Monitoring;
 import com.oracle.bmc.monitoring.MonitoringClient;
@@ -25,6 +29,9 @@ import com.oracle.bmc.streaming.StreamAdmin;
 import com.oracle.bmc.streaming.StreamAdminClient;
 import com.oracle.bmc.streaming.StreamClient;
 import com.oracle.bmc.util.CircuitBreakerUtils;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,13 +68,19 @@ public final class OciClients implements AutoCloseable {
 
   public ObjectStorage objectStorage() {
     return once(
-        ObjectStorage.class, "", () -> regional(ObjectStorageClient.builder()).build(credentials));
+        ObjectStorage.class,
+        "",
+        () ->
+            regional(ObjectStorageClient.builder(), ObjectStorageClient.SERVICE)
+                .build(credentials));
   }
 
   /** Returns the client that finds streams. See {@link #stream} for their messages. */
   public StreamAdmin streamAdmin() {
     return once(
-        StreamAdmin.class, "", () -> regional(StreamAdminClient.builder()).build(credentials));
+        StreamAdmin.class,
+        "",
+        () -> regional(StreamAdminClient.builder(), StreamAdminClient.SERVICE).build(credentials));
   }
 
   /**
@@ -80,7 +93,7 @@ public final class OciClients implements AutoCloseable {
         Stream.class,
         messagesEndpoint,
         () ->
-            withTimeouts(StreamClient.builder(), READ_TIMEOUT)
+            configure(StreamClient.builder(), messagesEndpoint, READ_TIMEOUT)
                 .endpoint(messagesEndpoint)
                 .build(credentials));
   }
@@ -94,7 +107,9 @@ public final class OciClients implements AutoCloseable {
     return once(
         VirtualNetwork.class,
         timeout.toString(),
-        () -> regional(VirtualNetworkClient.builder(), timeout).build(credentials));
+        () ->
+            regional(VirtualNetworkClient.builder(), VirtualNetworkClient.SERVICE, timeout)
+                .build(credentials));
   }
 
   public Compute compute() {
@@ -106,7 +121,7 @@ public final class OciClients implements AutoCloseable {
     return once(
         Compute.class,
         timeout.toString(),
-        () -> regional(ComputeClient.builder(), timeout).build(credentials));
+        () -> regional(ComputeClient.builder(), ComputeClient.SERVICE, timeout).build(credentials));
   }
 
   /** Returns the client that finds topics. */
@@ -114,7 +129,11 @@ public final class OciClients implements AutoCloseable {
     return once(
         NotificationControlPlane.class,
         "",
-        () -> regional(NotificationControlPlaneClient.builder()).build(credentials));
+        () ->
+            regional(
+                    NotificationControlPlaneClient.builder(),
+                    NotificationControlPlaneClient.SERVICE)
+                .build(credentials));
   }
 
   /**
@@ -127,7 +146,7 @@ public final class OciClients implements AutoCloseable {
         NotificationDataPlane.class,
         apiEndpoint,
         () ->
-            withTimeouts(NotificationDataPlaneClient.builder(), READ_TIMEOUT)
+            configure(NotificationDataPlaneClient.builder(), apiEndpoint, READ_TIMEOUT)
                 .endpoint(apiEndpoint)
                 .build(credentials));
   }
@@ -138,7 +157,8 @@ public final class OciClients implements AutoCloseable {
         Monitoring.class,
         "",
         () -> {
-          MonitoringClient client = regional(MonitoringClient.builder()).build(credentials);
+          MonitoringClient client =
+              regional(MonitoringClient.builder(), MonitoringClient.SERVICE).build(credentials);
           client.setEndpoint(
               client.getEndpoint().replace("//telemetry.", "//telemetry-ingestion."));
           return client;
@@ -155,7 +175,7 @@ public final class OciClients implements AutoCloseable {
         FunctionsInvoke.class,
         invokeEndpoint,
         () ->
-            withTimeouts(FunctionsInvokeClient.builder(), FUNCTION_READ_TIMEOUT)
+            configure(FunctionsInvokeClient.builder(), invokeEndpoint, FUNCTION_READ_TIMEOUT)
                 .endpoint(invokeEndpoint)
                 .build(credentials));
   }
@@ -165,19 +185,25 @@ public final class OciClients implements AutoCloseable {
     return type.cast(created.computeIfAbsent(type.getName() + variant, key -> client.get()));
   }
 
-  private <B extends RegionalClientBuilder<B, ?>> B regional(B builder) {
-    return regional(builder, READ_TIMEOUT);
+  private <B extends RegionalClientBuilder<B, ?>> B regional(B builder, Service service) {
+    return regional(builder, service, READ_TIMEOUT);
   }
 
-  private <B extends RegionalClientBuilder<B, ?>> B regional(B builder, Duration readTimeout) {
-    withTimeouts(builder, readTimeout);
+  private <B extends RegionalClientBuilder<B, ?>> B regional(
+      B builder, Service service, Duration readTimeout) {
+    String endpoint =
+        settings.endpoint() == null
+            ? Region.formatDefaultRegionEndpoint(service, settings.region())
+            : settings.endpoint().toString();
+    configure(builder, endpoint, readTimeout);
     return settings.endpoint() == null
         ? builder.region(settings.region())
-        : builder.endpoint(settings.endpoint().toString());
+        : builder.endpoint(endpoint);
   }
 
-  private static <B extends ClientBuilderBase<B, ?>> B withTimeouts(
-      B builder, Duration readTimeout) {
+  private static <B extends ClientBuilderBase<B, ?>> B configure(
+      B builder, String endpoint, Duration readTimeout) {
+    useProxy(builder, endpoint);
     return builder
         .configuration(
             ClientConfiguration.builder()
@@ -191,6 +217,28 @@ public final class OciClients implements AutoCloseable {
             http.property(
                 ApacheClientProperties.RETRY_HANDLER,
                 new DefaultHttpRequestRetryHandler(0, false)));
+  }
+
+  /**
+   * Gives a client the proxy that the JDK has for an endpoint. Oracle's SDK does not ask for it.
+   *
+   * @param endpoint may have the SDK's templates in braces
+   */
+  public static void useProxy(ClientBuilderBase<?, ?> builder, String endpoint) {
+    URI server = URI.create(endpoint.replaceAll("\\{[^}]*}", ""));
+    Proxy proxy = ProxySelector.getDefault().select(server).getFirst();
+    if (proxy.type() != Proxy.Type.HTTP) {
+      return;
+    }
+    var configuration = ProxyConfiguration.builder().proxy(proxy);
+    String user = System.getProperty("https.proxyUser");
+    if (user != null) {
+      configuration
+          .username(user)
+          .password(System.getProperty("https.proxyPassword", "").toCharArray());
+    }
+    builder.additionalClientConfigurator(
+        http -> http.property(StandardClientProperties.PROXY, configuration.build()));
   }
 
   /** Closes all clients created so far. */

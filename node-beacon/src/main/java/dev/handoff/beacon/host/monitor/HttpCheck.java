@@ -9,6 +9,7 @@ import java.net.HttpURLConnection;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.MalformedURLException;
+import java.net.Proxy;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,9 @@ final class HttpCheck {
   private TaskResult ask(
       URL url, InetAddress address, Duration connectTimeout, @Nullable SSLSocketFactory tls)
       throws IOException {
-    HttpURLConnection connection = (HttpURLConnection) at(address, url).openConnection();
+    // The beacon may reach its store through a proxy, whose 127.0.0.1 is not this node's.
+    HttpURLConnection connection =
+        (HttpURLConnection) at(address, url).openConnection(Proxy.NO_PROXY);
     task.onKill(connection::disconnect);
     try {
       connection.setConnectTimeout(MonitorRun.millis(connectTimeout));

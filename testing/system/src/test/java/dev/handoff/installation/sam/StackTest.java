@@ -118,6 +118,15 @@ class StackTest {
   }
 
   @Test
+  void theAlarmAboutSilenceIsCreatedAfterTheSchedule() {
+    JsonObject resources = plain().getAsJsonObject("Resources");
+    String before = resources.getAsJsonObject("ControllerSilent").get("DependsOn").getAsString();
+
+    assertEquals(
+        "AWS::Scheduler::Schedule", resources.getAsJsonObject(before).get("Type").getAsString());
+  }
+
+  @Test
   @Requires({Tool.MOTO, Tool.AWS_CLI})
   void aLocalServerCreatesAndDeletesTheStack() throws IOException {
     URI server = MotoServer.shared().endpoint();
@@ -132,7 +141,6 @@ class StackTest {
             server,
             "cloudformation create-stack --stack-name handoff --template-body file://plain.json")
         .and("--capabilities CAPABILITY_NAMED_IAM")
-        .and("--parameters ParameterKey=DeletionProtection,ParameterValue=false")
         .run();
 
     assertEquals(known, created(server));

@@ -116,12 +116,11 @@ class TemplateTest {
     assertFalse(topic.allows(alarm(publish, "payroll")));
   }
 
+  /** CloudFormation cannot delete a protected table. {@code handoff enroll} protects them later. */
   @Test
-  void theTablesSurviveAMistake() {
+  void aFailedFirstDeploymentCanRollBack() {
     for (String table : new String[] {"Nodes", "Clusters"}) {
-      assertEquals(
-          "{\"Fn::If\":[\"IsProtected\",true,false]}",
-          template.properties(table).get("DeletionProtectionEnabled").toString());
+      assertFalse(template.properties(table).has("DeletionProtectionEnabled"), table);
     }
   }
 

@@ -75,7 +75,7 @@ public final class AwsTestbed implements Testbed {
     try {
       access.check();
     } catch (NoCredentialsException e) {
-      throw new ClusterClientException(e.getMessage() + "; " + NoCredentialsException.FIX, false);
+      throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
     return new AwsTestbed(
         new AwsInstallation(deployment, access, new SystemTime()),

@@ -80,7 +80,7 @@ public final class OciTestbed implements Testbed {
               deployment, OciAccess.credentials(environment), environment, new SystemTime());
       return new OciTestbed(installation, spec, publicIp, urls);
     } catch (NoCredentialsException e) {
-      throw new ClusterClientException(e.getMessage() + "; 'oci setup config' makes them", false);
+      throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }
 

@@ -1,0 +1,160 @@
+package dev.handoff.commands.enroll;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import dev.handoff.aws.dynamodb.Tables;
+import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.commands.installation.DeployedStack;
+import dev.handoff.commands.stack.SamConfig;
+import dev.handoff.commands.stack.StackSetup;
+import dev.handoff.dispatch.preflight.Preflight;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.text.PlainText;
+import dev.handoff.ui.InvalidInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/**
+ * What {@code handoff enroll} does for an installation that SAM has deployed. With Terraform,
+ * main.tf does the same.
+ *
+ * @param report gets the name of a node or of the stack, and a line about it
+ */
+record StackEnrollment(
+    ClusterSpec spec,
+    DeployedStack stack,
+    CloudAccount account,
+    BiConsumer<String, String> report) {
+
+  /**
+   * Refuses a spec that the stack does not allow for, or that names what belongs to another
+   * installation. It changes nothing.
+   */
+  void check() throws InvalidInputException, IOException {
+    if (!spec.pools().isEmpty()) {
+      throw new InvalidInputException(
+          "a cluster with 'pools' needs Terraform; run 'handoff init' without --sam");
+    }
+    for (NodeSpec node : spec.nodes()) {
+      if (node.instance() == null) {
+        throw new InvalidInputException(
+            "node %s in cluster.yaml has no 'instance'; add its ID".formatted(node.name()));
+      }
+    }
+    LinkSpec link = spec.beat().link();
+    if (link != null) {
+      require(
+          stack.outputs().containsKey(StackSetup.LINK_GROUP),
+          "link",
+          "VpcId=" + account.primaryInterface(instance(spec.nodes().getFirst())).network());
+      require(
+          ("" + link.port()).equals(stack.parameters().get("LinkPort")),
+          "link.port",
+          "LinkPort=" + link.port());
+    }
+    require(
+        spec.fence() == Fencing.NONE || "true".equals(stack.parameters().get("Fence")),
+        "fence",
+        "Fence=true");
+    for (var tag : account.installations(List.copyOf(Preflight.ids(spec).keySet())).entrySet()) {
+      if (!tag.getValue().equals(stack.installation())) {
+        throw new InvalidInputException(
+            "%s belongs to the installation '%s', whose failovers would stop working. Remove it there first; nothing was changed."
+                .formatted(tag.getKey(), PlainText.line(tag.getValue(), 100)));
+      }
+    }
+  }
+
+  private static void require(boolean isMet, String key, String parameter)
+      throws InvalidInputException {
+    if (!isMet) {
+      throw new InvalidInputException(
+          "'%s' in cluster.yaml needs \"%s\" among the parameter_overrides of %s. Add it, and run 'sam deploy' first."
+              .formatted(key, parameter, SamConfig.FILE));
+    }
+  }
+
+  /** Writes the deployment.json of a directory, with the same members as Terraform gives it. */
+  void writeDeployment(Path directory) throws IOException {
+    Path file = directory.resolve(SamConfig.BEACON_SETTINGS);
+    String settings = Files.exists(file) ? Files.readString(file) : "";
+    Map<String, String> beacons = new TreeMap<>();
+    spec.nodes()
+        .forEach(
+            node -> beacons.put(node.name(), beacon(node) + settings.replaceAll("(?m)^#.*\n", "")));
+    Gson gson = new GsonBuilder().disableHtmlEscaping().create();
+    JsonObject json = gson.toJsonTree(stack.deployment()).getAsJsonObject();
+    json.addProperty("enrolls", spec.cluster());
+    json.addProperty("version", Files.readString(directory.resolve("vendor/VERSION")).strip());
+    json.addProperty("attachment", stack.installation() + "-node");
+    json.add("beacons", gson.toJsonTree(beacons));
+    Files.writeString(directory.resolve(DeploymentFile.NAME), gson.toJson(json) + "\n");
+  }
+
+  private String beacon(NodeSpec node) {
+    return """
+    # Node %1$s of %2$s. To change this file, edit beacon_settings.yaml.
+    cluster: "%3$s"
+    node: "%1$s"
+    state-directory: /var/lib/handoff
+    transport: {type: dynamodb, table: %4$s, region: %5$s}
+    """
+        .formatted(
+            node.name(),
+            stack.installation(),
+            spec.cluster(),
+            new Tables(stack.installation()).nodes(),
+            stack.deployment().region());
+  }
+
+  /** Tags all that the function must be able to change, and gives these nodes their permissions. */
+  void attach(List<NodeSpec> nodes) throws IOException {
+    StackSetup setup = account.stackSetup();
+    Set<String> ids = new TreeSet<>(Preflight.ids(spec).keySet());
+    // The tag on an instance lets the function power it off.
+    ids.removeIf(id -> id.startsWith("i-") && spec.fence() == Fencing.NONE);
+    setup.claim(stack, ids);
+    report.accept(stack.installation(), "may change " + String.join(", ", ids));
+    for (NodeSpec node : nodes) {
+      if (spec.beat().link() != null) {
+        setup.openLink(stack, account.primaryInterface(instance(node)).id());
+      }
+      for (String role : setup.grant(stack, instance(node))) {
+        report.accept(node.name(), "its role " + role + " may now send heartbeats");
+      }
+    }
+  }
+
+  /** Undoes {@link #attach} for nodes that leave the cluster. */
+  void release(List<NodeSpec> nodes) throws IOException {
+    Set<String> ids = new HashSet<>();
+    for (NodeSpec node : nodes) {
+      ids.addAll(List.of(instance(node), account.primaryInterface(instance(node)).id()));
+      ids.add(node.networkInterface());
+    }
+    account.stackSetup().release(stack, ids);
+  }
+
+  /** Undoes {@link #attach} for the whole installation. */
+  void releaseAll() throws IOException {
+    account.stackSetup().releaseAll(stack);
+    report.accept(
+        stack.installation(), "nothing depends on the stack any more; remove it with 'sam delete'");
+  }
+
+  private static String instance(NodeSpec node) {
+    return String.valueOf(node.instance());
+  }
+}

@@ -1,0 +1,66 @@
+package dev.handoff.commands.init;
+
+import dev.handoff.commands.stack.SamConfig;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.ui.InvalidInputException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Renders the files for SAM.
+ *
+ * @param known what the lookup has found: {@code region} and {@code vpc_id}
+ * @param endpointTables the route tables that get an endpoint for DynamoDB
+ */
+record SamFiles(
+    ClusterSpec spec, List<String> emails, Map<String, String> known, List<String> endpointTables) {
+
+  private static final String SETTINGS =
+      """
+      # More keys for the beacon.yaml of each node. 'handoff enroll' rolls out a change. For example:
+      # allow: {commands: [/usr/local/bin/my-check]}
+      """;
+
+  /** Returns the text of each file by its name, unless the template cannot do what is asked. */
+  Map<String, String> texts() throws InvalidInputException {
+    if (!spec.pools().isEmpty()) {
+      throw new InvalidInputException("an Auto Scaling group needs Terraform; leave out --sam");
+    }
+    if (emails.size() > 1) {
+      throw new InvalidInputException(
+          "--sam takes one --email; subscribe further addresses to the stack's topic later");
+    }
+    String name = TerraformFiles.freeName(spec.cluster());
+    LinkSpec link = spec.beat().link();
+    Map<String, String> parameters = new LinkedHashMap<>();
+    parameters.put("Name", name);
+    parameters.put("AlertEmail", String.join("", emails));
+    parameters.put("Fence", spec.fence() == Fencing.NONE ? "" : "true");
+    parameters.put("VpcId", known.getOrDefault("vpc_id", ""));
+    parameters.put("LinkPort", link == null ? "" : "" + link.port());
+    parameters.put("EndpointRouteTables", String.join(",", endpointTables));
+    String hook = NatGateway.isIn(spec) ? "allow: {commands: [" + NatGateway.HOOK + "]}\n" : "";
+    return Map.of(
+        SamConfig.FILE,
+        new SamConfig(name, known.getOrDefault("region", "")).text(parameters),
+        SamConfig.BEACON_SETTINGS,
+        SETTINGS + hook);
+  }
+
+  /** Returns what the files still lack. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    if (!known.containsKey("vpc_id")) {
+      notes.add("Add \"VpcId=ID\" with the VPC of the nodes to the parameters in samconfig.toml.");
+    }
+    if (emails.isEmpty()) {
+      notes.add(
+          "Nobody gets alerts until you add \"AlertEmail=ADDRESS\" to the parameters in samconfig.toml.");
+    }
+    return notes;
+  }
+}

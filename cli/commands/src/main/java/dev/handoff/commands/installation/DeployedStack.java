@@ -1,0 +1,55 @@
+package dev.handoff.commands.installation;
+
+import java.util.Map;
+import java.util.TreeMap;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
+import software.amazon.awssdk.services.cloudformation.model.Stack;
+
+/**
+ * A CloudFormation stack that was made from infra/sam/template.yaml.
+ *
+ * @param deployment its output {@code Deployment}
+ * @param parameters by name, including those that have their default value
+ */
+public record DeployedStack(
+    Deployment deployment, Map<String, String> parameters, Map<String, String> outputs) {
+
+  /**
+   * Asks CloudFormation for a stack.
+   *
+   * @throws NoDeploymentException if there is none, it is not Handoff's, or the call fails
+   */
+  public static DeployedStack read(CloudFormationClient client, Region region, String name)
+      throws NoDeploymentException {
+    Map<String, String> parameters = new TreeMap<>();
+    Map<String, String> outputs = new TreeMap<>();
+    try {
+      for (Stack stack : client.describeStacks(request -> request.stackName(name)).stacks()) {
+        stack.parameters().forEach(p -> parameters.put(p.parameterKey(), p.parameterValue()));
+        stack.outputs().forEach(output -> outputs.put(output.outputKey(), output.outputValue()));
+      }
+      String json = outputs.get("Deployment");
+      if (json == null) {
+        throw new NoDeploymentException(
+            ("the stack '%s' has no output Deployment, so it is not an installation of this "
+                    + "version; it has %s")
+                .formatted(name, outputs.isEmpty() ? "none" : outputs.keySet()));
+      }
+      return new DeployedStack(Deployment.parse(json), parameters, outputs);
+    } catch (SdkException e) {
+      throw new NoDeploymentException(
+          "asking CloudFormation in %s for the stack '%s': %s"
+              .formatted(region, name, e.getMessage()));
+    } catch (Deployment.MalformedDeploymentException e) {
+      throw new NoDeploymentException(
+          "the output Deployment of the stack '" + name + "': " + e.getMessage());
+    }
+  }
+
+  /** Returns the installation's name, which is the value of the tag {@code handoff}. */
+  public String installation() {
+    return deployment.tables();
+  }
+}

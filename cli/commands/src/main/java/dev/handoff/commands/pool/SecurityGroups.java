@@ -1,0 +1,43 @@
+package dev.handoff.commands.pool;
+
+import java.util.ArrayList;
+import java.util.List;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.GroupIdentifier;
+
+/**
+ * Adds a security group to a network interface, or removes it, and keeps the others. EC2 has only a
+ * call that replaces the whole list. Both methods throw the SDK's exceptions.
+ */
+public record SecurityGroups(Ec2Client ec2, String networkInterface) {
+
+  /** Adds the group, unless the interface has it. */
+  public void add(String group) {
+    List<String> groups = current();
+    if (!groups.contains(group)) {
+      groups.add(group);
+      replace(groups);
+    }
+  }
+
+  /** Removes the group, if the interface has it. */
+  public void remove(String group) {
+    List<String> groups = current();
+    if (groups.remove(group)) {
+      replace(groups);
+    }
+  }
+
+  private List<String> current() {
+    List<String> groups = new ArrayList<>();
+    ec2.describeNetworkInterfaces(r -> r.networkInterfaceIds(networkInterface))
+        .networkInterfaces()
+        .forEach(
+            found -> found.groups().stream().map(GroupIdentifier::groupId).forEach(groups::add));
+    return groups;
+  }
+
+  private void replace(List<String> groups) {
+    ec2.modifyNetworkInterfaceAttribute(r -> r.networkInterfaceId(networkInterface).groups(groups));
+  }
+}

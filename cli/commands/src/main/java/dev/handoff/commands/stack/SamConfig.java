@@ -1,0 +1,80 @@
+package dev.handoff.commands.stack;
+
+import dev.handoff.ui.InvalidInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The file from which {@code sam deploy} and {@code sam delete} take their options. A directory
+ * that has it is deployed by SAM, and not by Terraform.
+ *
+ * @param region empty for the region of the user's profile
+ * @see <a
+ *     href="https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/serverless-sam-cli-config.html">the
+ *     format</a>
+ */
+public record SamConfig(String stack, String region) {
+
+  public static final String FILE = "samconfig.toml";
+
+  /** Further keys for each node's beacon.yaml. With Terraform, a variable has this name. */
+  public static final String BEACON_SETTINGS = "beacon_settings.yaml";
+
+  /** Returns whether SAM deploys the installation in this directory. */
+  public static boolean isIn(Path directory) {
+    return Files.exists(directory.resolve(FILE));
+  }
+
+  /**
+   * Reads the file of a directory.
+   *
+   * @throws InvalidInputException if it names no stack
+   * @throws IOException if it cannot be read
+   */
+  public static SamConfig read(Path directory) throws InvalidInputException, IOException {
+    Path file = directory.resolve(FILE);
+    String text = Files.readString(file);
+    String stack = value(text, "stack_name");
+    if (stack.isEmpty()) {
+      throw new InvalidInputException(
+          file + " names no stack; add stack_name = \"NAME\" below [default.global.parameters]");
+    }
+    return new SamConfig(stack, value(text, "region"));
+  }
+
+  private static String value(String text, String key) {
+    Matcher found = Pattern.compile("(?m)^\\s*" + key + "\\s*=\\s*[\"']([^\"']*)").matcher(text);
+    return found.find() ? found.group(1) : "";
+  }
+
+  /** Returns the file's text. Parameters with an empty value keep the template's default. */
+  public String text(Map<String, String> parameters) {
+    String overrides =
+        parameters.entrySet().stream()
+            .filter(parameter -> !parameter.getValue().isEmpty())
+            .map(parameter -> "  \"%s=%s\",\n".formatted(parameter.getKey(), parameter.getValue()))
+            .collect(Collectors.joining());
+    return """
+    # The options of 'sam deploy' and 'sam delete'. 'handoff enroll' finds the stack by this file.
+    version = 0.1
+
+    [default.global.parameters]
+    stack_name = "%s"
+    %s
+    [default.deploy.parameters]
+    template_file = "vendor/template.yaml"
+    capabilities = "CAPABILITY_NAMED_IAM"
+    resolve_s3 = true
+    fail_on_empty_changeset = false
+    # vendor/template.yaml describes these parameters, and has more.
+    parameter_overrides = [
+    %s]
+    """
+        .formatted(stack, region.isEmpty() ? "" : "region = \"" + region + "\"\n", overrides);
+  }
+}

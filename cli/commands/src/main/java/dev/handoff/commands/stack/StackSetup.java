@@ -1,0 +1,211 @@
+package dev.handoff.commands.stack;
+
+import dev.handoff.aws.dynamodb.Tables;
+import dev.handoff.commands.installation.DeployedStack;
+import dev.handoff.commands.installation.NoDeploymentException;
+import dev.handoff.commands.pool.SecurityGroups;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Filter;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.Tag;
+import software.amazon.awssdk.services.ec2.model.TagDescription;
+import software.amazon.awssdk.services.iam.IamClient;
+import software.amazon.awssdk.services.iam.model.PolicyRole;
+import software.amazon.awssdk.services.iam.model.Role;
+
+/**
+ * Changes what a stack cannot, because it does not own the machines and addresses. Every change can
+ * be repeated, and none restarts an instance. The suppliers create clients, which are closed after
+ * each use.
+ */
+public record StackSetup(
+    Region region,
+    Ec2Client ec2,
+    Supplier<CloudFormationClient> stacks,
+    Supplier<IamClient> iam,
+    Supplier<DynamoDbClient> store) {
+
+  /** The output with the ID of the peer link's security group. A stack without a VPC has none. */
+  public static final String LINK_GROUP = "LinkSecurityGroup";
+
+  private static final String POLICY = "NodePolicyArn";
+
+  /** The IDs of what a spec can name. The stack's own resources have the tag too. */
+  private static final String OF_A_SPEC = "(i|eni|eipalloc|rtb)-.*";
+
+  /**
+   * Reads a stack.
+   *
+   * @throws IOException if it is not deployed, or CloudFormation denies the lookup
+   */
+  public DeployedStack read(String name) throws IOException {
+    try (CloudFormationClient client = stacks.get()) {
+      return DeployedStack.read(client, region, name);
+    } catch (NoDeploymentException e) {
+      throw new IOException(e.getMessage() + "\nRun 'sam deploy' first.", e);
+    }
+  }
+
+  /**
+   * Gives resources the tag that lets the function change them, and protects the tables.
+   *
+   * @throws IOException if AWS denies a call or does not answer
+   */
+  public void claim(DeployedStack stack, Collection<String> ids) throws IOException {
+    callAws(() -> {
+      ec2.createTags(r -> r.resources(ids).tags(tag(stack)));
+      protectTables(stack, true);
+    });
+  }
+
+  /**
+   * Adds the peer link's security group to a network interface.
+   *
+   * @throws IOException if EC2 denies a call or does not answer
+   */
+  public void openLink(DeployedStack stack, String networkInterface) throws IOException {
+    callAws(() ->
+        new SecurityGroups(ec2, networkInterface)
+            .add(stack.outputs().getOrDefault(LINK_GROUP, "")));
+  }
+
+  /**
+   * Attaches the nodes' policy to the role that an instance has already.
+   *
+   * @return the role, if it lacked the policy
+   * @throws IOException if AWS denies a call or does not answer
+   */
+  public List<String> grant(DeployedStack stack, String instance) throws IOException {
+    try (IamClient client = iam.get()) {
+      List<String> granted = grantees(client, stack);
+      List<String> lacking =
+          profileOf(instance)
+              .flatMap(name ->
+                  client
+                      .getInstanceProfile(r -> r.instanceProfileName(name))
+                      .instanceProfile()
+                      .roles()
+                      .stream())
+              .map(Role::roleName)
+              .filter(role -> !granted.contains(role))
+              .toList();
+      lacking.forEach(role ->
+          client.attachRolePolicy(r -> r.roleName(role).policyArn(stack.outputs().get(POLICY))));
+      return lacking;
+    } catch (SdkException | UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private Stream<String> profileOf(String instance) {
+    return ec2.describeInstances(r -> r.instanceIds(instance)).reservations().stream()
+        .flatMap(reservation -> reservation.instances().stream())
+        .flatMap(found -> Stream.ofNullable(found.iamInstanceProfile()))
+        .map(profile -> profile.arn().replaceFirst(".*/", ""));
+  }
+
+  /**
+   * Takes the tag and the link's group from one node. Its role keeps the policy, because other
+   * nodes may share that role.
+   *
+   * @param ids its instance and its network interfaces
+   * @throws IOException if EC2 denies a call or does not answer
+   */
+  public void release(DeployedStack stack, Set<String> ids) throws IOException {
+    callAws(() -> release(stack, ids::contains));
+  }
+
+  /**
+   * Undoes all changes, so that CloudFormation can delete the stack. It asks AWS what was changed,
+   * so it also finds what an earlier version of the spec has named.
+   *
+   * @throws IOException if AWS denies a call or does not answer
+   */
+  public void releaseAll(DeployedStack stack) throws IOException {
+    callAws(() -> {
+      release(stack, id -> id.matches(OF_A_SPEC));
+      try (IamClient client = iam.get()) {
+        grantees(client, stack).stream()
+            .filter(role -> !role.equals(stack.installation() + "-node"))
+            .forEach(role ->
+                client.detachRolePolicy(
+                    r -> r.roleName(role).policyArn(stack.outputs().get(POLICY))));
+      }
+      protectTables(stack, false);
+    });
+  }
+
+  private void release(DeployedStack stack, Predicate<String> chosen) {
+    List<Filter> ours = List.of(filter("key", "handoff"), filter("value", stack.installation()));
+    List<String> tagged =
+        ec2.describeTagsPaginator(r -> r.filters(ours)).tags().stream()
+            .map(TagDescription::resourceId)
+            .filter(chosen)
+            .toList();
+    if (!tagged.isEmpty()) {
+      ec2.deleteTags(r -> r.resources(tagged).tags(tag(stack)));
+    }
+    String link = stack.outputs().get(LINK_GROUP);
+    if (link != null) {
+      ec2
+          .describeNetworkInterfacesPaginator(r -> r.filters(filter("group-id", link)))
+          .networkInterfaces()
+          .stream()
+          .map(NetworkInterface::networkInterfaceId)
+          .filter(chosen)
+          .toList()
+          .forEach(id -> new SecurityGroups(ec2, id).remove(link));
+    }
+  }
+
+  private static List<String> grantees(IamClient client, DeployedStack stack) {
+    return client
+        .listEntitiesForPolicyPaginator(r -> r.policyArn(stack.outputs().get(POLICY)))
+        .policyRoles()
+        .stream()
+        .map(PolicyRole::roleName)
+        .toList();
+  }
+
+  /** DynamoDB limits how often this setting may change, so a table that has it is left alone. */
+  private void protectTables(DeployedStack stack, boolean wanted) {
+    Tables tables = new Tables(stack.installation());
+    try (DynamoDbClient client = store.get()) {
+      for (String table : List.of(tables.nodes(), tables.clusters())) {
+        Boolean now =
+            client.describeTable(r -> r.tableName(table)).table().deletionProtectionEnabled();
+        if (Boolean.TRUE.equals(now) != wanted) {
+          client.updateTable(r -> r.tableName(table).deletionProtectionEnabled(wanted));
+        }
+      }
+    }
+  }
+
+  private static Tag tag(DeployedStack stack) {
+    return Tag.builder().key("handoff").value(stack.installation()).build();
+  }
+
+  private static Filter filter(String name, String value) {
+    return Filter.builder().name(name).values(value).build();
+  }
+
+  private static void callAws(Runnable calls) throws IOException {
+    try {
+      calls.run();
+    } catch (SdkException | UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}
