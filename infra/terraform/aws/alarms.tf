@@ -125,6 +125,6 @@ resource "aws_cloudwatch_metric_alarm" "this" {
 
   tags = local.tags
 
-  # An alarm may fire at once, so set up its delivery first.
-  depends_on = [aws_sns_topic_policy.alerts]
+  # An alarm may fire at once, so set up its delivery first. Before the schedule exists, the controller is rightly silent.
+  depends_on = [aws_sns_topic_policy.alerts, aws_scheduler_schedule.minute]
 }

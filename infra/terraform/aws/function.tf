@@ -7,7 +7,7 @@ resource "aws_lambda_function" "controller" {
   filename         = var.artifact
   source_code_hash = filebase64sha256(var.artifact)
   handler          = "dev.handoff.aws.HandoffFunction"
-  runtime          = var.runtime
+  runtime          = "java25"
   architectures    = ["arm64"]
   memory_size      = var.memory
   # Must cover a full beat timeout (at most two minutes) between two reads of a node.

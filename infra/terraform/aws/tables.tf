@@ -65,9 +65,17 @@ resource "aws_dynamodb_table" "clusters" {
   # Lists all clusters: only their records have the attribute `registry`.
   global_secondary_index {
     name            = "clusters"
-    hash_key        = "registry"
-    range_key       = "cluster"
     projection_type = "KEYS_ONLY"
+
+    key_schema {
+      attribute_name = "registry"
+      key_type       = "HASH"
+    }
+
+    key_schema {
+      attribute_name = "cluster"
+      key_type       = "RANGE"
+    }
   }
 
   # Expires old journal entries. The timing does not matter.

@@ -22,20 +22,6 @@ variable "artifact" {
   }
 }
 
-variable "runtime" {
-  description = <<-EOT
-    Function runtime. The code needs Java 25. Change this only for a provider that does not support java25, with an AWS
-    API server that does not run the function.
-  EOT
-  type        = string
-  default     = "java25"
-
-  validation {
-    condition     = can(regex("^java[0-9]{2}$", var.runtime))
-    error_message = "Must be a Lambda Java runtime, such as java25."
-  }
-}
-
 variable "memory" {
   description = "Function memory in MB. It also sets the CPU share: 1769 MB is one CPU."
   type        = number

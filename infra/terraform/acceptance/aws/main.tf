@@ -14,7 +14,6 @@ module "handoff" {
 
   name                = var.run
   artifact            = var.artifact
-  runtime             = var.runtime
   emails              = var.emails
   deletion_protection = false
 

@@ -49,9 +49,3 @@ variable "region" {
   type        = string
   default     = null
 }
-
-variable "runtime" {
-  description = "See the module aws."
-  type        = string
-  default     = "java25"
-}

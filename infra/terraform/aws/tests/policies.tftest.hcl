@@ -9,7 +9,6 @@ variables {
   # Any file works. It is never run.
   artifact = "function.tf"
   # The newest runtime that the oldest supported provider knows.
-  runtime = "java21"
 }
 
 run "every_policy_is_complete" {

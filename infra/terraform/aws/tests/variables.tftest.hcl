@@ -9,7 +9,6 @@ variables {
   # Any file works. It is never run.
   artifact = "function.tf"
   # The newest runtime that the oldest supported provider knows.
-  runtime = "java21"
 }
 
 run "a_name_in_capitals_is_refused" {
@@ -40,16 +39,6 @@ run "an_artifact_that_is_not_there_is_refused" {
   }
 
   expect_failures = [var.artifact]
-}
-
-run "a_runtime_other_than_java_is_refused" {
-  command = plan
-
-  variables {
-    runtime = "python3.13"
-  }
-
-  expect_failures = [var.runtime]
 }
 
 run "too_little_memory_is_refused" {

@@ -6,7 +6,6 @@ module "handoff" {
 
   name                = var.name
   artifact            = var.artifact
-  runtime             = var.runtime
   emails              = var.emails
   deletion_protection = var.deletion_protection
 }

@@ -9,12 +9,6 @@ variable "artifact" {
   type        = string
 }
 
-variable "runtime" {
-  description = "See the module aws."
-  type        = string
-  default     = "java25"
-}
-
 variable "emails" {
   description = "Recipients of alerts and alarms."
   type        = set(string)

@@ -1,6 +1,5 @@
 terraform {
-  # Cross-variable validation needs 1.9. Mock providers need 1.7.
-  required_version = ">= 1.9"
+  required_version = ">= 1.10"
 
   required_providers {
     oci = {

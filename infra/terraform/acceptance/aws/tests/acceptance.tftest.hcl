@@ -10,7 +10,6 @@ variables {
   artifact = "main.tf"
   beacon   = "tests/beacon.rpm"
   # The oldest supported provider does not know java25.
-  runtime = "java21"
 }
 
 run "the_spec_has_an_address_of_each_kind" {

@@ -211,10 +211,6 @@ class FirstUseOfAPoolIT {
               throw new AssertionError("nothing uses Systems Manager for " + id);
             });
     shell.useServicesAt(services.endpoint());
-    // The provider of the tests does not know java25. moto runs no function anyway.
-    Files.writeString(
-        shell.directory.resolve("override.tf"),
-        "module \"handoff\" {\n  runtime = \"java21\"\n}\n");
   }
 
   private void replaceBothMembers() throws Exception {

@@ -75,12 +75,6 @@ class InitIT {
           "--node=api1,api2",
           "--address=elastic-ip",
           "--service=nginx");
-      // The tests have Terraform 1.9, which cannot lock a state in S3 alone.
-      Path backend = project.resolve("backend.tf");
-      Files.writeString(
-          backend,
-          Files.readString(backend).replace("1.10", "1.9").replace("use_lockfile = true", ""));
-
       try (Terraform live = Terraform.onAws(account.endpoint, project)) {
         live.apply();
         assertFalse(Files.exists(project.resolve("terraform.tfstate")));
@@ -88,6 +82,7 @@ class InitIT {
         assertTrue(deployment.contains("Node api1") && !deployment.contains("live1"), deployment);
         assertTrue(isTagged(account, ip) && isTagged(account, secondIp));
 
+        assertTheLockKeepsOthersOut(live, project, bucket);
         applyAndDestroyAClone(account.endpoint, project);
 
         assertTrue(isTagged(account, ip) && isTagged(account, secondIp));
@@ -100,6 +95,22 @@ class InitIT {
         assertEquals(0, live.run("plan", "-destroy", "-no-color").code());
       }
     }
+  }
+
+  /** Puts a lock beside the state, as a colleague's running Terraform does. */
+  private void assertTheLockKeepsOthersOut(Terraform live, Path project, String bucket)
+      throws IOException {
+    String key =
+        Files.readString(project.resolve("backend.tf"))
+            .replaceAll("(?s).*key += \"([^\"]+)\".*", "$1");
+    String curl =
+        "curl --fail --noproxy '*' --header 'Content-Type: application/json' %s/%s.tflock --request "
+            .formatted(bucket, key);
+    Program.shell(curl + "PUT --data '{\"ID\": \"colleague\"}'").output(folder);
+    String refusal = live.run("plan", "-no-color").output();
+    Program.shell(curl + "DELETE").output(folder);
+
+    assertTrue(refusal.contains("Error acquiring the state lock"), refusal);
   }
 
   /** Does what a colleague does whose clone lacks the backend. */
@@ -160,20 +171,6 @@ class InitIT {
       "--cloud=aws", "--cluster=shop", "--address=elastic-ip", "--service=haproxy"
     };
     run(server, Stream.concat(Stream.of(nodes), Stream.of(common)).toArray(String[]::new));
-    // The provider of the tests does not know java25.
-    Files.writeString(
-        project.resolve("override.tf"),
-        """
-        terraform {
-          required_providers {
-            aws = { source = "hashicorp/aws", version = ">= 5.100" }
-          }
-        }
-
-        module "handoff" {
-          runtime = "java21"
-        }
-        """);
     return project;
   }
 

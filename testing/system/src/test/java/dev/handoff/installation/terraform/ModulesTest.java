@@ -66,6 +66,7 @@ final class ModulesTest {
     Result result = run(module, "test", "-no-color");
 
     assertEquals(0, result.code(), result::output);
+    Terraform.assertNothingIsDeprecated(result.output());
     assertTrue(
         result.output().matches("(?s).*Success! [1-9]\\d* passed, 0 failed.*"), result::output);
   }
@@ -102,7 +103,7 @@ final class ModulesTest {
   @CsvSource({
     "examples/web-servers/main.tf, ../../aws-node, ../../missing, Unreadable module directory",
     "examples/web-servers/versions.tf, hashicorp/aws, hashicorp/missing, hashicorp/missing",
-    "examples/web-servers/versions.tf, '>= 5.100, < 7.0', < 1.0, no available releases match"
+    "examples/web-servers/versions.tf, '>= 6.46, < 7.0', < 1.0, no available releases match"
   })
   void aWrongSourceOrVersionIsNoticed(String file, String right, String wrong, String complaint)
       throws IOException {

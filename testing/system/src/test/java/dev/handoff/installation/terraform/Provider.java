@@ -46,6 +46,15 @@ final class Provider implements AutoCloseable {
     builder.environment().putAll(environment);
     // With this variable, the AWS provider fails when a second command configures it.
     builder.environment().remove("AWS_CA_BUNDLE");
+    if (environment.containsKey("AWS_ENDPOINT_URL")) {
+      builder
+          .environment()
+          .put("AWS_ENDPOINT_URL_CLOUDWATCH", CloudWatchAlarms.endpoint().toString());
+      // For a bucket's tags, the provider puts the account in front of the host, which no resolver
+      // knows. moto also serves as a proxy, and the provider uses none for 127.0.0.1 itself.
+      builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy"));
+      builder.environment().put("HTTP_PROXY", environment.get("AWS_ENDPOINT_URL"));
+    }
     builder.environment().put("TF_PLUGIN_MAGIC_COOKIE", HANDSHAKE);
     Process process =
         builder.directory(module.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD).start();

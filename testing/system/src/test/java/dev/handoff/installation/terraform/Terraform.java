@@ -1,5 +1,7 @@
 package dev.handoff.installation.terraform;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -95,7 +97,13 @@ final class Terraform implements AutoCloseable {
   }
 
   void apply() {
-    program("apply", "-input=false", "-no-color", "-auto-approve", ALL_AT_ONCE).output(folder);
+    assertNothingIsDeprecated(
+        program("apply", "-input=false", "-no-color", "-auto-approve", ALL_AT_ONCE).output(folder));
+  }
+
+  /** Fails if Terraform's output has a warning that a user would have to wonder about. */
+  static void assertNothingIsDeprecated(String output) {
+    assertFalse(output.matches("(?si).*Warning:[^\n]*deprecat.*"), output);
   }
 
   /** Removes all of a module; empty: removes everything. */

@@ -201,9 +201,6 @@ class TerraformIT {
         name,
         "artifact",
         LocalFunction.artifact().toAbsolutePath().toString(),
-        // The newest runtime that the oldest supported provider knows.
-        "runtime",
-        "java21",
         "deletion_protection",
         "false");
   }

@@ -40,6 +40,11 @@ final class Workstation implements AutoCloseable {
     environment.put("TF_CLI_ARGS_destroy", "-no-color -parallelism=50");
     environment.put("PATH", bin + ":" + System.getenv("PATH"));
     install("terraform", "echo yes | " + Tool.TERRAFORM.path());
+    install(
+        "sam",
+        Tool.SAM_TRANSLATOR.path()
+            + " "
+            + Policies.root().toAbsolutePath().resolve("testing/system/src/test/python/sam.py"));
     install("aws", Tool.AWS_CLI.path().toString());
     install("ssh", ssh);
     useServicesAt(moto);
@@ -98,6 +103,7 @@ final class Workstation implements AutoCloseable {
   String type(String line) {
     Program.Result result = attempt(line);
     assertTrue(result.code() == 0, () -> line + "\n" + result.output());
+    Terraform.assertNothingIsDeprecated(result.output());
     return result.output();
   }
 
