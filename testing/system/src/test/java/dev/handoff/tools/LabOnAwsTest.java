@@ -20,29 +20,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.localstack.LocalStackContainer;
-import org.testcontainers.utility.DockerImageName;
 import software.amazon.awssdk.services.ec2.model.Route;
 
 /**
- * Runs the AWS example scenario on LocalStack if Docker is available, otherwise on moto. Then
- * verifies the address location with an independent client.
+ * Runs the AWS example scenario on moto. Then verifies the address location with an independent
+ * client.
  */
 @Requires(Tool.MOTO)
 final class LabOnAwsTest {
 
   private static final String CLASS_PATH_FILE = "handoff.dynamodb-local";
 
-  /** The last image that runs without an account token. */
-  private static final String LOCALSTACK = "localstack/localstack:4.14.0";
-
   @TempDir private Path directory = Path.of("");
   private URI server = URI.create("http://127.0.0.1:1");
 
   @BeforeEach
   void findServer() throws IOException {
-    server = server();
+    server = MotoServer.shared().endpoint();
     Path classPath = directory.resolve("class-path");
     Files.writeString(classPath, System.getProperty("java.class.path"));
     System.setProperty(CLASS_PATH_FILE, classPath.toString());
@@ -51,17 +45,6 @@ final class LabOnAwsTest {
   @AfterEach
   void forget() {
     System.clearProperty(CLASS_PATH_FILE);
-  }
-
-  private static URI server() {
-    if (DockerClientFactory.instance().isDockerAvailable()) {
-      LocalStackContainer container =
-          new LocalStackContainer(DockerImageName.parse(LOCALSTACK))
-              .withServices("ec2", "sns", "sqs");
-      container.start();
-      return container.getEndpoint();
-    }
-    return MotoServer.shared().endpoint();
   }
 
   @Test

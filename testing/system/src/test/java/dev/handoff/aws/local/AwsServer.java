@@ -4,16 +4,11 @@ import dev.handoff.testing.aws.MotoServer;
 import dev.handoff.testing.requests.AwsRecordingFront;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
-import org.testcontainers.utility.DockerImageName;
 
 /**
  * An AWS API server with EC2, SNS and SQS: {@code moto_server}. The requests to it are recorded.
  */
 public final class AwsServer {
-
-  /** The last image that runs without an account token. */
-  public static final DockerImageName LOCALSTACK =
-      DockerImageName.parse("localstack/localstack:4.14.0");
 
   private static @Nullable AwsRecordingFront front;
 
