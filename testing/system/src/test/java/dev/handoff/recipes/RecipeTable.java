@@ -115,6 +115,9 @@ public final class RecipeTable implements Callable<Integer> {
             Outcome outcome = trial.getValue().play(row.event());
             row.add(trial.getKey(), outcome);
             log(row, trial.getKey(), outcome);
+            if (!outcome.disagreements().isEmpty()) {
+              command.commandLine().getErr().println(trial.getValue().bed.diagnosis());
+            }
           }
         }
       }

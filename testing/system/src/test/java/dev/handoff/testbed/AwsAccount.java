@@ -93,7 +93,7 @@ public final class AwsAccount implements AutoCloseable {
     return text;
   }
 
-  String topic() {
+  public String topic() {
     return topic;
   }
 
@@ -107,7 +107,7 @@ public final class AwsAccount implements AutoCloseable {
   }
 
   /** Returns the node that has an instance ID or an interface ID. */
-  Host nodeWith(String id) {
+  public Host nodeWith(String id) {
     return instances.keySet().stream()
         .filter(node -> id.equals(instanceOf(node)) || id.equals(interfaceOf(node)))
         .findFirst()

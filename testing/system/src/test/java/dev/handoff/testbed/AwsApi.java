@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -29,7 +30,7 @@ import java.util.regex.Pattern;
  *
  * <p>It also corrects moto where EC2's reference says otherwise: a dry run changes nothing, a
  * reassigned private IP leaves its former interface, and an Elastic IP keeps the private IP that it
- * was associated with.
+ * was associated with. Of IAM it has one rule: an Elastic IP whose tag was deleted cannot be moved.
  */
 public final class AwsApi implements AutoCloseable {
 
@@ -48,13 +49,17 @@ public final class AwsApi implements AutoCloseable {
   private final List<Mail> mails = new CopyOnWriteArrayList<>();
   private final Map<String, String> privateIpByAllocation = new ConcurrentHashMap<>();
   private final Map<String, String> interfaceByPrivateIp = new ConcurrentHashMap<>();
+  private final Set<String> untagged = ConcurrentHashMap.newKeySet();
+  private final List<Change> accepted = new CopyOnWriteArrayList<>();
   private volatile Delays delays = Delays.USUAL;
   private volatile Instant lastChange = Instant.EPOCH;
   private volatile boolean isEc2Down;
 
-  /** What StopInstances does to a machine. */
+  /** What StopInstances and StartInstances do to a machine. */
   interface Power {
     void cut(Host node) throws IOException, InterruptedException;
+
+    void restore(Host node) throws IOException, InterruptedException;
   }
 
   AwsApi(AwsAccount account, Vpc vpc, Power power) {
@@ -87,6 +92,14 @@ public final class AwsApi implements AutoCloseable {
     return lastChange;
   }
 
+  /** A call that has changed an address, with its parameters in AWS's query protocol. */
+  public record Change(Instant at, Map<String, String> parameters) {}
+
+  /** Returns all changes so far, the oldest first. */
+  public List<Change> changes() {
+    return List.copyOf(accepted);
+  }
+
   /** Returns whether a change is unanswered, or the packets have not followed it yet. */
   public boolean isMoving() {
     return unanswered.get() > 0 || !changes.stream().allMatch(Future::isDone);
@@ -105,10 +118,24 @@ public final class AwsApi implements AutoCloseable {
       AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
     } else if (isEc2Down) {
       refuse(exchange, 503, "Unavailable");
+    } else if (untagged.contains(call.get("AllocationId"))
+        && call.action().equals("AssociateAddress")) {
+      refuse(exchange, 403, "UnauthorizedOperation");
     } else if (call.get("DryRun").equals("true")) {
       refuse(exchange, 412, "DryRunOperation");
     } else if (call.action().startsWith("Describe")) {
       read(call, moto, exchange, body);
+    } else if (call.action().matches("(Create|Delete)Tags")) {
+      untagged.remove(call.get("ResourceId.1"));
+      if (call.action().equals("DeleteTags")) {
+        untagged.add(call.get("ResourceId.1"));
+      }
+      AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
+    } else if (call.action().matches("GetCallerIdentity|Get.*Attributes|List.*")) {
+      AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
+    } else if (call.action().equals("StartInstances")) {
+      power.restore(account.nodeWith(call.get("InstanceId.1")));
+      AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
     } else if (call.action().equals("StopInstances")) {
       // moto shows the instance as stopped at once, so the machine must be off by then.
       power.cut(account.nodeWith(call.get("InstanceId.1")));
@@ -157,6 +184,7 @@ public final class AwsApi implements AutoCloseable {
       Thread.sleep(delays.answer());
       HttpResponse<byte[]> reply = moto.passOn(exchange, body);
       if (reply.statusCode() == 200) {
+        accepted.add(new Change(Instant.now(), call.parameters()));
         Runnable effect = accept(call);
         changes.add(network.schedule(effect, delays.packets().toNanos(), TimeUnit.NANOSECONDS));
       }

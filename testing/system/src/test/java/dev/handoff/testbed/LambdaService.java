@@ -78,7 +78,7 @@ public final class LambdaService implements AutoCloseable {
     schedule = triggers.scheduleAtFixedRate(() -> invoke(SCHEDULE), 1, 1, MINUTES);
   }
 
-  URI endpoint() {
+  public URI endpoint() {
     return api.endpoint();
   }
 

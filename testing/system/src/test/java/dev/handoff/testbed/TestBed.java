@@ -73,7 +73,8 @@ public final class TestBed {
   private final Map<Host, Ec2Metadata> metadata = new HashMap<>();
   private final Path folder = Files.createTempDirectory("handoff-bed");
   private final Vpc vpc = own(new Vpc());
-  private final String installation = vpc.router().name();
+  // The acceptance run refuses an installation whose name does not say that it is disposable.
+  private final String installation = "acceptance-" + vpc.router().name();
   private final AwsAccount account;
   private final AwsApi api;
   private @Nullable LambdaService lambda;
@@ -83,7 +84,20 @@ public final class TestBed {
 
   private TestBed(List<Host> hosts) throws IOException {
     account = own(new AwsAccount(installation, hosts));
-    api = own(new AwsApi(account, vpc, host -> node(host).cutPower()));
+    api = own(new AwsApi(account, vpc, new PowerSwitch()));
+  }
+
+  private final class PowerSwitch implements AwsApi.Power {
+
+    @Override
+    public void cut(Host host) throws IOException, InterruptedException {
+      node(host).cutPower();
+    }
+
+    @Override
+    public void restore(Host host) throws IOException, InterruptedException {
+      node(host).powerOn();
+    }
   }
 
   /**

@@ -15,6 +15,7 @@ public final class OutageLog {
   private long lastGood;
   private long steadySince;
   private long largest;
+  private long largestEnd;
   private long answers;
 
   /**
@@ -33,7 +34,10 @@ public final class OutageLog {
       return;
     }
     long gap = at - lastGood;
-    largest = Math.max(largest, gap);
+    if (gap > largest) {
+      largest = gap;
+      largestEnd = at;
+    }
     if (gap > STEADY_NANOS || answers == 0) {
       steadySince = at;
     }
@@ -54,6 +58,11 @@ public final class OutageLog {
   /** Returns the largest gap since the last {@link #mark}, including the open one. */
   public synchronized Duration largest(long now) {
     return Duration.ofNanos(Math.max(largest, now - lastGood));
+  }
+
+  /** Returns how long ago the largest closed gap since the last {@link #mark} has ended. */
+  public synchronized Duration sinceLargest(long now) {
+    return Duration.ofNanos(now - largestEnd);
   }
 
   /**

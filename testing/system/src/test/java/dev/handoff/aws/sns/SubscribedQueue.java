@@ -74,6 +74,10 @@ public final class SubscribedQueue implements AutoCloseable {
     subscribe();
   }
 
+  public String queueUrl() {
+    return queue;
+  }
+
   public String topic() {
     return topic;
   }

@@ -153,6 +153,11 @@ final class FailoverOnOracleIT {
     }
 
     @Override
+    public Optional<Instant> resumed() {
+      return Optional.empty();
+    }
+
+    @Override
     public String place() {
       return "nowhere";
     }

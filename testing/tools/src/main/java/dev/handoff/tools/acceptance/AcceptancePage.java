@@ -52,11 +52,13 @@ public final class AcceptancePage {
                 TimeText.span(failover.decided()),
                 ReportText.orUnknown(arrival.accepted()),
                 TimeText.span(arrival.seen()),
+                ReportText.orUnknown(arrival.lag()),
                 TimeText.span(arrival.waited()) + ", " + arrival.client()));
       }
     }
     html.table(
-        List.of("Cause", "Address", "Noticed", "Decided", "Accepted", "Seen", "Waited, client"),
+        List.of(
+            "Cause", "Address", "Noticed", "Decided", "Accepted", "Seen", "Lag", "Waited, client"),
         rows);
   }
 }

@@ -39,6 +39,8 @@ public record Failover(
    * @param kind for example {@code elastic-ip}
    * @param accepted until the cloud accepted the call; null: not known
    * @param seen until the cloud showed the address at the new node
+   * @param lag from then until the client got an answer again: how far the packets lag behind the
+   *     API, plus the start of the service; null: the client has not waited
    * @param waited the longest time without an answer to a client that asks all the time
    * @param client where that client runs
    */
@@ -47,6 +49,7 @@ public record Failover(
       String kind,
       @Nullable Duration accepted,
       Duration seen,
+      @Nullable Duration lag,
       Duration waited,
       String client) {}
 
@@ -59,8 +62,9 @@ public record Failover(
   Failover withAcceptedCalls(AcceptedCalls calls) {
     List<Arrival> known =
         arrivals.stream()
-            .map(
-                a -> new Arrival(a.address, a.kind, accepted(a, calls), a.seen, a.waited, a.client))
+            .map(a ->
+                new Arrival(
+                    a.address, a.kind, accepted(a, calls), a.seen, a.lag, a.waited, a.client))
             .toList();
     return new Failover(check, from, to, at, noticed, decided, reported, known);
   }

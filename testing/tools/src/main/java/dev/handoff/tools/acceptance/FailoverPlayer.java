@@ -206,12 +206,14 @@ final class FailoverPlayer {
     List<Arrival> arrivals = new ArrayList<>();
     for (AddressView address : testbed.controller().status().addresses()) {
       Client client = Objects.requireNonNull(testbed.clients().get(address.name()));
+      Instant shown = Objects.requireNonNull(seen.get(address.name()));
       arrivals.add(
           new Arrival(
               address.name(),
               address.kind(),
               null,
-              since(at, Objects.requireNonNull(seen.get(address.name()))),
+              since(at, shown),
+              client.resumed().map(answer -> since(shown, answer)).orElse(null),
               client.waited(),
               client.place()));
     }

@@ -3,6 +3,8 @@ package dev.handoff.tools.acceptance;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.tools.acceptance.Testbed.Client;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /** A client in this process. */
 public record LocalClient(OutageLog gaps) implements Client {
@@ -22,6 +24,13 @@ public record LocalClient(OutageLog gaps) implements Client {
   @Override
   public Duration waited() {
     return gaps.largest(System.nanoTime());
+  }
+
+  @Override
+  public Optional<Instant> resumed() {
+    return waited().compareTo(RemoteClient.SHORTEST_GAP) < 0
+        ? Optional.empty()
+        : Optional.of(Instant.now().minus(gaps.sinceLargest(System.nanoTime())));
   }
 
   @Override

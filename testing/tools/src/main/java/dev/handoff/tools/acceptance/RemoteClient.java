@@ -9,12 +9,18 @@ import com.google.gson.JsonPrimitive;
 import dev.handoff.tools.acceptance.Testbed.Client;
 import dev.handoff.ui.client.ClusterClientException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * The client on the run's third instance. It polls an address that is reachable only inside the
  * network. See {@code client.py} in the Terraform module for its output format.
  */
 public final class RemoteClient implements Client {
+
+  /** The client notes no shorter interruption. */
+  static final Duration SHORTEST_GAP = Duration.ofMillis(500);
 
   private static final double STEADY_SECONDS = 1;
 
@@ -68,13 +74,23 @@ public final class RemoteClient implements Client {
 
   @Override
   public Duration waited() throws ClusterClientException {
-    double longest = 0;
-    for (JsonElement gap : seen(read()).getAsJsonArray("gaps")) {
-      if (end(gap) >= marked) {
-        longest = Math.max(longest, end(gap) - gap.getAsJsonArray().get(0).getAsDouble());
-      }
-    }
-    return Duration.ofMillis(Math.round(longest * 1_000));
+    return Duration.ofMillis(
+        Math.round(longestGap().map(RemoteClient::length).orElse(0.0) * 1_000));
+  }
+
+  @Override
+  public Optional<Instant> resumed() throws ClusterClientException {
+    return longestGap().map(gap -> Instant.ofEpochMilli(Math.round(end(gap) * 1_000)));
+  }
+
+  private Optional<JsonElement> longestGap() throws ClusterClientException {
+    return seen(read()).getAsJsonArray("gaps").asList().stream()
+        .filter(gap -> end(gap) >= marked)
+        .max(Comparator.comparingDouble(RemoteClient::length));
+  }
+
+  private static double length(JsonElement gap) {
+    return end(gap) - gap.getAsJsonArray().get(0).getAsDouble();
   }
 
   private static double end(JsonElement gap) {

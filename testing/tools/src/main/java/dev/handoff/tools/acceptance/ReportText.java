@@ -19,6 +19,9 @@ public final class ReportText {
           List.of("decided", "from the cause to the decision to move the group"),
           List.of("accepted", "from the cause until the cloud accepted the call"),
           List.of("seen", "from the cause until the cloud showed the address at the new node"),
+          List.of(
+              "lag",
+              "from then until the client got an answer: the packets' delay, and the service's start"),
           List.of("waited", "longest time without an answer to a client that asks all the time"));
 
   private ReportText() {}
@@ -64,11 +67,12 @@ public final class ReportText {
                 TimeText.span(failover.decided())));
     for (Arrival arrival : failover.arrivals()) {
       lines.add(
-          "  %-11s  accepted %-8s  seen %-8s  waited %-8s  client: %s"
+          "  %-11s  accepted %-8s  seen %-8s  lag %-8s  waited %-8s  client: %s"
               .formatted(
                   arrival.address(),
                   orUnknown(arrival.accepted()),
                   TimeText.span(arrival.seen()),
+                  orUnknown(arrival.lag()),
                   TimeText.span(arrival.waited()),
                   arrival.client()));
     }

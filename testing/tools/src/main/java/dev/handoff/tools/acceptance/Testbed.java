@@ -93,6 +93,13 @@ public interface Testbed extends AutoCloseable {
      */
     Duration waited() throws ClusterClientException;
 
+    /**
+     * Returns when that time ended; empty if the client has not waited.
+     *
+     * @throws ClusterClientException if the client's measurements cannot be fetched
+     */
+    Optional<Instant> resumed() throws ClusterClientException;
+
     /** Returns where the client runs. */
     String place();
   }

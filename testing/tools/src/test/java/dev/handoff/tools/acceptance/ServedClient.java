@@ -1,6 +1,8 @@
 package dev.handoff.tools.acceptance;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 
 /** A client that is served whenever it is asked, and always reports a wait of two seconds. */
 record ServedClient() implements Testbed.Client {
@@ -15,6 +17,11 @@ record ServedClient() implements Testbed.Client {
   @Override
   public Duration waited() {
     return Duration.ofSeconds(2);
+  }
+
+  @Override
+  public Optional<Instant> resumed() {
+    return Optional.empty();
   }
 
   @Override
