@@ -8,7 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/** Sockets that Java does not have, looked up in the C library at the first call. */
+/** Sockets and waits that Java does not have, looked up in the C library at the first call. */
 final class CLibrary {
 
   private static final int SOCK_CLOEXEC = 0x80000;
@@ -36,6 +36,44 @@ final class CLibrary {
   /** Loaded lazily: even fewer listen to the kernel. */
   private static final class Listening {
     static final MethodHandle BIND = handle("bind", FunctionDescriptor.of(INT, INT, POINTER, INT));
+  }
+
+  /** Loaded lazily: only a beacon that runs a unit waits for a process. */
+  private static final class Waiting {
+    /** The same number on all architectures. glibc has no function for it before 2.36. */
+    static final long PIDFD_OPEN = 434;
+
+    static final MethodHandle SYSCALL =
+        handle("syscall", FunctionDescriptor.of(LONG, LONG, LONG, LONG));
+    static final MethodHandle POLL = handle("poll", FunctionDescriptor.of(INT, POINTER, LONG, INT));
+    static final MethodHandle CLOSE = handle("close", FunctionDescriptor.ofVoid(INT));
+  }
+
+  /** Calls pidfd_open(2). Returns the file descriptor; negative on failure. */
+  static int openProcess(long pid) throws IOException {
+    try {
+      return (int) (long) Waiting.SYSCALL.invokeExact(Waiting.PIDFD_OPEN, pid, 0L);
+    } catch (Throwable e) {
+      throw uncallable(e);
+    }
+  }
+
+  /** Calls poll(2) for one file descriptor. Returns 1 if it is ready; negative on failure. */
+  static int poll(MemorySegment request, int millis) throws IOException {
+    try {
+      return (int) Waiting.POLL.invokeExact(request, 1L, millis);
+    } catch (Throwable e) {
+      throw uncallable(e);
+    }
+  }
+
+  /** Calls close(2). */
+  static void close(int file) throws IOException {
+    try {
+      Waiting.CLOSE.invokeExact(file);
+    } catch (Throwable e) {
+      throw uncallable(e);
+    }
   }
 
   /**

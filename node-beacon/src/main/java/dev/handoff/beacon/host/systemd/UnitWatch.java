@@ -2,21 +2,25 @@ package dev.handoff.beacon.host.systemd;
 
 import dev.handoff.beacon.host.exec.ProcessStat;
 import dev.handoff.beacon.host.exec.SupervisedPid;
+import dev.handoff.beacon.linux.ProcessExit;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects immediately when a unit goes down. Polls the main process, which costs one small file
- * read, and queries systemd only after it exits. Transitions are not reported, because a restart
- * may be in progress. The unit's monitors detect a lasting failure.
+ * Detects immediately when a unit goes down. Waits for the main process, and queries systemd only
+ * after it exits. Transitions are not reported, because a restart may be in progress. The unit's
+ * monitors detect a lasting failure.
  *
- * <p>D-Bus signals would be 100 ms faster, but need another connection and parser, or a helper
- * process.
+ * <p>D-Bus signals would need another connection and parser, or a helper process.
  */
 final class UnitWatch implements Runnable {
 
   static final Duration POLL = Duration.ofMillis(100);
+
+  /** A watch that was ended keeps its thread for this long at most. */
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+
   private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
@@ -75,7 +79,9 @@ final class UnitWatch implements Runnable {
     boolean wasAlive = false;
     while (!ended && process.started() != 0 && isAlive(process)) {
       wasAlive = true;
-      Thread.sleep(POLL);
+      if (!ProcessExit.await(process.pid(), LONGEST_WAIT)) {
+        Thread.sleep(POLL);
+      }
     }
     return wasAlive;
   }
