@@ -59,7 +59,9 @@ public final class Assembly {
           "handoff-nat.service",
           "conntrackd-unit.conf",
           "nftables-unit.conf",
-          "entries.awk");
+          "handoff-nat@.service",
+          "notes",
+          "probe");
 
   private final Path main;
   private final Path sources;
@@ -116,7 +118,7 @@ public final class Assembly {
     copyProgram(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
     copy(sources.resolve("find-java"), home.resolve("find-java"));
     copy(sources.resolve("block-units"), home.resolve("block-units"));
-    for (String program : List.of("nat/flows", "nat/take-over", "nat/probe", "nat/setup")) {
+    for (String program : List.of("nat/flows", "nat/relay", "nat/upkeep", "nat/setup")) {
       copyProgram(sources.resolve(program), home.resolve(program));
     }
     for (String file : NAT_FILES) {
