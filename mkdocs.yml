@@ -1,4 +1,4 @@
-# The manual. docs/engineering/documentation.md says how to build it.
+# The manual. internals/documentation.md says how to build it.
 site_name: Handoff
 site_description: Automatic failover for an IP address on AWS and Oracle Cloud
 repo_url: !ENV [MANUAL_REPOSITORY, null]
@@ -20,8 +20,6 @@ exclude_docs: |
   /theme/hooks.py
   __pycache__/
   /images/record-session
-not_in_nav: |
-  /decisions/0*.md
 
 theme:
   name: material
@@ -126,20 +124,3 @@ nav:
       - Logs and metrics: reference/metrics.md
       - Permissions: reference/permissions.md
       - Cost and limits: reference/cost-and-limits.md
-  - Internals:
-      - The simulation's checkers: engineering/invariants.md
-      - The handover protocol: explanation/handover.md
-      - The peer link's protocol: explanation/peer-link-protocol.md
-      - Tables of faults: reference/faults.md
-      - scenario.yaml: reference/scenario-yaml.md
-      - The modules: engineering/modules.md
-      - How the import is tested: engineering/import-tests.md
-      - One failover through the code: engineering/failover-path.md
-      - How Handoff is tested: engineering/testing.md
-      - Simulation runs: engineering/long-run.md
-      - Mutation tests: engineering/mutants.md
-      - Benchmarks: engineering/benchmarks.md
-      - The beacon's footprint: engineering/footprint.md
-      - Writing documentation: engineering/documentation.md
-      - Making a release: engineering/release.md
-      - Design decisions: decisions/README.md

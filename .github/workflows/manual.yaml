@@ -1,4 +1,4 @@
-# Builds the manual and publishes it on GitHub Pages. docs/engineering/documentation.md describes it.
+# Builds the manual and publishes it on GitHub Pages. internals/documentation.md describes it.
 name: Manual
 
 on:

@@ -1,4 +1,4 @@
-# Simulates fresh seeds on both clouds. docs/engineering/long-run.md says how to read the result.
+# Simulates fresh seeds on both clouds. internals/long-run.md says how to read the result.
 name: Nightly simulation
 
 on:

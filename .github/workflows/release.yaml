@@ -1,4 +1,4 @@
-# Builds and signs a release from the main branch, and leaves it as a draft. docs/engineering/release.md describes it.
+# Builds and signs a release from the main branch, and leaves it as a draft. internals/release.md describes it.
 # It does not run for a tag: anybody who may push one could then run their own commit with the signing key.
 name: Release
 

@@ -1,4 +1,4 @@
-# Runs both levels of tests. docs/engineering/testing.md describes them.
+# Runs both levels of tests. internals/testing.md describes them.
 name: Tests
 
 on:

@@ -112,7 +112,7 @@
     <profile>
       <!-- Mutation testing of the core. With a JDK 25 as JAVA_HOME:
            ./mvnw -q -pl functions/controller -am -DskipTests -Ppit test
-           See docs/engineering/mutants.md. -->
+           See internals/mutants.md. -->
       <id>pit</id>
       <build>
         <plugins>

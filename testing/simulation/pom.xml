@@ -80,7 +80,7 @@
     <profile>
       <!-- Checks that an invariant or a test catches each mutant. With a JDK 25 as JAVA_HOME:
            ./mvnw -q -pl testing/simulation -am -DskipTests -Pmutants test
-           See docs/engineering/mutants.md. -->
+           See internals/mutants.md. -->
       <id>mutants</id>
       <properties>
         <test.sources>src/mutants/java</test.sources>

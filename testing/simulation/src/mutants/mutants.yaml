@@ -1,5 +1,5 @@
 # Bugs that somebody could make, one at a time: `was` occurs once in `file` and is replaced by
-# `becomes`. Each has to be caught, by the simulation or by a test; see docs/engineering/mutants.md.
+# `becomes`. Each has to be caught, by the simulation or by a test; see internals/mutants.md.
 #   name: what the broken code does
 controller/handover/Handovers:
   - name: takes from an unclean node without powering it off

@@ -14,7 +14,7 @@
  * nobody takes for a while. Only the kill at the end of the lease is certain.
  *
  * The switch LINK turns the peer link on. Each switch WRONG_... replaces one rule by a plausible
- * mistake, and spin must then find a double run. docs/engineering/testing.md lists what is left out.
+ * mistake, and spin must then find a double run. internals/testing.md lists what is left out.
  */
 
 #define WHEN(condition) :: d_step { (condition) ->

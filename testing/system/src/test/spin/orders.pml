@@ -1,5 +1,5 @@
 /*
- * A model of the five rules of docs/explanation/handover.md. Read it like lease.pml.
+ * A model of the five rules of internals/handover.md. Read it like lease.pml.
  *
  * One program, two nodes. Functions may pause before a write, the record may be destroyed or lost
  * and created again, a spec may rename the program or move it to another group, and a node may be

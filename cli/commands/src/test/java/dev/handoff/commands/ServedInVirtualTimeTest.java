@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares status and the dashboard with a client each second, for every row of
- * docs/reference/faults.md.
+ * internals/faults.md.
  */
 @Slow
 final class ServedInVirtualTimeTest {

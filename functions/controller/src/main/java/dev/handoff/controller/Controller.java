@@ -53,7 +53,7 @@ public final class Controller {
 
   private Controller() {}
 
-  /** Decides about one cluster. docs/engineering/failover-path.md follows one call. */
+  /** Decides about one cluster. internals/failover-path.md follows one call. */
   public static Decision decide(Snapshot snapshot) {
     Map<String, LivenessVerdict> verdicts = Liveness.judge(snapshot.evidence());
     if (snapshot.record().isBehind()) {

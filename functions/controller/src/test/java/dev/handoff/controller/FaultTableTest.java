@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 class FaultTableTest {
 
-  private static final Path PAGE = Path.of("../../docs/reference/faults.md");
+  private static final Path PAGE = Path.of("../../internals/faults.md");
 
   private static final String HEAD =
       """

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Puts all files of a release into {@code infra/release/target/release}. See {@code
- * docs/engineering/release.md} for the list.
+ * internals/release.md} for the list.
  *
  * <p>Arguments: the root of the repository, the project version, and the timestamp of all packaged
  * files (ISO-8601). The system property {@code release.url} is the address at which the folder will

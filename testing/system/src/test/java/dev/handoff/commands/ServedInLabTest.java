@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Faults of docs/reference/faults.md with real processes: status and the page in Chromium, against
+ * Faults of internals/faults.md with real processes: status and the page in Chromium, against
  * the lab's client. It takes about five minutes. Screenshots go to {@code target/served}.
  */
 @OnDemand

@@ -30,7 +30,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
  * Times {@code handoff status} with 200 clusters. The command is in {@code
- * docs/engineering/benchmarks.md}.
+ * internals/benchmarks.md}.
  */
 final class StatusBenchmark {
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks the rules of docs/decisions/0018-module-layout.md on the compiled main code. */
+/** Checks the rules of internals/decisions/0018-module-layout.md on the compiled main code. */
 final class LayoutTest {
 
   private static final Path ROOT = Policies.root().toAbsolutePath().normalize();

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handover state machine; see {@link Phase} and docs/explanation/handover.md. It keeps one
+ * The handover state machine; see {@link Phase} and internals/handover.md. It keeps one
  * rule: <em>no node is ordered to start a group while another node holds it</em>.
  *
  * <p>A step depends only on the record and on what this evaluation has read. So any evaluation can
@@ -139,7 +139,7 @@ public final class Handovers {
 
   /**
    * Moves the addresses. The cloud's calls carry no fencing token, so the first call waits while
-   * one for another node may still take effect (docs/decisions, 0002). Repeating a call is
+   * one for another node may still take effect (internals/decisions, 0002). Repeating a call is
    * harmless.
    */
   static Step move(HandoverContext c, Assignment now, Phase.Moving phase) {

@@ -64,7 +64,7 @@ import java.util.stream.Stream;
  */
 public final class Holders {
 
-  /** Whether a holder may still run its group: the table of docs/explanation/handover.md. */
+  /** Whether a holder may still run its group: the table of internals/handover.md. */
   enum Clearance {
     /** The node runs nothing of the group and will not start it. It is no longer a holder. */
     CLEAR,

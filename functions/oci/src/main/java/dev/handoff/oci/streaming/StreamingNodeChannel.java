@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Uses one stream per node for beats, and objects for orders and plans. A policy lets a node write
- * only its own stream and read only its own objects. See docs/decisions/0013.
+ * only its own stream and read only its own objects. See internals/decisions/0013.
  */
 public final class StreamingNodeChannel implements NodeChannel {
 

@@ -28,7 +28,7 @@ import javax.net.ssl.TrustManagerFactory;
  * needs no restart. An error names the file and never quotes it, because errors leave the node.
  *
  * <p>It uses no PEM library, because Bouncy Castle's makes the beacon 34 MB larger in memory.
- * {@code docs/engineering/footprint.md} has the figures, and the reasons against other libraries.
+ * {@code internals/footprint.md} has the figures, and the reasons against other libraries.
  */
 final class PemFiles {
 

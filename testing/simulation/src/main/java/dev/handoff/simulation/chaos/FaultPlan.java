@@ -221,7 +221,7 @@ final class FaultPlan {
     }
     if (kinds.contains(FaultKind.RESTORE)) {
       // Only the orders of all nodes reveal a restore; see
-      // docs/engineering/invariants.md.
+      // internals/invariants.md.
       kinds.remove(FaultKind.STORE_THROTTLES);
       kinds.remove(FaultKind.CURSORS_EXPIRE);
     }

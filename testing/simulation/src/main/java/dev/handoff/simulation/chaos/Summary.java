@@ -100,7 +100,7 @@ public final class Summary {
     for (OutageCause cause : OutageCause.values()) {
       lines.add(row(cause.key(), tally.lost(cause), cause.describe()));
     }
-    lines.add(row("all", tally.lost(), "docs/engineering/long-run.md explains the columns"));
+    lines.add(row("all", tally.lost(), "internals/long-run.md explains the columns"));
     return lines;
   }
 

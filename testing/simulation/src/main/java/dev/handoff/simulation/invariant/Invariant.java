@@ -5,7 +5,7 @@ package dev.handoff.simulation.invariant;
  */
 public interface Invariant {
 
-  /** Number and name, as in docs/engineering/invariants.md. */
+  /** Number and name, as in internals/invariants.md. */
   String name();
 
   /** Checks a fact. */

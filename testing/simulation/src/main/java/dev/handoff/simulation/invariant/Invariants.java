@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The guarantees of docs/engineering/invariants.md, by the names of their checkers. */
+/** The guarantees of internals/invariants.md, by the names of their checkers. */
 public final class Invariants {
 
   /** Holds if no function and no beacon throws an unexpected exception. */

@@ -1,5 +1,5 @@
 /**
- * The guarantees of docs/engineering/invariants.md as checkers of what really happened in a
+ * The guarantees of internals/invariants.md as checkers of what really happened in a
  * simulation.
  */
 @NullMarked

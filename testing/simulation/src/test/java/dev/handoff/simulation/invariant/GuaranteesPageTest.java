@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class GuaranteesPageTest {
 
-  private static final Path PAGE = Path.of("..", "..", "docs", "engineering", "invariants.md");
+  private static final Path PAGE = Path.of("..", "..", "internals", "invariants.md");
   private static final Pattern CHECKER = Pattern.compile("^Checker: `([a-z-]+)`");
   private static final Pattern HEADING = Pattern.compile("^### (\\d+)\\. (.+)$");
 

@@ -35,7 +35,7 @@ class StackTest {
 
   /**
    * Resource types that {@code moto_server}'s CloudFormation lacks. Also listed in
-   * docs/engineering/testing.md.
+   * internals/testing.md.
    */
   private static final Set<String> UNKNOWN_TO_MOTO =
       Set.of(

@@ -65,7 +65,7 @@ class TerraformIT {
 
   /**
    * Resources that drift because the server does not return them as written. None affects an
-   * address's location. See docs/engineering/testing.md.
+   * address's location. See internals/testing.md.
    */
   private static final Set<String> DRIFTS_ON_MOTO =
       Set.of(

@@ -35,8 +35,8 @@ final class DocumentedLinksTest {
   @Test
   void everyPageIsInAnIndex() {
     Set<Path> listed =
-        Stream.of("README.md", "decisions/README.md")
-            .flatMap(index -> MarkdownPage.read(DOCS.resolve(index)).links())
+        Stream.of("README.md", "../internals/README.md", "../internals/decisions/README.md")
+            .flatMap(index -> MarkdownPage.read(DOCS.resolve(index).normalize()).links())
             .map(link -> target(link.file(), link.text()))
             .collect(Collectors.toSet());
 
@@ -45,9 +45,9 @@ final class DocumentedLinksTest {
         MarkdownPage.ALL.stream()
             .map(MarkdownPage::file)
             .filter(file ->
-                file.startsWith(DOCS) && !file.endsWith("README.md") && !listed.contains(file))
+                (file.startsWith(DOCS) || file.startsWith(DOCS.resolveSibling("internals"))) && !file.endsWith("README.md") && !listed.contains(file))
             .toList(),
-        "Link these pages in docs/README.md or docs/decisions/README.md.");
+        "Link these pages in the README.md of docs, of internals or of its decisions.");
   }
 
   @Test
@@ -60,7 +60,7 @@ final class DocumentedLinksTest {
 
   @Test
   void pagesNamedInSourcesExist() {
-    Pattern page = Pattern.compile("(?<![\\w/])docs/[a-z0-9/-]+\\.md");
+    Pattern page = Pattern.compile("(?<![\\w/])(docs|internals)/[a-z0-9/-]+\\.md");
 
     assertEquals(
         List.of(),

@@ -15,9 +15,8 @@ final class ReferencePagesTest {
   @ParameterizedTest
   @EnumSource
   void pageMatchesItsSchema(FileFormat format) throws IOException {
-    Path page =
-        Repository.ROOT.resolve(
-            "docs/reference/" + format.name().toLowerCase(Locale.ROOT) + "-yaml.md");
+    String folder = format == FileFormat.SCENARIO ? "internals/" : "docs/reference/";
+    Path page = Repository.ROOT.resolve(folder + format.name().toLowerCase(Locale.ROOT) + "-yaml.md");
     String marker =
         "<!-- ReferencePagesTest generates the rest of this page. Edit the schema instead. -->";
     List<String> lines =
