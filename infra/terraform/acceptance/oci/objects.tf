@@ -50,7 +50,7 @@ resource "oci_objectstorage_preauthrequest" "this" {
 
   # Reference the resource, not its name, so objects are deleted after the machines. Otherwise the machines would
   # recreate them, and a non-empty bucket cannot be deleted.
-  object = each.key == "beacon" ? oci_objectstorage_object.beacon.object : oci_objectstorage_object.message[each.key].object
+  object_name = each.key == "beacon" ? oci_objectstorage_object.beacon.object : oci_objectstorage_object.message[each.key].object
 
   # Otherwise a second apply would make new URLs, and replace the machines that know the old ones.
   lifecycle {

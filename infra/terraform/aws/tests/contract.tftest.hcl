@@ -83,8 +83,7 @@ run "tables_are_as_the_function_reads_them" {
   assert {
     condition = (
       one(aws_dynamodb_table.clusters.global_secondary_index).name == "clusters" &&
-      one(aws_dynamodb_table.clusters.global_secondary_index).hash_key == "registry" &&
-      one(aws_dynamodb_table.clusters.global_secondary_index).range_key == "cluster" &&
+      [for key in one(aws_dynamodb_table.clusters.global_secondary_index).key_schema : "${key.attribute_name} ${key.key_type}"] == ["registry HASH", "cluster RANGE"] &&
       one(aws_dynamodb_table.clusters.global_secondary_index).projection_type == "KEYS_ONLY"
     )
     error_message = "The index lists clusters, with keys only."

@@ -62,13 +62,11 @@ resource "aws_instance" "node" {
   # Otherwise AWS drops what a route brings for an address that the interface does not have.
   source_dest_check = local.routed ? false : null
 
-  # Deprecated since provider 6.0, but 5.x lacks the replacement block.
-  dynamic "network_interface" {
+  dynamic "primary_network_interface" {
     for_each = local.private ? [aws_network_interface.node[each.key].id] : []
 
     content {
-      device_index         = 0
-      network_interface_id = network_interface.value
+      network_interface_id = primary_network_interface.value
     }
   }
 

@@ -152,7 +152,7 @@ run "the_nodes_of_a_private_ip_have_tagged_interfaces_of_their_own" {
   assert {
     condition = alltrue([
       for name, instance in aws_instance.node :
-      one(instance.network_interface).network_interface_id == aws_network_interface.node[name].id &&
+      one(instance.primary_network_interface).network_interface_id == aws_network_interface.node[name].id &&
       yamldecode(output.spec).nodes[name].interface == aws_network_interface.node[name].id
     ])
     error_message = "The separate interface is the one that the node has, and that the spec names."

@@ -104,7 +104,7 @@ class InitIT {
         Files.readString(project.resolve("backend.tf"))
             .replaceAll("(?s).*key += \"([^\"]+)\".*", "$1");
     String curl =
-        "curl --fail --noproxy '*' --header 'Content-Type: application/json' %s/%s.tflock --request "
+        "curl --fail --noproxy '*' --user test:test --header 'Content-Type: application/json' %s/%s.tflock --request "
             .formatted(bucket, key);
     Program.shell(curl + "PUT --data '{\"ID\": \"colleague\"}'").output(folder);
     String refusal = live.run("plan", "-no-color").output();
