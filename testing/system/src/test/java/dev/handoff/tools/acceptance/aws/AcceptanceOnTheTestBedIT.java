@@ -7,6 +7,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.sns.SubscribedQueue;
@@ -85,13 +86,18 @@ final class AcceptanceOnTheTestBedIT {
     // The test bed has no IAM, and no function that Lambda's API could describe.
     assertEquals(List.of("doctor", "own-heartbeat-only"), failed.stream().sorted().toList());
     assertEquals(4, report.getAsJsonArray("failovers").size());
+    List<Long> lags = new ArrayList<>();
     for (JsonElement failover : report.getAsJsonArray("failovers")) {
       for (JsonElement arrival : failover.getAsJsonObject().getAsJsonArray("arrivals")) {
         assertTrue(arrival.getAsJsonObject().has("accepted"), arrival::toString);
-        double lag = arrival.getAsJsonObject().get("lag").getAsDouble();
-        assertEquals(LAG.toMillis(), lag, 1_500, arrival::toString);
+        // A node that is only cut off from the store goes on serving, so its clients may not wait.
+        if (arrival.getAsJsonObject().get("lag") instanceof JsonPrimitive lag) {
+          lags.add(Duration.parse(lag.getAsString()).toMillis());
+        }
       }
     }
+    assertTrue(lags.size() >= 9, lags::toString);
+    lags.forEach(lag -> assertTrue(Math.abs(lag - LAG.toMillis()) < 1_500, lags::toString));
   }
 
   private void install() throws Exception {

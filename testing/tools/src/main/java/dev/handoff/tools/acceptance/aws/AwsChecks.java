@@ -3,7 +3,6 @@ package dev.handoff.tools.acceptance.aws;
 import dev.handoff.commands.doctor.Doctor;
 import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -173,28 +172,38 @@ final class AwsChecks {
     String target = standby();
     AwsApi.call(
         "DeleteTags", () -> api.ec2().deleteTags(r -> r.resources(address.allocation()).tags(tag)));
+    OperatorCommand move = new OperatorCommand.Move(group.name(), target, MOVE);
     try {
-      testbed.controller().operate(new OperatorCommand.Move(group.name(), target, MOVE));
-      poller.until("the move is refused", MOVE_TIMEOUT, () -> refused(address.name(), last));
+      requireRefusal(move);
     } finally {
       AwsApi.call(
           "CreateTags",
           () -> api.ec2().createTags(r -> r.resources(address.allocation()).tags(tag)));
     }
+    // The denied dry run has dropped the move, and has made the controller pass that node over.
+    testbed.controller().operate(new OperatorCommand.Cleanup(group.name(), null));
+    poller.until(
+        "the move is accepted with the tag",
+        MOVE_TIMEOUT,
+        () -> PollResult.found(testbed.controller().operate(move)));
     poller.until("the move is completed with the tag", MOVE_TIMEOUT, () -> moved(last));
     testbed.controller().operate(new OperatorCommand.Clear(group.name(), null));
     return "refused without the tag, completed with it";
   }
 
-  private PollResult<String> refused(String address, long last) throws ClusterClientException {
-    for (JournalEntry entry : testbed.controller().history(20)) {
-      if (entry.number() > last
-          && entry.details() instanceof ClusterEvent.AddressMoveRefused stuck
-          && stuck.address().equals(address)) {
-        return PollResult.found(stuck.detail());
+  /** The controller's dry run is denied, so it calls the move off before anything is stopped. */
+  private void requireRefusal(OperatorCommand move) throws ClusterClientException {
+    // IAM learns of a deleted tag a little later.
+    installation.time().pause(PROPAGATION);
+    try {
+      testbed.controller().operate(move);
+    } catch (ClusterClientException e) {
+      if (String.valueOf(e.getMessage()).contains("UnauthorizedOperation")) {
+        return;
       }
+      throw e;
     }
-    return PollResult.missing("the journal has no refusal");
+    throw failure("the move was accepted, although the address has no tag");
   }
 
   private PollResult<Boolean> moved(long last) throws ClusterClientException {
