@@ -136,7 +136,16 @@ abstract class NatCase {
   void assertSurvivesAMoveTo(Host node, Traffic flows) throws Exception {
     awaitCopiesOn(node);
     assertEquals("", moveTo(node));
-    flows.assertAlive("after a move to " + node.name());
+    try {
+      flows.assertAlive("after a move to " + node.name());
+    } catch (AssertionError e) {
+      throw new AssertionError(e.getMessage() + "\n" + diagnosis(node), e);
+    }
+  }
+
+  /** Returns a node's entries for the server, and what conntrackd has logged. */
+  String diagnosis(Host node) throws Exception {
+    return on(node, "conntrack -L -d " + SERVER + "; journalctl -u conntrackd -n 20 -o cat");
   }
 
   /** Waits until a standby knows each open connection of its peer, apart from the lookups. */

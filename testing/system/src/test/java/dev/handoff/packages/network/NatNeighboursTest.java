@@ -234,7 +234,7 @@ class NatNeighboursTest extends NatCase {
 
   private void assertOnlyOurPortsAreClosed() throws Exception {
     pointTo(A);
-    on(A, "systemctl stop conntrackd");
+    on(A, "systemctl stop conntrackd handoff-nat@relay");
     knock("udp:7448").assertAlive("on another port");
     for (String port : List.of("udp:3780", "udp:7447")) {
       assertEquals(List.of("packets"), knock(port).dead(port, Duration.ofSeconds(1)), port);

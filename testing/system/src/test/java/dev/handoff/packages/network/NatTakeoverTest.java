@@ -1,6 +1,7 @@
 package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.Host;
@@ -112,7 +113,7 @@ class NatTakeoverTest extends NatCase {
 
     String said = moveTo(B);
 
-    assertTrue(said.startsWith("1 of the peer's "), said);
+    assertTrue(said.startsWith("1 of the peer's "), said + "\n" + diagnosis(B));
     assertTrue(on(B, FLOWS + "monitor").startsWith("warning: 1 of the peer's "));
     machine(B).await("all but one", () -> flows.dead("", Duration.ofSeconds(2)).size() == 1);
   }
@@ -171,16 +172,71 @@ class NatTakeoverTest extends NatCase {
     awaitCheck(B, "warning: conntrackd hears nothing from 10.0.1.10");
 
     on(B, "nft delete table inet site");
-    machine(B)
-        .await(
-            "the copies",
-            () -> {
-              on(A, FLOWS + "monitor");
-              check(B);
-              return on(B, CONNTRACKD + "-e").contains(SERVER);
-            });
-
     assertSurvivesAMoveTo(B, flows);
+  }
+
+  @Test
+  void backupDeletesTheEntriesOfItsLastTurnAndTakesOverAgain() throws Exception {
+    Traffic flows = gateway();
+    assertSurvivesAMoveTo(B, flows);
+
+    machine(A).await("an empty table", () -> on(A, "conntrack -L --src-nat 2>/dev/null").isEmpty());
+
+    assertSurvivesAMoveTo(A, flows);
+  }
+
+  @Test
+  void oldAndYoungConnectionsSurviveThreeCrashesInARow() throws Exception {
+    Traffic flows = gateway();
+    for (Host next : List.of(B, A, B)) {
+      Host owner = next.equals(A) ? B : A;
+      flows.hold(5);
+      awaitCopiesOn(next);
+
+      machine(owner).cutPower();
+      pointTo(next);
+
+      assertEquals("", on(next, FLOWS + "start"));
+      flows.assertAlive("after a crash of " + owner.name());
+      machine(owner).boot();
+    }
+  }
+
+  /** An entry that is busy looks like these to conntrackd, which does not see its packets. */
+  @ParameterizedTest
+  @ValueSource(strings = {"-p tcp --state ESTABLISHED", "-p udp"})
+  void copyThatIsNearItsTimeoutGetsAWholeOne(String kind) throws Exception {
+    gateway();
+    String flow = " -s 10.0.9.77 -d 198.51.100.77 --sport 77 --dport 77";
+    on(A, "conntrack -I -t 20 -u SEEN_REPLY,ASSURED -n 10.0.1.10:9077 " + kind + flow);
+    machine(B).await("the copy", () -> on(B, CONNTRACKD + "-e").contains("10.0.9.77"));
+
+    moveTo(B);
+
+    String entry = on(B, "conntrack -L -s 10.0.9.77 -o save 2>/dev/null");
+    assertTrue(Integer.parseInt(entry.split(" ", -1)[2]) >= 120, entry);
+    assertContains("--reply-port-dst 9077", entry);
+  }
+
+  @Test
+  void relayRefusesAFormatThatItDoesNotKnow() throws Exception {
+    gateway();
+    awaitNoWarning();
+
+    // The header of a sign of life, with version 2 in place of 1.
+    on(A, "bash -c 'printf \"\\x2a\\x10\\x00\\x08\\x00\\x00\\x00\\x01\" >/dev/udp/10.0.2.10/3780'");
+
+    awaitCheck(B, "warning: conntrackd on 10.0.1.10 sends an unknown format");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "10.0.2.10"})
+  void otherUsersCannotSendToConntrackd(String address) throws Exception {
+    on(A, SETUP + PAIR);
+    String send = "bash -c 'echo hello >/dev/udp/" + address + "/3780'";
+
+    assertEquals(0, machine(A).run(send).code());
+    assertNotEquals(0, machine(A).run("setpriv --reuid=nobody " + send).code());
   }
 
   @Test
