@@ -130,9 +130,18 @@ def deploy():
             service, operation = BY_API[resource["Type"]]
             getattr(session.client(service), operation)(**request(name, resource["Type"], resolve(resource["Properties"])))
             print("created by an API call:", name, resource["Type"])
+    session.client("iam").attach_role_policy(**node_policy())
+
+
+def node_policy():
+    """moto's CloudFormation neither attaches nor detaches the ManagedPolicyArns of a role."""
+    assert template["Resources"]["NodeRole"]["Properties"]["ManagedPolicyArns"] == [{"Ref": "NodePolicy"}]
+    name = values["Name"] + "-node"
+    return {"RoleName": name, "PolicyArn": "arn:aws:iam::123456789012:policy/" + name}
 
 
 def delete():
+    session.client("iam").detach_role_policy(**node_policy())
     session.client("scheduler").delete_schedule(Name=values["Name"])
     stacks.delete_stack(StackName=stack)
 

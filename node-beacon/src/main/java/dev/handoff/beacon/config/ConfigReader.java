@@ -109,7 +109,21 @@ public final class ConfigReader {
     Problems problems = new Problems(file.toString());
     YamlText yaml = new YamlText("beacon configuration", problems);
     FilePermissions.check(file, problems);
-    String text = yaml.load(file);
+    return read(yaml, yaml.load(file), problems, environment);
+  }
+
+  /**
+   * Reads a text that is not on a node yet.
+   *
+   * @param name the file that problems name
+   */
+  public static ConfigResult read(String name, String text) {
+    Problems problems = new Problems(name);
+    return read(new YamlText("beacon configuration", problems), text, problems, Map.of());
+  }
+
+  private static ConfigResult read(
+      YamlText yaml, @Nullable String text, Problems problems, Map<String, String> environment) {
     Node root = text == null ? null : yaml.tree(text);
     BeaconConfig config =
         root == null ? null : new ConfigReader(problems, environment).beacon(root);

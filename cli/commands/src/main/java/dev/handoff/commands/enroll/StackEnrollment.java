@@ -4,6 +4,8 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import dev.handoff.aws.dynamodb.Tables;
+import dev.handoff.beacon.config.ConfigReader;
+import dev.handoff.beacon.config.ConfigResult;
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.installation.DeployedStack;
 import dev.handoff.commands.stack.SamConfig;
@@ -86,10 +88,19 @@ record StackEnrollment(
     }
   }
 
-  /** Writes the deployment.json of a directory, with the same members as Terraform gives it. */
-  void writeDeployment(Path directory) throws IOException {
+  /**
+   * Writes the deployment.json of a directory, with the same members as Terraform gives it.
+   *
+   * @throws InvalidInputException if a beacon would refuse the settings
+   */
+  void writeDeployment(Path directory) throws InvalidInputException, IOException {
     Path file = directory.resolve(SamConfig.BEACON_SETTINGS);
     String settings = Files.exists(file) ? Files.readString(file) : "";
+    // The settings come first here, so that a problem has its line in their file.
+    if (ConfigReader.read(file.toString(), settings + "\n" + beacon(spec.nodes().getFirst()))
+        instanceof ConfigResult.Invalid invalid) {
+      throw new InvalidInputException(invalid.problems().getFirst().toString());
+    }
     Map<String, String> beacons = new TreeMap<>();
     spec.nodes()
         .forEach(

@@ -168,9 +168,12 @@ final class InitOptions {
     if (target != CloudName.aws && !stateBucket.isEmpty()) {
       throw new InvalidInputException("--state-bucket applies only to --cloud aws");
     }
-    if (sam && (target != CloudName.aws || !stateBucket.isEmpty())) {
+    if (sam && target != CloudName.aws) {
+      throw new InvalidInputException("--sam applies only to --cloud aws");
+    }
+    if (sam && !stateBucket.isEmpty()) {
       throw new InvalidInputException(
-          "--sam applies only to --cloud aws, and needs no --state-bucket");
+          "CloudFormation keeps the state of a stack; remove --state-bucket");
     }
     if (pacemaker != null && !((address + port).isEmpty() && services.isEmpty())) {
       throw new InvalidInputException(

@@ -60,7 +60,7 @@ record OfflineLookup(CloudName cloud) implements IdLookup {
     return cloud == CloudName.aws
         ? List.of(
             "If a node reaches DynamoDB only by a public IP, add the route table of its subnet to"
-                + " 'dynamodb_route_tables' in terraform.tfvars.")
+                + " 'dynamodb_route_tables' in terraform.tfvars, or to the parameter EndpointRouteTables in samconfig.toml.")
         : List.of(
             "The nodes and the function must reach Oracle's services, whichever node has the address."
                 + " In a public subnet, each node needs a public IP of its own for that.");

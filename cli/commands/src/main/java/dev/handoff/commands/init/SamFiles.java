@@ -57,6 +57,9 @@ record SamFiles(
     if (!known.containsKey("vpc_id")) {
       notes.add("Add \"VpcId=ID\" with the VPC of the nodes to the parameters in samconfig.toml.");
     }
+    if (known.getOrDefault("region", "").isEmpty()) {
+      notes.add("samconfig.toml names no region, so the stack goes to the region of your profile.");
+    }
     if (emails.isEmpty()) {
       notes.add(
           "Nobody gets alerts until you add \"AlertEmail=ADDRESS\" to the parameters in samconfig.toml.");

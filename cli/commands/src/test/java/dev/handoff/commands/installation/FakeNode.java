@@ -5,6 +5,7 @@ import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
@@ -39,8 +40,9 @@ public final class FakeNode {
   private String incarnation = "";
   private String lastBeat = "";
   private long sequence;
+  private List<MissedBeat> missed = List.of();
 
-  /** Creates a node without a beat; {@code key} is its instance's ARN. */
+  /** Creates a node without a heartbeat; {@code key} is its instance's ARN. */
   public FakeNode(DynamoDbClient client, Tables tables, String key, ClusterSpec spec, String name) {
     this.client = client;
     this.table = tables.nodes();
@@ -53,6 +55,14 @@ public final class FakeNode {
   public void beat(boolean leaving) {
     send(leaving);
     takeOn(orders());
+  }
+
+  /** From now on, its beats report that those of a peer have stopped. */
+  public void miss(FakeNode peer) {
+    missed =
+        List.of(
+            new MissedBeat(
+                peer.name, "boot-of-" + peer.name, peer.sequence, spec.beat().timeout()));
   }
 
   /** Sends a beat if the orders have changed since the last. */
@@ -88,6 +98,7 @@ public final class FakeNode {
             .sent(Instant.now())
             .urgent(true)
             .leaving(leaving)
+            .missed(missed)
             .planVersion(planVersion)
             .groups(shown)
             .resources(services(shown))

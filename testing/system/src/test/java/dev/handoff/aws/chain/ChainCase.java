@@ -72,6 +72,7 @@ abstract class ChainCase {
       beatUntilActive(first, List.of(first, second));
       assertEquals(spec.nodes().getFirst().networkInterface(), world.interfaceOfElasticIp());
 
+      second.miss(first);
       beatUntilActive(second, List.of(second));
       second.beat(false);
       deliver();

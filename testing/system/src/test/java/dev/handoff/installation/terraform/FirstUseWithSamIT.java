@@ -58,6 +58,7 @@ final class FirstUseWithSamIT extends ProxyPairCase {
     assertTrue(early.output().contains("Run 'sam deploy' first."), early::output);
     System.out.println(shell.type(commands.get(0)));
     refusesTheAddressOfAnotherInstallation();
+    refusesAWrongSetting();
     shell.type(commands.get(1));
     shell.type(commands.get(2));
 
@@ -80,6 +81,16 @@ final class FirstUseWithSamIT extends ProxyPairCase {
     assertFalse(shell.type(POLICIES).contains(name));
   }
 
+  private void refusesAWrongSetting() throws Exception {
+    Path file = shell.directory.resolve("beacon_settings.yaml");
+    Files.writeString(file, "# mine\nalow: {commands: [/usr/local/lib/handoff/]}\n");
+    Program.Result refused = shell.attempt("handoff enroll");
+    Files.writeString(file, Files.readString(file).replace("alow", "allow"));
+
+    assertEquals(2, refused.code(), refused::output);
+    assertTrue(refused.output().startsWith("beacon_settings.yaml:2:1: "), refused::output);
+  }
+
   private void addAnAddress() throws Exception {
     String table =
         ec2.createRouteTable(r -> r.vpcId(instance("lb1").vpcId())).routeTable().routeTableId();
@@ -87,7 +98,7 @@ final class FirstUseWithSamIT extends ProxyPairCase {
     String route =
         "      route: {type: route, destination: 192.168.1.1/32, tables: [" + table + "]}\n";
     Files.writeString(
-        spec, Files.readString(spec).replace(" runs: everywhere\n", " runs: everywhere\n" + route));
+        spec, Files.readString(spec).replace("    resources:\n", "    resources:\n" + route));
     String advice = "run 'handoff enroll' again";
 
     assertTrue(shell.attempt("handoff apply cluster.yaml --dry-run").output().contains(advice));
