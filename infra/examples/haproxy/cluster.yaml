@@ -1,4 +1,4 @@
-# Check changes with 'handoff validate cluster.yaml'. Terraform reads this file, too.
+# Check changes with 'handoff validate cluster.yaml'.
 cluster: web
 
 # The beacons also hear each other. They detect a lost node sooner and write fewer beats.
@@ -26,7 +26,7 @@ groups:
         monitor: {haproxy: {}, interval: 1s}
         # A server that hangs is killed after this time.
         stop-timeout: 2s
-        # With this line it runs on all nodes. Without it, it is stopped on the standby.
+        # With this line it runs on all nodes. Without it, it is stopped on the backup.
         runs: everywhere
         # The first failure moves the address. The server is restarted, and can take over again once it has passed for a minute.
         migration-threshold: 1

@@ -1,4 +1,4 @@
-# expect 7:12: isolation after 3s is shorter than two beats, which are 2s apart; to tolerate one lost beat, use at least 4s
+# expect 7:12: isolation after 3s is shorter than two heartbeats, which are 2s apart; to tolerate one lost heartbeat, use at least 4s
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

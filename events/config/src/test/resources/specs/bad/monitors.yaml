@@ -1,6 +1,6 @@
 # expect 14:78: one monitor with http and tcp; one check each: write a list of monitors
-# expect 15:54: monitor is a single value; a mapping of keys to values
-# expect 15:61: monitor is a single value; a mapping of keys to values
+# expect 15:54: monitor is a single value; expected a mapping of keys to values
+# expect 15:61: monitor is a single value; expected a mapping of keys to values
 # expect 16:53: 'monitor' of process 'u' is an empty list; at least one: {interval: 10s}
 # expect 17:36: a monitor that checks nothing, as type external has no check of its own; one of http, tcp, udp, dns, haproxy, process, command
 # expect 18:60: 'h:80/status' is not a URL that a monitor can get; http://host:port/path or https://…

@@ -1,2 +1,2 @@
-# expect 2:1: the spec is a single value; a mapping of keys to values
+# expect 2:1: the spec is a single value; expected a mapping of keys to values
 web

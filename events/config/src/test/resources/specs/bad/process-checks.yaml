@@ -4,7 +4,7 @@
 # expect 19:99: 'at-least' of process with a pid-file, which names one process; 'name' alone, to count the processes of that name
 # expect 20:76: unknown key 'atleast' in process; did you mean 'at-least'? (allowed: pid-file, name, at-least)
 # expect 21:60: one monitor with tcp and process; one check each: write a list of monitors
-# expect 22:60: process is a single value; a mapping of keys to values
+# expect 22:60: process is a single value; expected a mapping of keys to values
 # expect 23:90: 'start-delay' of monitor cannot be 2h; from 0s to 1h
 cluster: web
 nodes:

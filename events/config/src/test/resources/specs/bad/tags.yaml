@@ -1,4 +1,4 @@
-# expect 12:9: alerts is a tagged mapping; a mapping of keys to values
+# expect 12:9: alerts is a tagged mapping; expected a mapping of keys to values
 # expect 13:8: 'fence' of the spec carries the tag '!custom'; a spec has no tags
 # expect 14:14: 'constraints' of the spec is a tagged list; a list: - {type: location, …}
 cluster: web

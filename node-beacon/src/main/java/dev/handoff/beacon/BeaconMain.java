@@ -55,7 +55,7 @@ public final class BeaconMain {
              handoff-beacon validate [--config FILE]   reports the mistakes in the configuration
              handoff-beacon check    [--config FILE]   runs every monitor and probe once
              handoff-beacon metrics  [--config FILE]   prints the running beacon's metrics
-             handoff-beacon wait     [--config FILE]   waits until a beat is stored, or says why not
+             handoff-beacon wait     [--config FILE]   waits until a heartbeat is stored, or says why not
              handoff-beacon --version
       FILE is\
       """

@@ -28,12 +28,12 @@ final class FirstBeat {
       String metrics = metrics(stateDirectory);
       if (value(metrics, "handoff_beats_acknowledged_total") > 0
           && value(metrics, "handoff_acknowledged_beat_age_seconds") < MAX_AGE_SECONDS) {
-        out.println("first beat stored");
+        out.println("first heartbeat stored");
         return 0;
       }
       if (System.nanoTime() - endNanos >= 0) {
         err.println(
-            (metrics.isEmpty() ? "the beacon does not run: " : "no beat was stored: ")
+            (metrics.isEmpty() ? "the beacon does not run: " : "no heartbeat was stored: ")
                 + lastProblem());
         return 1;
       }

@@ -29,7 +29,7 @@ import picocli.CommandLine.RunLast;
 @Command(
     name = "handoff",
     description = {
-      "Handoff moves an IP address to a healthy node when its node or service fails.",
+      "Handoff moves a floating IP to a healthy node when its node or service fails.",
       "Run 'handoff COMMAND --help' for the details of a command."
     },
     versionProvider = Handoff.Version.class,

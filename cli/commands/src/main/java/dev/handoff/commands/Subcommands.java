@@ -22,8 +22,10 @@ import dev.handoff.importer.ImportCommand;
 import dev.handoff.lab.command.LabCommand;
 import dev.handoff.ui.TerminalOptions;
 import dev.handoff.ui.help.ManCommand;
+import dev.handoff.ui.help.ManualCommand;
 import dev.handoff.ui.operator.OperatorVerb;
 import dev.handoff.ui.operator.OperatorVerbs;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -155,6 +157,9 @@ public final class Subcommands {
   private List<Entry> other() {
     return List.of(
         new Entry(CompletionCommand.class, () -> new CompletionCommand(environment)),
+        new Entry(
+            ManualCommand.class,
+            () -> new ManualCommand(Path.of(System.getProperty("handoff.home", "")))),
         new Entry(ManCommand.class, () -> new ManCommand()),
         new Entry(BeaconCommand.class, () -> new BeaconCommand()));
   }

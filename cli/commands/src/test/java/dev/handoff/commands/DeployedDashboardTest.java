@@ -132,7 +132,7 @@ final class DeployedDashboardTest {
       assertNotEquals(silent.revision(), first.revision());
       assertEquals(1, first.nodes().getFirst().sequence());
       assertEquals(2, second.nodes().getFirst().sequence());
-      assertEquals(first.revision(), second.revision(), "one more beat is nothing to read");
+      assertEquals(first.revision(), second.revision(), "one more heartbeat is nothing to read");
       assertNotEquals(second.revision(), leaving.revision());
       assertEquals(WEB.beat(), first.beat());
     }

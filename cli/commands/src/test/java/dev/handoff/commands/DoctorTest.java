@@ -86,8 +86,8 @@ final class DoctorTest {
     prints("EC2 permits the function all 1 calls");
     prints("warn  network      web: cannot read the spec's resources from EC2");
     prints("1 confirmed subscription");
-    prints("ok    beats        web: n1: last heartbeat");
-    prints("ok    beats        web: n2: last heartbeat");
+    prints("ok    heartbeats   web: n1: last heartbeat");
+    prints("ok    heartbeats   web: n2: last heartbeat");
     prints("ok    schedule");
     assertEquals("{\"doctor\": {}}", world.front.invoked().getFirst().event());
   }
@@ -102,8 +102,8 @@ final class DoctorTest {
     prints("fail  permissions  web: AssociateAddress on eipalloc-1 and eni-1 of n1 is refused");
     prints("fix: tag the resources to move with handoff = " + world.tables);
     prints("fail  topic        nobody has confirmed");
-    prints("fail  beats        web: n2 sends no beats");
-    assertFalse(world.out().contains("fail  beats        web: n1"), world.out());
+    prints("fail  heartbeats   web: n2 sends no heartbeats");
+    assertFalse(world.out().contains("fail  heartbeats   web: n1"), world.out());
   }
 
   @Test
@@ -199,11 +199,11 @@ final class DoctorTest {
     assertFalse(lines.getLast().get("ok").getAsBoolean());
     JsonObject silent =
         lines.stream()
-            .filter(line -> line.toString().contains("web: n2 sends no beats"))
+            .filter(line -> line.toString().contains("web: n2 sends no heartbeats"))
             .findFirst()
             .orElseThrow();
     assertEquals("check", silent.get("event").getAsString());
-    assertEquals("beats", silent.get("area").getAsString());
+    assertEquals("heartbeats", silent.get("area").getAsString());
     assertEquals("fail", silent.get("outcome").getAsString());
     assertTrue(silent.has("fix"));
   }

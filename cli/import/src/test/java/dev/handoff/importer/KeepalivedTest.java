@@ -78,9 +78,10 @@ final class KeepalivedTest {
           virtual_ipaddress { 10.0.0.5/24 }
           track_script { leader }
         }
-        """;
+        """
+            .formatted(path);
 
-    var imported = (Imported) read(conf.formatted(path), "");
+    var imported = (Imported) read(conf, "");
 
     assertEquals(isFollowed, imported.spec().contains("follows: {command: ["), imported::spec);
     assertEquals(!isFollowed, imported.spec().contains("type: external"), imported::spec);

@@ -165,7 +165,7 @@ final class CloudChecks {
     if (spec.beat().interval().compareTo(shortest) < 0) {
       problems.warn(
           interval,
-          "OCI allows %d reads of a node's beats per second, and there are %d"
+          "OCI allows %d reads of a node's heartbeats per second, and there are %d"
                   .formatted(READS_PER_SECOND, readers)
               + " per interval: below "
               + Durations.format(shortest)

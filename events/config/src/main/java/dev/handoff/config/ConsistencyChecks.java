@@ -43,10 +43,10 @@ final class ConsistencyChecks {
           top.key("beat").place(),
           "a timeout of "
               + Durations.format(beat.timeout())
-              + " is shorter than two beats, which are "
+              + " is shorter than two heartbeats, which are "
               + Durations.format(beat.interval())
               + " apart",
-          "to tolerate one lost beat, use at least " + Durations.format(min));
+          "to tolerate one lost heartbeat, use at least " + Durations.format(min));
     }
     if (spec.isolation().action() != Isolation.Action.IGNORE) {
       isolation(spec);
@@ -94,10 +94,10 @@ final class ConsistencyChecks {
           top.key("isolation").place(),
           "isolation after "
               + Durations.format(isolation.after())
-              + " is shorter than two beats, which are "
+              + " is shorter than two heartbeats, which are "
               + Durations.format(beat.interval())
               + " apart",
-          "to tolerate one lost beat, use at least " + Durations.format(min));
+          "to tolerate one lost heartbeat, use at least " + Durations.format(min));
     }
     spec.groups().stream()
         .filter(values::accepted)

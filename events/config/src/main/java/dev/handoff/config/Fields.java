@@ -62,7 +62,9 @@ public final class Fields {
     if (!(node instanceof MappingNode mapping) || !node.getTag().equals(Tag.MAP)) {
       fields.readable = false;
       problems.add(
-          fields.place, what + " is " + Scalars.shape(node), "a mapping of keys to values");
+          fields.place,
+          what + " is " + Scalars.shape(node),
+          "expected a mapping of keys to values");
     } else {
       mapping.getValue().forEach(fields::enter);
     }

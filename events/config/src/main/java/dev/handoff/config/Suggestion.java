@@ -13,7 +13,7 @@ public final class Suggestion {
   private static final int MAX_LENGTH = 64;
 
   /** Maximum number of names in a message. */
-  private static final int MAX_LISTED = 24;
+  private static final int MAX_LISTED = 25;
 
   private Suggestion() {}
 

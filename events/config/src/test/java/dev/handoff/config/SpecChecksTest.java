@@ -66,7 +66,7 @@ class SpecChecksTest {
           "priority":0               | "priority":1000001            | the priority of
           "multiplier":100,          | "multiplier":1000001,         | the multiplier of probe 'pingd'
           "/opt/load"                | " "                           | names no program
-          "timeout":"PT1M30S"        | "timeout":"PT0.3S"            | shorter than two beats
+          "timeout":"PT1M30S"        | "timeout":"PT0.3S"            | shorter than two heartbeats
           """)
   void refusesWhatTheReaderWouldRefuse(String right, String wrong, String complaint)
       throws Exception {

@@ -236,7 +236,7 @@ class SpecWarningsTest {
   void warnsOfBeatsOnOciThatTheControllerAndTheOtherNodeCannotBothRead() {
     assertEquals(
         List.of(
-            "f:4:13: warning: OCI allows 5 reads of a node's beats per second, and there are"
+            "f:4:13: warning: OCI allows 5 reads of a node's heartbeats per second, and there are"
                 + " 2 per interval: below 400ms some are throttled,"
                 + " which may delay a failover"),
         warnings(onOci("399ms", TWO_NODES)));

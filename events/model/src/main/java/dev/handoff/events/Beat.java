@@ -78,7 +78,7 @@ public record Beat(
     checkSize("resources", resources.size(), MAX_ELEMENTS);
     checkSize("attributes", attributes.size(), MAX_ELEMENTS);
     checkSize("outside checks", outside.size(), MAX_ELEMENTS);
-    checkSize("missed beats", missed.size(), MAX_ELEMENTS);
+    checkSize("missed heartbeats", missed.size(), MAX_ELEMENTS);
     checkSize("characters of a boot id", boot.length(), MAX_LENGTH);
     attributes.forEach((name, value) -> {
       checkSize("characters of an attribute's name", name.length(), MAX_LENGTH);

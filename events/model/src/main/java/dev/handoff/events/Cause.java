@@ -164,7 +164,7 @@ public sealed interface Cause {
     return switch (this) {
       case FirstStart c -> "first start";
       case NodeSilent c -> c.node + " is unreachable";
-      case NodeIsolated c -> c.node + " has isolated itself";
+      case NodeIsolated c -> c.node + " has fenced itself";
       case NodeLeft c -> c.node + " shut down";
       case NodeRebooted c -> c.node + " rebooted";
       case NodeDraining c -> c.notice.describe(c.node);

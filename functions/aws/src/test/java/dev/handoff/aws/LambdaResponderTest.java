@@ -91,7 +91,7 @@ class LambdaResponderTest {
         responder.answer(
             beats(
                 urgent("1", "bad"),
-                new LambdaEvent.StreamRecord("2", "node", true, "no beat"),
+                new LambdaEvent.StreamRecord("2", "node", true, "no heartbeat"),
                 urgent("3", "good"),
                 urgent("4", "nobody-knows-it"),
                 new LambdaEvent.StreamRecord("5", "controller", false, "")),

@@ -200,7 +200,7 @@ public final class Controller {
       return verdict;
     }
     return last == null
-        ? new LivenessVerdict.Unreadable("no beat since")
+        ? new LivenessVerdict.Unreadable("no heartbeat since")
         : new LivenessVerdict.Alive(last);
   }
 

@@ -121,7 +121,7 @@ class AlertScenarioTest {
   void everyMailAboutAnAddressThatWasTakenNamesTheSameEntry() {
     Stream.of(AlertScenario.DRIFT, AlertScenario.DRIFT_THAT_LASTS)
         .map(scene -> alerts(scene).getLast().text())
-        .forEach(text -> assertTrue(text.contains("paged.md#drift-found\n"), text));
+        .forEach(text -> assertTrue(text.contains("handoff manual drift-found\n"), text));
   }
 
   @Test

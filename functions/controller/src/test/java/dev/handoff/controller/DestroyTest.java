@@ -266,8 +266,8 @@ class DestroyTest {
     cluster.apply(cluster.spec);
     for (int beat = 0; beat < 8; beat++) {
       cluster.advance(1);
-      assertTrue(cluster.node("node-b").isActive("web"), "after beat " + beat);
-      assertFalse(cluster.node("node-a").isActive("web"), "after beat " + beat);
+      assertTrue(cluster.node("node-b").isActive("web"), "after heartbeat " + beat);
+      assertFalse(cluster.node("node-a").isActive("web"), "after heartbeat " + beat);
     }
 
     assertEquals("node-b", cluster.owner());

@@ -32,12 +32,12 @@ class FaultTableTest {
       # What happens when something fails
 
       The tables show each fault in each phase of a handover: the alerts, and the state four minutes later if no operator acts.
-      The cluster has two nodes and a group `web` with an Elastic IP and a service. It has 1 s beats, a 4 s timeout, a threshold of 2,
-      no isolation and no peer link. The link has [a table of its own](../explanation/peer-link.md#what-happens-when).
+      The cluster has two nodes and a group `web` with an Elastic IP and a service. It has 1 s heartbeats, a 4 s timeout, a threshold of 2,
+      no isolation and no peer link. The link has [a table of its own](../docs/explanation/peer-link.md#what-happens-when).
 
-      Interrupted work is resumed by the nodes' [reminders](../explanation/handover.md#interrupted-work). Only an address that another tool moves waits for the schedule.
+      Interrupted work is resumed by the nodes' [reminders](handover.md#interrupted-work). Only an address that another tool moves waits for the schedule.
 
-      `FaultTableTest` generates this page from the production code in virtual time. See also the [guarantees](../explanation/guarantees.md).
+      `FaultTableTest` generates this page from the production code in virtual time. See also the [guarantees](../docs/explanation/guarantees.md).
 
       ## Faults that need other settings or a real machine
 

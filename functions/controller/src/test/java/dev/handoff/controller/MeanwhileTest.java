@@ -158,7 +158,7 @@ class MeanwhileTest {
 
     assertFalse(fencing.fence.isOff("node-a"));
     assertTrue(
-        outcome.toString().contains("the read of its beat took too long"), outcome::toString);
+        outcome.toString().contains("the read of its heartbeat took too long"), outcome::toString);
   }
 
   @Test

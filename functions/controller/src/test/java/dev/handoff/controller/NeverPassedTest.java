@@ -155,7 +155,7 @@ class NeverPassedTest {
     assertEquals(
         1,
         cluster.notifier.delivered().stream()
-            .filter(delivery -> delivery.alert().text().contains("#never-passed"))
+            .filter(delivery -> delivery.alert().text().contains("manual never-passed"))
             .count());
   }
 

@@ -107,7 +107,7 @@ class PlannedMoveTest {
     assertEquals(
         1,
         cluster.notifier.delivered().stream()
-            .filter(mail -> mail.alert().subject().contains("planned move from node-a has failed"))
+            .filter(mail -> mail.alert().subject().contains("switchover from node-a has failed"))
             .count());
   }
 

@@ -110,7 +110,7 @@ class RenamedProgramsTest {
   private boolean wasPaged(String text) {
     return cluster.notifier.delivered().stream()
         .map(delivery -> delivery.alert().text())
-        .anyMatch(mail -> mail.contains("#group-down") && mail.contains(text));
+        .anyMatch(mail -> mail.contains("manual group-down") && mail.contains(text));
   }
 
   @Test

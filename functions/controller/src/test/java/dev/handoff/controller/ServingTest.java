@@ -31,7 +31,8 @@ class ServingTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     assertEquals(State.SERVED, after(cluster, 3).state());
     assertEquals(State.UNKNOWN, after(cluster, 4).state());
-    assertEquals("no beat from node-a for 70 s; it may still serve", after(cluster, 70).reason());
+    assertEquals(
+        "no heartbeat from node-a for 70 s; it may still serve", after(cluster, 70).reason());
   }
 
   @Test

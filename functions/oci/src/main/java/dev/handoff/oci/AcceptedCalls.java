@@ -9,7 +9,7 @@ import java.util.Map;
  */
 enum AcceptedCalls {
   /** Calls from beacons, schedules, alarms and connectors. */
-  EVENTS("events", "beats, schedules, alarms and messages of streams"),
+  EVENTS("events", "heartbeats, schedules, alarms and messages of streams"),
 
   /** Operator commands from the CLI. */
   COMMANDS("commands", "operators' commands and 'handoff doctor'");

@@ -95,7 +95,7 @@ class FunctionEventTest {
   void malformedMessageDoesNotHideRestOfBatch() throws MalformedMessageException {
     JsonArray batch = new JsonArray();
     batch.add("no message");
-    batch.add(message("no beat"));
+    batch.add(message("no heartbeat"));
     JsonObject bare = new JsonObject();
     bare.addProperty("value", "no base64!");
     batch.add(bare);

@@ -96,7 +96,8 @@ class FunctionResponderTest {
 
   @Test
   void logsMalformedBeat() {
-    responder.answer(new FunctionEvent.Evaluate(Set.of(), Trigger.BEAT, List.of("no beat")), log);
+    responder.answer(
+        new FunctionEvent.Evaluate(Set.of(), Trigger.BEAT, List.of("no heartbeat")), log);
 
     assertTrue(lines.getFirst().contains("\"bad-record\""), lines::toString);
   }
@@ -121,7 +122,7 @@ class FunctionResponderTest {
       Reply reply = Json.read(responder.answer(event, log), Reply.class);
 
       Reply.Refused refused = assertInstanceOf(Reply.Refused.class, reply);
-      assertTrue(refused.why().contains("accepts only beats, schedules"), refused::why);
+      assertTrue(refused.why().contains("accepts only heartbeats, schedules"), refused::why);
     }
     assertEquals(version, version("one"));
     assertEquals(2, lines.stream().filter(line -> line.contains("\"refused-call\"")).count());

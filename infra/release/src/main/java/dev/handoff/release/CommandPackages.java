@@ -73,9 +73,13 @@ final class CommandPackages {
         sources.resolve("package/create-class-archive"),
         home.resolve("libexec/create-class-archive"));
     copy(tree.resolve("LICENSE"), home.resolve("LICENSE"));
+    copy(tree.resolve("CHANGELOG.md"), home.resolve("CHANGELOG.md"));
     copy(commands.resolve("classes/META-INF/THIRD-PARTY.txt"), home.resolve("THIRD-PARTY.txt"));
     for (var file : tree.infra("examples", "terraform", "sam", "policies").entrySet()) {
       copy(file.getValue(), home.resolve("infra/" + file.getKey()));
+    }
+    for (Path page : tree.manual()) {
+      copy(page, home.resolve("docs/" + tree.resolve("docs").relativize(page)));
     }
     for (Path schema : tree.schemas()) {
       copy(schema, home.resolve("infra/schemas/" + schema.getFileName()));

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 record SourceTree(Path root) {
 
   private static final Pattern SOURCE =
-      Pattern.compile(".*(\\.(tf|tftpl|yaml|json|txt|md|py|sh|java|options)|/Dockerfile)");
+      Pattern.compile(
+          ".*(\\.(tf|tftpl|yaml|json|txt|md|py|sh|java|options)|/Dockerfile)|examples/[^/]+/[^/~]+");
 
   /** Tests, and what Terraform and SAM leave in a work tree. Variables and state hold secrets. */
   private static final Pattern EXCLUDED = Pattern.compile("/(\\.|tests/|mocks/)|\\.tf(vars|state)");
@@ -35,6 +36,17 @@ record SourceTree(Path root) {
       }
     }
     return files;
+  }
+
+  /** Returns the manual's pages, pictures and samples, without what only MkDocs needs. */
+  List<Path> manual() throws IOException {
+    return BuildSteps.files(resolve("docs")).stream()
+        .filter(file ->
+            resolve("docs")
+                .relativize(file)
+                .toString()
+                .matches("[^.]+\\.(md|svg)|samples/[^.].*[^~]"))
+        .toList();
   }
 
   /** Returns the JSON Schemas of the files that users write. */

@@ -177,7 +177,7 @@ public final class BeaconLoop {
       case Event.BeatAcknowledged e -> acknowledged(e.sequence(), e.orders(), nowNanos);
       case Event.BeatFailed e -> {
         scheduler.failed(e.sequence());
-        out.warn("beat " + e.sequence() + " failed: " + e.detail());
+        out.warn("heartbeat " + e.sequence() + " failed: " + e.detail());
       }
       case Event.PeersRead e -> peers.read(e.reading(), e.beats(), nowNanos);
       case Event.PeersUnreadable e -> peers.unreadable(e.reading());

@@ -60,14 +60,14 @@ final class Exposition {
   }
 
   private void beats() {
-    out.counter("handoff_beats_sent", "Beats that were sent.").value(meter.sent);
-    out.counter("handoff_beats_acknowledged", "Beats that the store acknowledged.")
+    out.counter("handoff_beats_sent", "Heartbeats that were sent.").value(meter.sent);
+    out.counter("handoff_beats_acknowledged", "Heartbeats that the store acknowledged.")
         .value(meter.acknowledged);
-    out.counter("handoff_beats_failed", "Beats that the store did not acknowledge.")
+    out.counter("handoff_beats_failed", "Heartbeats that the store did not acknowledge.")
         .value(meter.failed);
     out.gauge(
             "handoff_acknowledged_beat_age_seconds",
-            "Time since the newest acknowledged beat was sent; before the first, since the start.")
+            "Time since the newest acknowledged heartbeat was sent; before the first, since the start.")
         .seconds(sinceNanos(meter.heardAtNanos));
   }
 
@@ -75,10 +75,10 @@ final class Exposition {
     Family age =
         out.gauge(
             "handoff_peer_beat_age_seconds",
-            "Time since a watched peer's newest beat was first seen; absent if it never "
+            "Time since a watched peer's newest heartbeat was first seen; absent if it never "
                 + "sent one.");
     meter.peers.forEach((peer, sight) -> age.seconds(sinceNanos(sight.sinceNanos()), "peer", peer));
-    out.counter("handoff_peer_readings", "Reads of the peers' beats.")
+    out.counter("handoff_peer_readings", "Reads of the peers' heartbeats.")
         .value(meter.peersRead, "result", "ok")
         .value(meter.peersUnreadable, "result", "failed");
   }
@@ -100,7 +100,7 @@ final class Exposition {
         .value(meter.datagramsRefused, "result", "refused")
         .value(meter.datagramsAccepted, "result", "accepted")
         .value(meter.datagramsRejected, "result", "rejected");
-    out.counter("handoff_order_polls", "Reads of the orders between beats.")
+    out.counter("handoff_order_polls", "Reads of the orders between heartbeats.")
         .value(meter.orderPolls);
   }
 

@@ -306,7 +306,7 @@ class BeatTest {
     world.crash("web");
     world.run(Duration.ofSeconds(1));
     int hurried = world.beats().size();
-    assertTrue(hurried >= 5 && hurried <= 8, "beats in the first second: " + hurried);
+    assertTrue(hurried >= 5 && hurried <= 8, "heartbeats in the first second: " + hurried);
 
     world.order(2, Role.ACTIVE);
     world.run(Duration.ofMillis(500));

@@ -119,8 +119,8 @@ class PeersTest {
     world.run(Duration.ofSeconds(60));
 
     assertTrue(world.beats().stream().noneMatch(beat -> beat.missed().isEmpty()));
-    assertEquals(15, world.beats().stream().filter(Beat::urgent).count(), "urgent beats");
-    assertTrue(world.beats().size() <= 75, () -> world.beats().size() + " beats");
+    assertEquals(15, world.beats().stream().filter(Beat::urgent).count(), "urgent heartbeats");
+    assertTrue(world.beats().size() <= 75, () -> world.beats().size() + " heartbeats");
   }
 
   @Test

@@ -60,7 +60,7 @@ class BeaconMainTest {
   @Test
   void startsAServiceOnOrderAndStopsItBeforeItLeaves() throws Exception {
     Process beacon = beacon();
-    cloud.await("first beat", beat -> beat.planVersion().isEmpty());
+    cloud.await("first heartbeat", beat -> beat.planVersion().isEmpty());
     cloud.order("boot-1", 1, Role.ACTIVE);
     cloud.await("active", beat -> is(beat, 1, Progress.ACTIVE));
     long service = servicePid();
@@ -140,7 +140,7 @@ class BeaconMainTest {
   @Test
   void metricsFailsWithoutRunningBeacon() throws Exception {
     Process beacon = beacon();
-    cloud.await("first beat", beat -> true);
+    cloud.await("first heartbeat", beat -> true);
     beacon.destroyForcibly().waitFor();
 
     assertEquals(1, metrics());
@@ -156,7 +156,7 @@ class BeaconMainTest {
 
     assertEquals(0, awaitFirstBeat(FirstBeat.TIMEOUT));
 
-    assertEquals("first beat stored\n", out.toString(StandardCharsets.UTF_8));
+    assertEquals("first heartbeat stored\n", out.toString(StandardCharsets.UTF_8));
     assertFalse(cloud.beats().isEmpty());
   }
 
@@ -168,7 +168,7 @@ class BeaconMainTest {
 
     assertEquals(1, awaitFirstBeat(Duration.ZERO));
 
-    assertTrue(err.toString(StandardCharsets.UTF_8).startsWith("no beat was stored: "));
+    assertTrue(err.toString(StandardCharsets.UTF_8).startsWith("no heartbeat was stored: "));
   }
 
   private int awaitFirstBeat(Duration timeout) throws InterruptedException {
@@ -228,7 +228,7 @@ class BeaconMainTest {
     cloud.order("boot-1", 1, Role.ACTIVE);
 
     Beat first = cloud.await("refusal", beat -> is(beat, 1, Progress.STANDBY));
-    Beat later = cloud.await("a later beat", beat -> beat.sequence() > first.sequence() + 2);
+    Beat later = cloud.await("a later heartbeat", beat -> beat.sequence() > first.sequence() + 2);
     assertTrue(is(later, 1, Progress.STANDBY), () -> Json.write(later));
     assertFalse(Files.exists(folder.resolve("state/services/httpd.pid")));
   }

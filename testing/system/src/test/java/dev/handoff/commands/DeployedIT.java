@@ -215,7 +215,7 @@ final class DeployedIT {
 
     for (String line :
         new String[] {
-          "ok    beats        web: n1: last heartbeat",
+          "ok    heartbeats   web: n1: last heartbeat",
           "ok    permissions  web: EC2 permits the function all 5 calls that could be tried",
           "ok    plans        web: n1 has the current plan",
           "ok    schedule     web: the function last wrote the record",

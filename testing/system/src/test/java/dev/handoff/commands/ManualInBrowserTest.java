@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** Builds the manual strictly, and reads it in Chromium. Pictures go to {@code target/manual}. */
@@ -85,13 +87,7 @@ final class ManualInBrowserTest {
             List.of(
                 "shop: 203.0.113.10 is served, but the cloud would deny a failover",
                 "the cloud would deny a failover"))) {
-      open("index.html", 1280);
-      browser.await(
-          "!document.querySelector('.md-search-result__meta').textContent.includes('Init')");
-      browser.click(".md-search__input");
-      browser.run("document.execCommand('insertText', false, '%s')".formatted(words.getFirst()));
-      browser.press(Keys.END); // The search begins when a key is released.
-
+      search(words.getFirst());
       // The first result is the page, and the second is its best section.
       browser.await(
           "document.querySelectorAll('.md-search-result__link')[1]?.textContent.includes('%s')"
@@ -99,6 +95,50 @@ final class ManualInBrowserTest {
       assertTrue(browser.text(".md-search-result__link").contains("I was paged"));
     }
     browser.screenshot(OUTPUT.resolve("search.png"));
+  }
+
+  /** An operator wrote these searches down before seeing the manual. */
+  @ParameterizedTest
+  @CsvSource({
+    "keepalived, from-keepalived",
+    "failover time, architecture",
+    "split brain, split-brain",
+    "availability zones, addresses",
+    "cost, cost-and-limits",
+    "Lambda outage, store-outage",
+    "install, install|init|sam",
+    "IAM permissions, permissions",
+    "firewall ports, ports",
+    "health check, own-check",
+    "notify script, hooks",
+    "manual failover, operate",
+    "maintenance mode, operate",
+    "failback, failback",
+    "alerts, alerts|notifications",
+    "upgrade, upgrade",
+    "status, status",
+    "logs, metrics",
+    "not failing over, troubleshoot",
+    "uninstall, uninstall"
+  })
+  void searchFindsTheUsefulPageFirst(String words, String pages) throws IOException {
+    search(words);
+
+    browser.await("document.querySelector('.md-search-result__link')");
+    assertTrue(
+        browser.holds(
+            "/\\/(%s).html/.test(document.querySelector('.md-search-result__link').href)"
+                .formatted(pages)),
+        browser.text(".md-search-result__link"));
+  }
+
+  private void search(String words) {
+    open("index.html", 1280);
+    browser.await(
+        "!document.querySelector('.md-search-result__meta').textContent.includes('Init')");
+    browser.click(".md-search__input");
+    browser.run("document.execCommand('insertText', false, '%s')".formatted(words));
+    browser.press(Keys.END); // The search begins when a key is released.
   }
 
   @Test

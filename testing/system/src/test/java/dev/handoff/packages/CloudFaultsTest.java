@@ -254,7 +254,7 @@ class CloudFaultsTest {
   }
 
   private long failedBeats() throws IOException {
-    return cloud.log().lines().filter(line -> line.matches(".* beat \\d+ failed: .*")).count();
+    return cloud.log().lines().filter(line -> line.matches(".* heartbeat \\d+ failed: .*")).count();
   }
 
   private void awaitLog(String text) throws IOException {

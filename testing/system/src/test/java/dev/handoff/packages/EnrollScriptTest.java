@@ -87,7 +87,7 @@ class EnrollScriptTest {
   @Test
   @Order(1)
   void rebuildOfTheInstalledVersionArrives() throws Exception {
-    assertEquals("first beat stored\n", enroll(configuration, "newer.deb").orFail().output());
+    assertEquals("first heartbeat stored\n", enroll(configuration, "newer.deb").orFail().output());
 
     assertTrue(hasNewerJava());
     assertTrue(inspect().contains("package=" + digest("newer.deb") + "\ngroups=1\n"));
@@ -123,7 +123,7 @@ class EnrollScriptTest {
     Result undone = enroll(configuration.replaceFirst("token: .*}", "token: wrong}"), "newer.deb");
 
     assertEquals(1, undone.code(), undone.output());
-    assertTrue(undone.output().contains("no beat was stored"), undone.output());
+    assertTrue(undone.output().contains("no heartbeat was stored"), undone.output());
     assertTrue(
         undone.output().endsWith("runs with the previous configuration.\n"), undone.output());
     assertStillServes();
@@ -192,7 +192,8 @@ class EnrollScriptTest {
     assertEquals(configuration, Files.readString(machine.file(LiveBeacon.CONFIG)));
     assertNotEquals(0, beacon.pid());
     long sequence = beacon.last().sequence();
-    Beat next = beacon.await("a new beat", b -> b.sequence() > sequence && LiveBeacon.isActive(b));
+    Beat next =
+        beacon.await("a new heartbeat", b -> b.sequence() > sequence && LiveBeacon.isActive(b));
     assertFalse(next.leaving());
     assertEquals(service, beacon.service());
     assertTrue(beacon.isAlive(service));

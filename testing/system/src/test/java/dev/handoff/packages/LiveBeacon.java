@@ -68,7 +68,7 @@ final class LiveBeacon {
         """
             .formatted(STATE, cloud.url(), FakeCloud.TOKEN));
     machine.run("systemctl", "start", UNIT).orFail();
-    cloud.await("a beat", beat -> beat.planVersion().isEmpty());
+    cloud.await("a heartbeat", beat -> beat.planVersion().isEmpty());
     cloud.order("boot-1", 1, Role.ACTIVE);
     cloud.await("active", LiveBeacon::isActive);
   }

@@ -4,6 +4,7 @@ import dev.handoff.testbed.Build;
 import dev.handoff.testbed.Delays;
 import dev.handoff.testbed.LambdaService.Start;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +65,12 @@ public final class RecipeTable implements Callable<Integer> {
       description = "The time from that answer until packets follow. Default: ${DEFAULT-VALUE}.")
   private long packets = Delays.USUAL.packets().toMillis();
 
+  @Option(
+      names = "--chart",
+      paramLabel = "FILE",
+      description = "Also draws HAProxy's rows beside keepalived's, as SVG.")
+  private @Nullable Path chart;
+
   @Option(names = "--help", usageHelp = true, description = "Shows this text.")
   @SuppressWarnings("unused") // picocli reads it
   private boolean help;
@@ -91,7 +98,17 @@ public final class RecipeTable implements Callable<Integer> {
     out.println(Row.HEADING);
     rows.forEach(row -> out.println(row.markdown()));
     out.flush();
+    if (chart != null) {
+      Files.writeString(
+          chart,
+          GapChart.of(
+              rows.stream().filter(row -> row.recipe() == Recipe.HAPROXY).toList(), delays()));
+    }
     return rows.stream().allMatch(Row::isRight) ? 0 : 1;
+  }
+
+  private Delays delays() {
+    return new Delays(Duration.ofMillis(answer), Duration.ofMillis(packets));
   }
 
   private List<Row> play(Recipe recipe) throws Exception {
@@ -107,8 +124,7 @@ public final class RecipeTable implements Callable<Integer> {
       if (!withoutKeepalived && (recipe == Recipe.HAPROXY || recipe == Recipe.HAPROXY_PRIVATE_IP)) {
         trials.put(Row.Column.KEEPALIVED, Trial.withKeepalived(recipe));
       }
-      Delays delays = new Delays(Duration.ofMillis(answer), Duration.ofMillis(packets));
-      trials.values().forEach(trial -> trial.setDelays(delays));
+      trials.values().forEach(trial -> trial.setDelays(delays()));
       for (int round = 0; round < rounds; round++) {
         for (Row row : rows) {
           for (var trial : trials.entrySet()) {

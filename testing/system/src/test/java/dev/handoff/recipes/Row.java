@@ -69,12 +69,15 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
       return "";
     }
     double gap = gap(column);
-    return gap == 0 || Double.isInfinite(gap) || Double.isInfinite(gap(Column.OWN))
+    return gap == 0
+            || gap(Column.OWN) == 0
+            || Double.isInfinite(gap)
+            || Double.isInfinite(gap(Column.OWN))
         ? seconds(gap)
         : String.format(Locale.ROOT, "%s (%.2f)", seconds(gap), gap(Column.OWN) / gap);
   }
 
-  private double gap(Column column) {
+  double gap(Column column) {
     return median(
         column, o -> o.isServed() ? o.gap().toMillis() / 1000.0 : Double.POSITIVE_INFINITY);
   }
@@ -84,7 +87,7 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
-  private static String seconds(double gap) {
+  static String seconds(double gap) {
     if (Double.isInfinite(gap)) {
       return "over " + Trial.PATIENCE.toSeconds() + " s";
     }

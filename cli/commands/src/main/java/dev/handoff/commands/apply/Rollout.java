@@ -102,7 +102,7 @@ final class Rollout {
     for (NodeSpec node : record.spec().nodes()) {
       NodeRecord known = record.node(node.name());
       if (known.presence() == NodeRecord.Presence.UNSEEN) {
-        open.add(node.name() + " has never sent a beat");
+        open.add(node.name() + " has never sent a heartbeat");
       } else if (known.formerPlans() != null && !known.isKnownToBeGone()) {
         open.add(node.name() + " has not confirmed the spec");
       }

@@ -38,7 +38,7 @@ public final class TargetOptions implements OptionSection {
   private static final String STACK = "HANDOFF_STACK";
   private static final String DEPLOYMENT = "HANDOFF_DEPLOYMENT";
   private static final String NOT_FOUND =
-      "No deployment found. Pass --deployment FILE or --stack NAME, or go to the directory with deployment.json.";
+      "No deployment found. Pass --deployment FILE or --stack NAME, or go to the directory with deployment.json, which 'terraform apply' or, with SAM, 'handoff enroll' writes.";
 
   @Option(
       names = "--stack",

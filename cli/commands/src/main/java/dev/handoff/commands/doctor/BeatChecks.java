@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BeatChecks {
 
-  private static final String BEATS = "beats";
+  private static final String BEATS = "heartbeats";
   private static final String CLOCKS = "clocks";
   private static final String PLANS = "plans";
   private static final String SERVICES = "services";
@@ -84,7 +84,7 @@ final class BeatChecks {
           checks.add(
               Check.fail(
                   BEATS,
-                  label + " has never sent a beat",
+                  label + " has never sent a heartbeat",
                   "install the beacon there; then run 'handoff-beacon check' and 'journalctl -u"
                       + " handoff-beacon' on that machine"));
       case NodeReading.Malformed malformed ->
@@ -119,7 +119,7 @@ final class BeatChecks {
       checks.add(
           Check.fail(
               BEATS,
-              label + " sends no beats; its last heartbeat was " + ago(beat, readings),
+              label + " sends no heartbeats; its last heartbeat was " + ago(beat, readings),
               "check that the machine is up, then run 'journalctl -u handoff-beacon' there"));
       return false;
     }
@@ -208,7 +208,7 @@ final class BeatChecks {
               PLANS,
               "%s holds the plan '%s', and should hold '%s'"
                   .formatted(label, beat.planVersion(), orders.planVersion()),
-              "it fetches the plan at its next beat; if this persists, its role lacks "
+              "it fetches the plan at its next heartbeat; if this persists, its role lacks "
                   + "dynamodb:GetItem on its own key"));
     } else {
       checks.add(Check.ok(PLANS, label + " has the current plan"));
@@ -228,14 +228,14 @@ final class BeatChecks {
       checks.add(
           Check.fail(
               "schedule",
-              last + ", although beats arrive: its schedule does not reach it",
+              last + ", although heartbeats arrive: its schedule does not reach it",
               "check that the schedule exists and is enabled, and read the function's log"));
     } else {
       checks.add(
           Check.warn(
               "schedule",
-              last + "; no beats arrive, so it may have had nothing to write",
-              "fix the beats first"));
+              last + "; no heartbeats arrive, so it may have had nothing to write",
+              "fix the heartbeats first"));
     }
   }
 }

@@ -96,7 +96,7 @@ record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable Stri
     if (ours.isEmpty()) {
       return Check.fail(
           SOURCES,
-          "no event source connects the nodes table to the function: urgent beats "
+          "no event source connects the nodes table to the function: urgent heartbeats "
               + "trigger nothing",
           "deploy again");
     }
@@ -108,14 +108,15 @@ record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable Stri
     if (last.startsWith("PROBLEM")) {
       return Check.fail(
           SOURCES,
-          "urgent beats do not reach the function: " + last,
+          "urgent heartbeats do not reach the function: " + last,
           "read the log "
               + LOG_GROUP
               + deployment.functionName()
-              + ", and check that the function's role may read the stream; the next urgent beat that arrives clears this");
+              + ", and check that the function's role may read the stream; the next urgent heartbeat that arrives clears this");
     }
     return state.equals("Enabled") || state.isEmpty()
-        ? Check.ok(SOURCES, "urgent beats reach the function" + (last.isEmpty() ? "" : ": " + last))
+        ? Check.ok(
+            SOURCES, "urgent heartbeats reach the function" + (last.isEmpty() ? "" : ": " + last))
         : Check.fail(
             SOURCES,
             "the event source is " + state + " " + last,

@@ -58,7 +58,7 @@ final class LinkChecks {
     return Check.ok(
         LINK,
         spec.cluster()
-            + ": the peer link is off. 'link' in the spec detects a lost node sooner and writes fewer beats"
+            + ": the peer link is off. 'link' in the spec detects a lost node sooner and writes fewer heartbeats"
             + (isolates ? ". Without it, an outage of the store stops your services" : ""));
   }
 
@@ -69,7 +69,7 @@ final class LinkChecks {
         ? Check.ok(LINK, label + " is up")
         : Check.warn(
             LINK,
-            label + " is down, although both send beats",
+            label + " is down, although both send heartbeats",
             "allow UDP port "
                 + link.port()
                 + " and ICMP port unreachable between them, in security groups and host firewalls");

@@ -59,7 +59,7 @@ final class TableChecks {
         table.streamSpecification() != null
             && Boolean.TRUE.equals(table.streamSpecification().streamEnabled());
     if (!on) {
-      return Check.fail(AREA, name + " has no stream: urgent beats trigger nothing", DEPLOY);
+      return Check.fail(AREA, name + " has no stream: urgent heartbeats trigger nothing", DEPLOY);
     }
     return table.streamSpecification().streamViewType() == StreamViewType.NEW_IMAGE
         ? Check.ok(AREA, name + " exists, and its stream is on")

@@ -32,13 +32,13 @@ import picocli.CommandLine.Parameters;
     description = {
       "Install, upgrade or remove the beacon on the nodes.",
       "Run it in the directory of 'handoff init', after 'terraform apply' or 'sam deploy'. For each node it"
-          + " installs the matching package, writes beacon.yaml, and waits for the first beat. It"
+          + " installs the matching package, writes beacon.yaml, and waits for the first heartbeat. It"
           + " stops no service, and you can repeat it.",
       "After 'sam deploy' it also does what a stack cannot do to existing machines: it tags the"
           + " addresses and interfaces, gives the nodes their permissions, and opens the peer link."
           + " Run it again when cluster.yaml names a new address or node.",
-      "It begins with the standbys, and stops at the first failure. If a beacon that worked"
-          + " refuses the new configuration or stores no beat, its package and configuration are"
+      "It begins with the backups, and stops at the first failure. If a beacon that worked"
+          + " refuses the new configuration or stores no heartbeat, its package and configuration are"
           + " restored.",
       "It logs in with 'ssh NODE', as root or as a user whose sudo needs no password. The exit"
           + " code is 1 if a node failed."

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Write a cluster spec, and Terraform or SAM, for existing instances.",
+      "Write a spec, and Terraform or SAM, for existing instances.",
       "On a terminal, the command asks for what the options leave open. It looks up instances"
           + " and addresses with your credentials and changes nothing in the account.",
       "It writes cluster.yaml, the files for Terraform or SAM and the folder vendor, and prints the"

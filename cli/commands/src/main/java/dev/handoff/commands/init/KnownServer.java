@@ -132,7 +132,7 @@ enum KnownServer {
                 .formatted(stopTimeout)
             : "";
     String runs =
-        "# With this line it runs on all nodes. Without it, it is stopped on the standby.\n"
+        "# With this line it runs on all nodes. Without it, it is stopped on the backup.\n"
             + (mayRunEverywhere && isStateless()
                 ? """
                 runs: everywhere

@@ -21,7 +21,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
   private static final String LINK =
       """
 
-      # The beacons also hear each other. They detect a lost node sooner and write fewer beats.
+      # The beacons also hear each other. They detect a lost node sooner and write fewer heartbeats.
       link: {}
       """;
   private static final String OUTSIDE =

@@ -98,7 +98,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     } catch (RuntimeException e) {
       // Providers throw all kinds: a credential_process that fails gives an IllegalStateException.
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      return String.valueOf(cause.getMessage()).strip().replaceAll("\\s+", " ");
+      return String.valueOf(cause.getMessage())
+          .strip()
+          .replaceAll("\\s+", " ")
+          .replaceFirst(": ProfileFile\\(.*", "");
     }
   }
 

@@ -340,8 +340,11 @@ public final class InstallationClient implements ClusterClient {
           throw new ClusterClientException(unreadable.detail(), false);
       case Reading.Absent _ ->
           throw new ClusterClientException(
-              "there is no cluster '%s': %s (--cluster NAME chooses one, and so does ./cluster.yaml)"
-                  .formatted(cluster, Suggestion.instead(cluster, clusters())),
+              clusters().isEmpty()
+                  ? "there is no cluster '%s' yet; 'handoff apply cluster.yaml' creates it"
+                      .formatted(cluster)
+                  : "there is no cluster '%s': %s (--cluster NAME chooses one, and so does ./cluster.yaml)"
+                      .formatted(cluster, Suggestion.instead(cluster, clusters())),
               true);
     };
   }

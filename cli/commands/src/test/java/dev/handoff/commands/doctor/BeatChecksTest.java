@@ -94,7 +94,7 @@ final class BeatChecksTest {
   void advancingSequencePasses() {
     List<Check> checks = healthy();
 
-    prints(Outcome.OK, "web: n1: last heartbeat", of("beats", checks));
+    prints(Outcome.OK, "web: n1: last heartbeat", of("heartbeats", checks));
     prints(Outcome.OK, "has the current plan", of("plans", checks));
     prints(Outcome.OK, "last wrote", of("schedule", checks));
     assertTrue(checks.stream().noneMatch(check -> check.area().equals("clocks")));
@@ -118,35 +118,35 @@ final class BeatChecksTest {
   void unchangedSequenceFails() {
     NodeReading same = heard(7, "plan-1", ORDERS);
 
-    prints(Outcome.FAIL, "web: n1 sends no beats", of("beats", checks(same, same)));
+    prints(Outcome.FAIL, "web: n1 sends no heartbeats", of("heartbeats", checks(same, same)));
   }
 
   @Test
   void firstBeatBetweenReadingsPasses() {
     List<Check> checks = checks(new NodeReading.NotHeard(null), heard(1, "plan-1", ORDERS));
 
-    prints(Outcome.OK, "web: n1: last heartbeat", of("beats", checks));
+    prints(Outcome.OK, "web: n1: last heartbeat", of("heartbeats", checks));
   }
 
   @Test
   void nodeWithoutBeatsNeedsABeacon() {
     NodeReading none = new NodeReading.NotHeard(null);
 
-    prints(Outcome.FAIL, "never sent a beat", of("beats", checks(none, none)));
+    prints(Outcome.FAIL, "never sent a heartbeat", of("heartbeats", checks(none, none)));
   }
 
   @Test
   void cleanShutdownIsNotAFailure() {
     NodeReading left = heard(7, "plan-1", ORDERS, true);
 
-    prints(Outcome.WARN, "has shut down", of("beats", checks(left, left)));
+    prints(Outcome.WARN, "has shut down", of("heartbeats", checks(left, left)));
   }
 
   @Test
   void reportsMalformedBeat() {
     NodeReading malformed = new NodeReading.Malformed("{}", "it speaks for n7", null);
 
-    prints(Outcome.FAIL, "it speaks for n7", of("beats", checks(malformed, malformed)));
+    prints(Outcome.FAIL, "it speaks for n7", of("heartbeats", checks(malformed, malformed)));
   }
 
   @Test
@@ -180,7 +180,7 @@ final class BeatChecksTest {
   void unrecordedBeatsMeanBrokenSchedule() {
     committed = SENT.minusSeconds(600);
 
-    prints(Outcome.FAIL, "although beats arrive", of("schedule", healthy()));
+    prints(Outcome.FAIL, "although heartbeats arrive", of("schedule", healthy()));
   }
 
   @Test
@@ -188,7 +188,7 @@ final class BeatChecksTest {
     committed = SENT.minusSeconds(600);
     NodeReading same = heard(7, "plan-1", ORDERS);
 
-    prints(Outcome.WARN, "no beats arrive", of("schedule", checks(same, same)));
+    prints(Outcome.WARN, "no heartbeats arrive", of("schedule", checks(same, same)));
   }
 
   @Test

@@ -62,7 +62,7 @@ final class OneVerdictTest {
         Map.of("status", can, "dashboard", can, "doctor", can, "schedule", can),
         Map.of(
             "status",
-            status.matches("(?s).*takeover +node-. can take over.*"),
+            status.matches("(?s).*backup +node-. can take over.*"),
             "dashboard",
             page.contains("one more may fail"),
             "doctor",

@@ -303,7 +303,7 @@ class DrillTest {
 
     @Override
     public BeatSnapshot newestBeats() {
-      throw new AssertionError("a drill needs no beats");
+      throw new AssertionError("a drill needs no heartbeats");
     }
 
     @Override

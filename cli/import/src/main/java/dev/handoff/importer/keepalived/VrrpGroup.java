@@ -106,7 +106,7 @@ final class VrrpGroup {
                 Kind.CHANGED,
                 line,
                 "advert_int",
-                "a node is lost after 8 s without a beat; 'beat' changes that"));
+                "a node is lost after 8 s without a heartbeat; 'beat' changes that"));
   }
 
   /**

@@ -128,7 +128,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
           constraint.describe(),
           "the service also runs where "
               + constraint.ends().getLast()
-              + " is not; if it binds an address of the group, a standby needs"
+              + " is not; if it binds an address of the group, a backup needs"
               + " net.ipv4.ip_nonlocal_bind=1, or the service must bind the wildcard address");
     } else if (kept) {
       remarks.notNeeded(constraint, "the service runs on every node");

@@ -215,7 +215,7 @@ final class ImportedAddresses {
     remarks.changed(
         primitive.line(),
         primitive.id() + " puts the address on the active node's interface",
-        "every node has it on lo, and the route points to the owner: a program on a standby that connects to it reaches its own node");
+        "every node has it on lo, and the route points to the owner: a program on a backup that connects to it reaches its own node");
     return fields;
   }
 

@@ -225,6 +225,7 @@ final class FaultCommandParser {
     return spec.groups().stream()
         .flatMap(group -> group.services().stream())
         .map(Service::name)
+        .distinct()
         .toList();
   }
 

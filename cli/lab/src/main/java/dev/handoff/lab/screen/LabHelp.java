@@ -36,7 +36,7 @@ final class LabHelp {
     lines.add("  %-26s %s".formatted("freeze " + node, "a machine hangs ('thaw' ends that)"));
     lines.add("  %-26s %s".formatted("move " + group + " " + other, "move the group manually"));
     lines.add("  %-26s %s".formatted("cleanup " + group, "reset its fail-counts"));
-    lines.add("  help, status, history, quit");
+    lines.add("  help, status, history, mail, quit");
     lines.add("");
     return lines;
   }
@@ -73,11 +73,12 @@ final class LabHelp {
         "  apply FILE, destroy --yes            change or delete the cluster",
         "  explain web, history                 why it is there; what happened",
         "Inspect",
+        "  mail                                 the whole text of the newest alert",
         "  status, history, help, quit",
         "Terms",
         "  group       what runs together on one machine: an address and its services",
         "  fail-count  how often a service failed on a machine; at the threshold",
         "              the group leaves that machine until 'cleanup'",
-        "  unreachable a machine that has sent no beat for too long");
+        "  unreachable a machine that has sent no heartbeat for too long");
   }
 }

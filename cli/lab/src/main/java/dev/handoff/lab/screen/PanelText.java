@@ -66,7 +66,7 @@ public final class PanelText {
     String presence =
         switch (node.presence()) {
           case PRESENT -> "up";
-          case OVERDUE -> "no recent beat";
+          case OVERDUE -> "no recent heartbeat";
           case SILENT -> colors.red("UNREACHABLE");
           case LEFT -> "shut down";
           case UNSEEN -> "never seen";

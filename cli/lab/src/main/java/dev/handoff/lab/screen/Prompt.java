@@ -1,6 +1,7 @@
 package dev.handoff.lab.screen;
 
 import dev.handoff.controller.evaluation.Operator.Reply;
+import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
@@ -74,6 +75,7 @@ final class Prompt {
               .map(ExplanationText::lines)
               .orElse(List.of("explain which group? 'status' lists them"))
               .forEach(out);
+      case "mail" -> showMail();
       case "history" -> lab.journal(HISTORY).forEach(this::show);
       default -> {
         if (FaultCommandParser.VERBS.contains(words.getFirst())) {
@@ -84,6 +86,11 @@ final class Prompt {
       }
     }
     return true;
+  }
+
+  private void showMail() {
+    List<Alert> alerts = lab.alerts();
+    (alerts.isEmpty() ? "no mail has been sent yet" : alerts.getLast().text()).lines().forEach(out);
   }
 
   private void show(JournalEntry entry) {
@@ -125,7 +132,7 @@ final class Prompt {
 
   private void operate(String line) {
     List<String> ownVerbs = new ArrayList<>(FaultCommandParser.VERBS);
-    ownVerbs.addAll(List.of("status", "explain", "history", "help", "quit"));
+    ownVerbs.addAll(List.of("status", "explain", "history", "mail", "help", "quit"));
     switch (OperatorLine.read(line, ownVerbs)) {
       case OperatorLine.Result.ParseError no -> out.accept(no.why());
       case OperatorLine.Result.Understood yes -> {

@@ -135,7 +135,7 @@ public final class TerminalScreen implements AutoCloseable {
     List<String> words = new ArrayList<>(FaultCommandParser.VERBS);
     words.addAll(
         List.of("move", "ban", "clear", "cleanup", "standby", "online", "maintenance", "apply"));
-    words.addAll(List.of("status", "history", "help", "quit"));
+    words.addAll(List.of("status", "history", "mail", "help", "quit"));
     words.addAll(names);
     return new StringsCompleter(words);
   }

@@ -151,7 +151,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
           draft.fillIfEmpty(from, kind, null, Kebab.of(kind));
         }
         if (node.lastHeard() != null) {
-          draft.startSpan(node.lastHeard(), SpanKind.SILENT, null, "no recent beat", null);
+          draft.startSpan(node.lastHeard(), SpanKind.SILENT, null, "no recent heartbeat", null);
         }
         lanes.add(draft.since(from));
       }

@@ -135,11 +135,12 @@ public record ClusterHealth(Level level, List<Problem> problems) {
                       Level.DEGRADED,
                       node.name() + " is on standby until 'handoff online " + node.name() + "'"))
               : Optional.empty();
-      case OVERDUE -> Optional.of(new Problem(Level.DEGRADED, node.name() + " has no recent beat"));
+      case OVERDUE ->
+          Optional.of(new Problem(Level.DEGRADED, node.name() + " has no recent heartbeat"));
       case SILENT -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is UNREACHABLE"));
       case LEFT -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is shut down"));
       case UNSEEN ->
-          Optional.of(new Problem(Level.DEGRADED, node.name() + " has never sent a beat"));
+          Optional.of(new Problem(Level.DEGRADED, node.name() + " has never sent a heartbeat"));
     };
   }
 }

@@ -31,7 +31,7 @@ public final class JournalMessages {
           "the cluster is deleted: " + h.disposal().describe() + addresses(h);
       case ClusterEvent.NodeReturned h -> h.node() + " is online";
       case ClusterEvent.NodeSilent h ->
-          h.node() + " is unreachable: no beat for " + TimeText.span(h.silentFor());
+          h.node() + " is unreachable: no heartbeat for " + TimeText.span(h.silentFor());
       case ClusterEvent.ProbeChanged h ->
           h.describe() + (h.before() == null ? "" : " (was " + h.before() + ")");
       case ClusterEvent.MemberChanged h -> h.describe();

@@ -48,8 +48,7 @@ public final class StatusText {
             view.nodes().stream().map(NodeView::name),
             view.groups().stream()
                 .flatMap(g -> Stream.concat(Stream.of(g.name()), indented(g.members()))));
-    this.width =
-        Math.max(names.mapToInt(String::length).max().orElse(0), "  takeover".length()) + 2;
+    this.width = Math.max(names.mapToInt(String::length).max().orElse(0), "  backup".length()) + 2;
   }
 
   /** Returns the lines without newlines, wrapping or colors. */
@@ -136,7 +135,7 @@ public final class StatusText {
     String presence =
         switch (node.presence()) {
           case PRESENT -> "online";
-          case OVERDUE -> "NO RECENT BEAT";
+          case OVERDUE -> "NO RECENT HEARTBEAT";
           case SILENT -> "UNREACHABLE";
           case LEFT -> "offline: it was shut down";
           case UNSEEN -> "never seen";
@@ -221,10 +220,10 @@ public final class StatusText {
 
     if (group.standbyCandidates().isEmpty()) {
       String none = others == 0 ? "none: there is no other node" : "none";
-      all.add(named(others == 0 ? Mark.NONE : Mark.WARNING, "  takeover", none));
+      all.add(named(others == 0 ? Mark.NONE : Mark.WARNING, "  backup", none));
     } else {
       String names = String.join(", ", group.standbyCandidates());
-      all.add(named(Mark.HEALTHY, "  takeover", names + " can take over"));
+      all.add(named(Mark.HEALTHY, "  backup", names + " can take over"));
     }
     group.ineligible().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + ineligible(bar))));
     return all;

@@ -148,7 +148,7 @@ function look({state, service}) {
 export const links = (node) => Object.entries(node.link ?? {}).map(([peer, state]) => `${peer}: ${LINK[state]}`);
 const LINK = {up: "up", failsafe: "up, but that node cannot reach the store", down: "down", lost: "down", released: "down"};
 
-export const PRESENCE = {present: "online", overdue: "no recent beat", silent: "UNREACHABLE", left: "shut down", unseen: "never seen"};
+export const PRESENCE = {present: "online", overdue: "no recent heartbeat", silent: "UNREACHABLE", left: "shut down", unseen: "never seen"};
 
 function drawNode(element, {node, x, y, head, width, height: tall}, view, chosen) {
   const here = (view.groups ?? []).filter((g) => g.owner === node.name).map((g) => g.name);

@@ -99,15 +99,15 @@ export class BeatTraces {
     set(name, {title: node.node});
     text(words, this.#words(node));
     set(row, {class: `trace ${this.#isQuiet(node) ? "quiet" : ""}`});
-    set(picture, {"aria-label": `beats of ${node.node}: ${this.#isQuiet(node) ? "missing" : "regular"}`});
+    set(picture, {"aria-label": `heartbeats of ${node.node}: ${this.#isQuiet(node) ? "missing" : "regular"}`});
     this.#slide();
   }
 
   #words(node) {
-    if (node.latest.boot == null) return "no beat yet";
+    if (node.latest.boot == null) return "no heartbeat yet";
     if (node.presence === "left") return "shut down";
     const quiet = this.#quiet(node);
-    return this.#isQuiet(node) ? `no beat for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
+    return this.#isQuiet(node) ? `no heartbeat for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
   }
 
   #slide() {

@@ -117,7 +117,7 @@ final class BeatTraceTest {
       assertTrue(ticks.get(i).at().isAfter(ticks.get(i - 1).at()), "out of order at " + i);
     }
     Duration behind = Duration.between(trace.quietSince(), before);
-    assertTrue(behind.toMillis() < 100, "the last beat seems to be " + behind + " old");
+    assertTrue(behind.toMillis() < 100, "the last heartbeat seems to be " + behind + " old");
   }
 
   private static NodeBeat beat(@Nullable String boot, long sequence, long uptimeMillis) {

@@ -223,7 +223,7 @@ public enum Views {
               ServiceStatus.unknown(owner, "httpd is starting on " + owner).as(Outage.TRANSIENT);
           default ->
               ServiceStatus.unknown(
-                  owner, "no beat from " + owner + " for 2 h; it may still serve");
+                  owner, "no heartbeat from " + owner + " for 2 h; it may still serve");
         });
   }
 

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Formats an alert for reading on a phone: what clients get, what happened and why, the current
- * state, the next commands, and the entry in the manual. Paragraphs are not wrapped, because a
- * narrow screen would wrap them again.
+ * state, the next commands, and the steps of the entry in the manual. Paragraphs are not wrapped,
+ * because a narrow screen would wrap them again.
  */
 final class AlertText {
 
@@ -62,8 +62,11 @@ final class AlertText {
     text.section("When (UTC)", news.timeline());
     text.section("Now", now);
     text.section("Next", commands(news, entry));
+    if (news.severity() != Severity.INFO) {
+      text.section("Steps from the manual", PagedEntry.steps(entry.details()));
+    }
     text.lines.add("");
-    text.lines.add("manual:   " + PagedEntry.link(entry.details()));
+    text.lines.add("manual:   " + PagedEntry.command(entry.details()));
     text.lines.add("cluster:  " + entry.cluster());
     text.lines.add("when:     " + Phrases.moment(entry.at()));
     text.lines.add("alert:    " + entry.id());

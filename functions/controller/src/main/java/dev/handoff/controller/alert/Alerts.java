@@ -198,7 +198,7 @@ public final class Alerts {
         subject,
         content.severity(),
         resolves(entry),
-        PagedEntry.link(entry.details()),
+        PagedEntry.command(entry.details()),
         entry.incident(),
         entry.details());
   }

@@ -127,7 +127,8 @@ final class ClusterAlerts {
     return switch (hold) {
       case Hold.AllSilent _ -> "every node is unreachable";
       case Hold.MoveLimitReached h ->
-          "it is parked after %d %s".formatted(h.moves(), h.moves() == 1 ? "move" : "moves");
+          "flap damping holds it after %d %s"
+              .formatted(h.moves(), h.moves() == 1 ? "move" : "moves");
       case Hold.StopFailed h -> h.node() + " could not stop it";
       case Hold.FenceRefused h -> h.node() + " could not be powered off";
       case Hold.FenceUnconfirmed h -> h.node() + " is not confirmed to be off";

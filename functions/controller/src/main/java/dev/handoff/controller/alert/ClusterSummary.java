@@ -114,7 +114,7 @@ final class ClusterSummary {
   private String group(GroupSpec group, Assignment assignment, ServiceStatus status) {
     String state = state(assignment, status);
     if (assignment.hold() instanceof Hold.MoveLimitReached && status.isServed()) {
-      return state + "; parked" + (record.hold() == null ? "; " + redundancy(group) : "");
+      return state + "; flap damping" + (record.hold() == null ? "; " + redundancy(group) : "");
     }
     if (assignment.hold() != null) {
       return state; // The hold has a line of its own.

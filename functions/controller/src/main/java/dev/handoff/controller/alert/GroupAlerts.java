@@ -243,7 +243,7 @@ final class GroupAlerts {
       case Cause.NodeRebooted rebooted -> rebooted.node() + " rebooted";
       case Cause.NodeIsolated isolated ->
           isolated.node()
-              + " gets no replies from the store in time, so isolation has stopped its services";
+              + " gets no replies from the store in time, so self-fencing has stopped its services";
       case Cause.NodeLeft left -> left.node() + " announced its shutdown";
       case Cause.Drift _ -> "something other than this cluster moved the address";
       default -> cause.describe();

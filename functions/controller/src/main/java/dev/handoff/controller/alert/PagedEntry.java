@@ -3,6 +3,7 @@ package dev.handoff.controller.alert;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.text.Kebab;
+import java.util.List;
 
 /** Names the entry of the page "I was paged" that explains an alert. */
 public final class PagedEntry {
@@ -30,8 +31,19 @@ public final class PagedEntry {
     };
   }
 
-  /** Returns the page with the anchor. */
-  static String link(ClusterEvent event) {
-    return PAGE + "#" + of(event);
+  /** Returns the command that prints the entry. */
+  static String command(ClusterEvent event) {
+    return "handoff manual " + of(event);
+  }
+
+  /** Returns what to do about an event, as its entry says it. */
+  static List<String> steps(ClusterEvent event) {
+    String heading = "# " + of(event);
+    return Runbook.STEPS
+        .lines()
+        .dropWhile(line -> !line.equals(heading))
+        .skip(1)
+        .takeWhile(line -> !line.startsWith("# "))
+        .toList();
   }
 }

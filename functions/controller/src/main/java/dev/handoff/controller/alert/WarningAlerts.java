@@ -215,7 +215,7 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
       case ADDRESS_CONTESTED -> "something else keeps taking it";
       case ADDRESS_UNREADABLE -> "the cloud does not show where it points";
       case MOVE_REFUSED -> "the cloud refused to move it to " + w.node();
-      case MOVE_FAILED -> "a planned move from " + w.node() + " has failed";
+      case MOVE_FAILED -> "a switchover from " + w.node() + " has failed";
       case FAILOVER_DENIED -> "the cloud would deny a failover";
       default -> w.title();
     };

@@ -60,7 +60,8 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     if (isStoppedByIsolation()) {
       found.add(
           new Obstacle(
-              Kind.NOT_READY, "it gets no replies from the store in time, so isolation stops it"));
+              Kind.NOT_READY,
+              "it gets no replies from the store in time, so self-fencing stops it"));
     }
     // What is wrong on the owner becomes a failure, and the fail-count decides.
     if (!node().equals(assignment().owner())) {

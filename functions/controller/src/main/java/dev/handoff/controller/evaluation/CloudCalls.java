@@ -248,12 +248,12 @@ final class CloudCalls {
     long askedAt = ports.time().nanos();
     NodeReading again = Evidence.credible(record, ports.channel().read(record.spec())).get(node);
     if (again instanceof NodeReading.Unreadable(String detail)) {
-      problems.add(node + " is not powered off while its beat is unreadable: " + detail);
+      problems.add(node + " is not powered off while its heartbeat is unreadable: " + detail);
       return false;
     }
     // This function was paused during that read, too. The node may be back, and serve again.
     if (ports.time().nanos() - askedAt > MAX_READ_AGE.toNanos()) {
-      problems.add(node + " is not powered off, because the read of its beat took too long");
+      problems.add(node + " is not powered off, because the read of its heartbeat took too long");
       return false;
     }
     // A node that cannot stop a service goes on beating. Only what it reports matters then.

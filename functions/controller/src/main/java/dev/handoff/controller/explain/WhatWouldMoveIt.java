@@ -53,7 +53,7 @@ final class WhatWouldMoveIt {
     }
     if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached parked) {
       lines.add(
-          "a better node, once parking "
+          "a better node, once flap damping "
               + TimeText.ends(now, parked.until(), "handoff cleanup " + group.name()));
     }
     lines.addAll(expiries(now));

@@ -46,7 +46,7 @@ public final class Liveness {
 
   /** The reading of a known node whose beat was deleted externally. */
   private static final NodeReading.Malformed GONE =
-      new NodeReading.Malformed("", "its beat is gone", null);
+      new NodeReading.Malformed("", "its heartbeat is gone", null);
 
   private Liveness() {}
 

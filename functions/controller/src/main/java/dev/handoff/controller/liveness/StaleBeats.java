@@ -59,7 +59,7 @@ final class StaleBeats {
     Beat beat = heard.beat();
     return new NodeReading.Malformed(
         "late " + beat.boot() + " " + beat.sequence(),
-        "its newest beat is stale: it is from boot " + beat.boot() + ", which has ended",
+        "its newest heartbeat is stale: it is from boot " + beat.boot() + ", which has ended",
         heard.orders(),
         beat);
   }

@@ -86,7 +86,8 @@ public final class Readiness {
    */
   public Optional<Lack> lack(String node) {
     if (!(verdicts.get(node) instanceof LivenessVerdict.Alive(Beat beat, _))) {
-      return waiting(IneligibilityReasons.absence(verdicts.get(node)).orElse("its beats are late"));
+      return waiting(
+          IneligibilityReasons.absence(verdicts.get(node)).orElse("its heartbeats are late"));
     }
     if (serves(beat)) {
       return Optional.empty();

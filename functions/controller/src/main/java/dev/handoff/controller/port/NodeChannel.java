@@ -78,7 +78,7 @@ public interface NodeChannel {
           boolean theirs = stored != null && !spec.cluster().equals(stored.cluster());
           return new Malformed(
               beat,
-              where + ": its beat claims to be from " + read.node() + " of " + read.cluster(),
+              where + ": its heartbeat claims to be from " + read.node() + " of " + read.cluster(),
               theirs ? null : stored);
         }
         return new Heard(read, orders(orders));

@@ -177,12 +177,12 @@ public final class IneligibilityReasons {
   /** Returns why a node is unavailable. Placement only knows that it is. */
   public static Optional<String> absence(@Nullable LivenessVerdict verdict) {
     return switch (verdict) {
-      case LivenessVerdict.NeverHeard _ -> Optional.of("has never sent a beat");
+      case LivenessVerdict.NeverHeard _ -> Optional.of("has never sent a heartbeat");
       case LivenessVerdict.Silent _ -> Optional.of("unreachable");
       case LivenessVerdict.Left _ -> Optional.of("shut down");
       case LivenessVerdict heard when heard.isShuttingDown() -> Optional.of("is shutting down");
       case LivenessVerdict.Unreadable unreadable ->
-          Optional.of("its beat is unreadable (" + unreadable.detail() + ")");
+          Optional.of("its heartbeat is unreadable (" + unreadable.detail() + ")");
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ -> Optional.empty();
       case null -> Optional.empty();
     };

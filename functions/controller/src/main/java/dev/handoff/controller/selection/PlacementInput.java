@@ -2,8 +2,8 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
-import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FailureExpiry;
@@ -286,7 +286,7 @@ public final class PlacementInput {
     LivenessVerdict verdict = verdicts.get(node);
     if (!node.equals(record.group(group.name()).owner())) {
       if (verdict instanceof LivenessVerdict.Unreadable) {
-        return Optional.of("its beat is unreadable");
+        return Optional.of("its heartbeat is unreadable");
       }
       if (verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null) {
         return Optional.of("it cannot reach the store, so it cannot read new orders");

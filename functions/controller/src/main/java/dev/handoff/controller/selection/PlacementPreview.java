@@ -1,10 +1,10 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
+import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.Probe;

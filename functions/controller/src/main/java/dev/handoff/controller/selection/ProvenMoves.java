@@ -2,9 +2,9 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
-import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.eligibility.Proof;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;

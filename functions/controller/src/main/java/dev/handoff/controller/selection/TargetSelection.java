@@ -1,8 +1,8 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;

@@ -39,7 +39,8 @@ record NodeService(
     }
     if (beat.saysCutOff() && isolates() && has(Progress.STANDBY) && isOrderedToRun()) {
       return ServiceStatus.notServed(
-          node(), node() + " gets no replies from the store in time, so isolation has stopped it");
+          node(),
+          node() + " gets no replies from the store in time, so self-fencing has stopped it");
     }
     String witness = isLinked() ? peers.failsafeWitness(node()).orElse(null) : null;
     if (witness != null && reported.isServed()) {
@@ -95,7 +96,7 @@ record NodeService(
     if (age.reported().isNegative()) {
       return ServiceStatus.unknown(
           node(),
-          "the clock of %s is %s ahead, so the age of its beat is not known"
+          "the clock of %s is %s ahead, so the age of its heartbeat is not known"
               .formatted(node(), TimeText.age(age.reported().abs())));
     }
     if (reported.isDown() && !isOrderedToRun()) {
@@ -103,7 +104,7 @@ record NodeService(
     }
     Isolation isolation = record.spec().isolation();
     Instant heard = now.minus(age.reported());
-    String silence = "no beat from " + node() + " for " + TimeText.age(age.reported());
+    String silence = "no heartbeat from " + node() + " for " + TimeText.age(age.reported());
     String rule = "; with isolation: " + Kebab.of(isolation.action());
     Duration stopped = isolation.stoppedAfter(group.stopTime());
     if (isolates()

@@ -1,8 +1,8 @@
 package dev.handoff.controller.serving;
 
-import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
+import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -243,8 +243,10 @@ public final class Serving {
     return switch (readings.get(node)) {
       case NodeReading.Heard(Beat beat, _) ->
           new NodeService(record, group, beat, new PeerReports(record, readings, now), now).judge();
-      case NodeReading.NotHeard _ -> ServiceStatus.unknown(node, "there is no beat of " + node);
-      case null, default -> ServiceStatus.unknown(node, "the beat of " + node + " cannot be read");
+      case NodeReading.NotHeard _ ->
+          ServiceStatus.unknown(node, "there is no heartbeat of " + node);
+      case null, default ->
+          ServiceStatus.unknown(node, "the heartbeat of " + node + " cannot be read");
     };
   }
 

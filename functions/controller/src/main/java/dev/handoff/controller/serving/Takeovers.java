@@ -52,7 +52,7 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
   private Optional<Barred> bar(GroupSpec group, String node) {
     String name = group.name();
     if (isOverdue.test(node)) {
-      return Optional.of(new Barred(node, "no recent beat", List.of()));
+      return Optional.of(new Barred(node, "no recent heartbeat", List.of()));
     }
     if (!preview.couldTake(name, node)) {
       String why = String.join("; ", preview.obstacles(name, node));

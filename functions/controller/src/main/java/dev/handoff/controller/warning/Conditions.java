@@ -1,8 +1,8 @@
 package dev.handoff.controller.warning;
 
 import dev.handoff.controller.eligibility.Eligibility;
-import dev.handoff.controller.eligibility.Primaries;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;

@@ -6,9 +6,11 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Warning;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.testing.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +41,18 @@ class PagedEntryTest {
           "node-returned",
           "fallback-ended");
 
+  private static final String RUNBOOK_BEGINS =
+      """
+      package dev.handoff.controller.alert;
+
+      /** The steps of each alert. PagedEntryTest generates this file; edit docs/guides/paged.md. */
+      final class Runbook {
+
+        /** For each entry a line with its name after {@code #}, and then its steps. */
+        static final String STEPS =
+            \"\"\"
+      """;
+
   @Test
   void everyKindOfAlertHasOneEntry() throws IOException {
     Set<String> kinds = new TreeSet<>();
@@ -68,6 +82,34 @@ class PagedEntryTest {
             .filter(entry -> !entry.group(3).matches("(?s).*\n1\\. .*```sh\n.*"))
             .map(entry -> entry.group(1))
             .toList());
+  }
+
+  /**
+   * The core reads no file, so the steps are compiled in. {@code -Dhandoff.golden=write} does that.
+   */
+  @Test
+  void mailsCarryTheStepsOfThePage() throws IOException {
+    List<String> source = new ArrayList<>(RUNBOOK_BEGINS.lines().toList());
+    entries()
+        .forEach(entry -> {
+          source.add("      # " + entry.group(1));
+          plainSteps(entry.group(3)).forEach(step -> source.add("      " + step));
+        });
+    source.addAll(List.of("      \"\"\";", "", "  private Runbook() {}", "}"));
+
+    Golden.ofProperty("handoff.golden", PagedEntryTest.class)
+        .check(Path.of("src/main/java/dev/handoff/controller/alert/Runbook.java"), source);
+  }
+
+  /** Returns the warning, the steps and their commands, without Markdown. */
+  private static Stream<String> plainSteps(String entry) {
+    return entry
+        .replace("> [!WARNING]\n> ", "Warning: ")
+        .replaceAll("\\[([^]]+)]\\([^)]+\\)", "$1")
+        .replaceAll("\\*([^*\n]+)\\*", "'$1'")
+        .lines()
+        .filter(line -> line.matches("(Warning: |\\d\\. | {4}[^`]).*"))
+        .map(line -> line.replace('`', '\''));
   }
 
   private static Stream<MatchResult> entries() throws IOException {

@@ -233,7 +233,7 @@ class LivenessTest {
   void malformedBeatIsReadAgainAfterATimeout() {
     malformed = "{";
 
-    assertEquals(new LivenessVerdict.Unreadable("no beat", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreadable("no heartbeat", TIMEOUT), judge());
   }
 
   @Test
@@ -286,7 +286,7 @@ class LivenessTest {
     malformed = "{";
     presence = Presence.SILENT;
 
-    assertEquals(new LivenessVerdict.Unreadable("no beat", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreadable("no heartbeat", TIMEOUT), judge());
   }
 
   @Test
@@ -339,7 +339,7 @@ class LivenessTest {
   void deletedBeatProvesNothingAtFirst() {
     deleted = true;
 
-    assertEquals(new LivenessVerdict.Unreadable("its beat is gone", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreadable("its heartbeat is gone", TIMEOUT), judge());
   }
 
   @Test
@@ -383,7 +383,7 @@ class LivenessTest {
     sinceFirstRead = TIMEOUT;
     graceSince = NOON;
 
-    assertEquals(new LivenessVerdict.Unreadable("no beat"), judge());
+    assertEquals(new LivenessVerdict.Unreadable("no heartbeat"), judge());
   }
 
   @Test
@@ -443,11 +443,11 @@ class LivenessTest {
 
   /** A beat of a boot that another one has followed. */
   private static NodeReading late(Beat beat) {
-    return new NodeReading.Malformed("late " + beat.sequence(), "a late beat", null, beat);
+    return new NodeReading.Malformed("late " + beat.sequence(), "a late heartbeat", null, beat);
   }
 
   private static NodeReading malformed(String text) {
-    return new NodeReading.Malformed(text, "no beat", null);
+    return new NodeReading.Malformed(text, "no heartbeat", null);
   }
 
   private LivenessVerdict judge() {

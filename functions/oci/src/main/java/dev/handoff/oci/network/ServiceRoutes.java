@@ -149,7 +149,7 @@ public final class ServiceRoutes {
       if (address instanceof Address.PublicIp moved) {
         if (moved.privateIp() == null) {
           return cutOff(
-              "the nodes reach Oracle's services only by an internet gateway, so the one that lacks '%s' sends no beats"
+              "the nodes reach Oracle's services only by an internet gateway, so the one that lacks '%s' sends no heartbeats"
                   .formatted(moved.name()),
               "put the nodes into one subnet, give each its own public IP, and add 'private-ip' and 'prefix' to '%s'"
                   .formatted(moved.name()));

@@ -55,7 +55,7 @@ final class AddressRouting {
 
   /** Updates rules and routes, and returns why that has failed; null: it has not. */
   synchronized @Nullable String update() throws InterruptedException {
-    failure = Task.within(LIMIT, this::tryUpdate);
+    failure = Task.<@Nullable String>within(LIMIT, this::tryUpdate);
     return failure;
   }
 

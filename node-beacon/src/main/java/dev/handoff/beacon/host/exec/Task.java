@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A unit of work that can be killed. */
 public final class Task {
@@ -30,7 +31,8 @@ public final class Task {
    *
    * @throws InterruptedException if the thread is interrupted during the work
    */
-  public static <T> T within(Duration limit, Work<T> work) throws InterruptedException {
+  public static <T extends @Nullable Object> T within(Duration limit, Work<T> work)
+      throws InterruptedException {
     Task task = new Task(0);
     Runnable cancelTimer = after(limit, task::kill);
     try {
@@ -41,7 +43,7 @@ public final class Task {
   }
 
   /** Work that ends soon after its task is killed. */
-  public interface Work<T> {
+  public interface Work<T extends @Nullable Object> {
     /**
      * Does the work.
      *

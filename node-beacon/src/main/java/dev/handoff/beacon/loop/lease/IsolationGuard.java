@@ -184,7 +184,7 @@ public final class IsolationGuard {
       // A beacon that was stopped with nothing running finds an old lease. That is no fault.
       if (orders.isKnown() || saved == null || !saved.running().isEmpty()) {
         out.error(
-            "no beat was acknowledged for too long: this node is cut off, and stops its active groups");
+            "no heartbeat was acknowledged for too long: this node is cut off, and stops its active groups");
       }
     }
     if (lease.action() == Isolation.Action.REBOOT && !rebooting && needsReboot()) {

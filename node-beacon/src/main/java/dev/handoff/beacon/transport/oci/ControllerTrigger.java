@@ -169,7 +169,7 @@ final class ControllerTrigger {
       return; // It was repeated long ago.
     }
     if (failures == 0) {
-      host.log().warn(failure.getMessage() + "; each beat tries again");
+      host.log().warn(failure.getMessage() + "; each heartbeat tries again");
     }
     notBeforeNanos = host.nanos().getAsLong() + pauseNanos(failures);
     failures++;

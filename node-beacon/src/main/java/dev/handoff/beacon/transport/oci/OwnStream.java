@@ -58,7 +58,7 @@ final class OwnStream {
   private static void checkEach(JsonObject output) throws StoreUnavailableException {
     JsonArray entries = output.getAsJsonArray("entries");
     if (entries == null || entries.isEmpty()) {
-      throw new StoreUnavailableException("PutMessages returned no result for the beat");
+      throw new StoreUnavailableException("PutMessages returned no result for the heartbeat");
     }
     JsonObject entry = entries.get(0).getAsJsonObject();
     if (isPresent(entry.get("error")) || !isPresent(entry.get("offset"))) {

@@ -140,7 +140,7 @@ final class PeerStream {
     try {
       return keep(read(position.get())).beat;
     } catch (IOException | JsonParseException | IllegalStateException e) {
-      throw new StoreUnavailableException("the beats of " + key + " at " + url + ": " + e, e);
+      throw new StoreUnavailableException("the heartbeats of " + key + " at " + url + ": " + e, e);
     }
   }
 
@@ -267,7 +267,7 @@ final class PeerStream {
     if (answer.isOk()) {
       return answer.body();
     }
-    String why = "the beats of " + key + " cannot be read: " + OciCall.refusal(answer);
+    String why = "the heartbeats of " + key + " cannot be read: " + OciCall.refusal(answer);
     if (answer.status() == NOT_FOUND) {
       throw new InaccessibleStreamException(why);
     }

@@ -113,7 +113,7 @@ class ControllerTriggerTest {
     assertEquals(2, calls().size());
     assertEquals(
         List.of(
-            "the call of the function failed: 503 ServiceUnavailable: played; each beat tries again",
+            "the call of the function failed: 503 ServiceUnavailable: played; each heartbeat tries again",
             "the function takes calls again"),
         log);
   }

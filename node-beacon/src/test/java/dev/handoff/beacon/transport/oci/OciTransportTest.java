@@ -224,7 +224,7 @@ class OciTransportTest extends TransportContract {
     String line = String.valueOf(log.poll());
     assertTrue(
         line.startsWith(
-            "node c is not watched: the beats of ocid1.stream.oc1.c cannot be read:"
+            "node c is not watched: the heartbeats of ocid1.stream.oc1.c cannot be read:"
                 + " 404 NotAuthorizedOrNotFound: "),
         line);
     assertEquals(null, log.poll());

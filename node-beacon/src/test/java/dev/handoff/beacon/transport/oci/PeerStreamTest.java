@@ -233,7 +233,7 @@ class PeerStreamTest {
     StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, peer::newest);
 
     assertEquals(
-        "the beats of " + STREAM + " cannot be read: 429 TooManyRequests: played",
+        "the heartbeats of " + STREAM + " cannot be read: 429 TooManyRequests: played",
         thrown.getMessage());
     assertEquals(beat(1), peer.newest());
   }

@@ -128,10 +128,10 @@ public final class Footprint {
         Thread.sleep(10);
       }
       System.out.printf(
-          "%s: first beat after %d ms, %.2f s of CPU%n", what, first.toMillis(), start);
+          "%s: first heartbeat after %d ms, %.2f s of CPU%n", what, first.toMillis(), start);
       return;
     }
-    System.out.printf("%s: first beat after %d ms%n", what, first.toMillis());
+    System.out.printf("%s: first heartbeat after %d ms%n", what, first.toMillis());
     Thread.sleep(WARM_UP);
     for (int done = 0; done < seconds; done += WINDOW) {
       int window = Math.min(WINDOW, seconds - done);
@@ -140,7 +140,7 @@ public final class Footprint {
       Thread.sleep(Duration.ofSeconds(window));
       double used = cpuSeconds(beacon.pid()) - cpu;
       System.out.printf(
-          "  from %d s on: %d beats in %d s; resident %.1f MB (peak %.1f MB);"
+          "  from %d s on: %d heartbeats in %d s; resident %.1f MB (peak %.1f MB);"
               + " CPU %.2f s a minute = %.2f %% of a core; %d threads%n",
           WARM_UP.toSeconds() + done,
           stores.beats() - beats,

@@ -65,7 +65,7 @@ public final class Soak {
             || end.threads > middle.threads + FEW
             || end.files > middle.files + FEW;
     System.out.printf(
-        "%d beats in %d s; most in the middle third and in the last: resident %.1f and %.1f MB,"
+        "%d heartbeats in %d s; most in the middle third and in the last: resident %.1f and %.1f MB,"
             + " threads %d and %d, open files %d and %d: %s%n",
         stores.beats(),
         pause.multipliedBy(SAMPLES).toSeconds(),

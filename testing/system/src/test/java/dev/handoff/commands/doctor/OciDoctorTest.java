@@ -127,8 +127,8 @@ final class OciDoctorTest {
   void nodesThatHaveSentNothingFail() throws Exception {
     examine(spec(""), own);
 
-    prints(Outcome.FAIL, "beats", "web: n1 ");
-    prints(Outcome.FAIL, "beats", "web: n2 ");
+    prints(Outcome.FAIL, "heartbeats", "web: n1 ");
+    prints(Outcome.FAIL, "heartbeats", "web: n2 ");
   }
 
   @Test
@@ -185,11 +185,11 @@ final class OciDoctorTest {
 
   @Test
   void deploymentWithNodeFunctionFailsWithFix() throws Exception {
-    answer = Json.write(new Reply.Refused("this function accepts only beats"), Reply.class);
+    answer = Json.write(new Reply.Refused("this function accepts only heartbeats"), Reply.class);
 
     examine(spec(""), own);
 
-    prints(Outcome.FAIL, "permissions", "this function accepts only beats");
+    prints(Outcome.FAIL, "permissions", "this function accepts only heartbeats");
     prints(Outcome.FAIL, "permissions", "regenerate the deployment file");
   }
 

@@ -32,7 +32,8 @@ final class Transcript {
           "(<id>)",
           Pattern.compile("[0-9]+ (s|min|h|d) ago"),
           "<time> ago",
-          Pattern.compile("(expires in|ends in|- in|no beat from \\S+ for) [0-9.]+ (ms|s|min|h)"),
+          Pattern.compile(
+              "(expires in|ends in|- in|no heartbeat from \\S+ for) [0-9.]+ (ms|s|min|h)"),
           "$1 <time>",
           // Either may notice first: the parent process knows the exit status, a monitor does not.
           Pattern.compile(": not running$"),

@@ -110,7 +110,7 @@ class FirstUseIT extends ProxyPairCase {
   final void enrollAgain() throws Exception {
     String beacon = "systemctl show --value --property=MainPID handoff-beacon";
     String process = machines.get("lb2").sh(beacon);
-    assertEquals("lb2: first beat stored\n", shell.type("handoff enroll lb2"));
+    assertEquals("lb2: first heartbeat stored\n", shell.type("handoff enroll lb2"));
     Program.Result refused = shell.attempt("handoff enroll --remove lb2 lb1");
     assertTrue(refused.output().contains("lb2: failed: it still serves"), refused::output);
     assertEquals(process, machines.get("lb2").sh(beacon));
@@ -118,7 +118,8 @@ class FirstUseIT extends ProxyPairCase {
     shell.type("aws s3 mb s3://packages");
     String output = shell.type("handoff enroll --ssm packages lb1");
 
-    assertTrue(output.contains("installing") && output.endsWith("first beat stored\n"), output);
+    assertTrue(
+        output.contains("installing") && output.endsWith("first heartbeat stored\n"), output);
     awaitReady("lb2");
   }
 

@@ -283,7 +283,7 @@ public final class LocalInstallation implements AutoCloseable {
   /** Waits for this many more beats from a node. */
   public void awaitBeats(String name, int more) {
     int before = beats(name);
-    await(more + " beats of " + name, () -> beats(name) >= before + more);
+    await(more + " heartbeats of " + name, () -> beats(name) >= before + more);
   }
 
   private int beats(String name) {

@@ -135,7 +135,7 @@ class OwnerFaultsTest extends WebPairCase {
     holder.sh(SIGNAL_BEACON + "KILL");
 
     long last = sequence();
-    bed.await("beats of the new beacon", () -> sequence() > last);
+    bed.await("heartbeats of the new beacon", () -> sequence() > last);
     Thread.sleep(MORE_THAN_TIMEOUT);
     assertNotMoved();
     assertEquals(before, List.of(web(holder), unit()));

@@ -214,7 +214,7 @@ final class AwsCloud implements LabCloud {
         return; // Such a cut cannot exist here.
       }
       throw new UnsupportedOperationException(
-          "on DynamoDB a node reads its peers' beats where it writes its own: cut it from the"
+          "on DynamoDB a node reads its peers' heartbeats where it writes its own: cut it from the"
               + " store, or use the embedded cloud");
     }
     link(node).blackhole(!connected);

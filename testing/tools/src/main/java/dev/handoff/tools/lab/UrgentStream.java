@@ -53,7 +53,8 @@ final class UrgentStream implements AutoCloseable {
         poll();
       } catch (SdkException e) {
         if (!closed) {
-          onError.accept("the stream of beats cannot be read: " + e.getClass().getSimpleName());
+          onError.accept(
+              "the stream of heartbeats cannot be read: " + e.getClass().getSimpleName());
         }
       }
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());

@@ -7,8 +7,11 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +21,7 @@ final class SchemaReference {
 
   private final JsonObject root;
   private final Set<JsonObject> referenced = new LinkedHashSet<>();
+  private final Map<String, String> sectionByRow = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
 
   private SchemaReference(JsonObject root) {
@@ -40,12 +44,32 @@ final class SchemaReference {
     lines.addAll(List.of("", "## " + title, "", text(schema, "description"), ""));
     row("Key", "Value", "Default", "Description");
     row("---", "---", "---", "---");
+    int first = lines.size();
     keys("", schema);
+    referToRepeatedRows(title, lines.subList(first, lines.size()));
     for (JsonObject used : referenced.stream().skip(before).toList()) {
       if (used.has("properties")) {
         section(text(used, "title"), used);
       }
     }
+  }
+
+  /** Replaces the rows that an earlier section has word for word by a sentence that leads there. */
+  private void referToRepeatedRows(String title, List<String> rows) {
+    Map<String, List<String>> keysBySection = new LinkedHashMap<>();
+    for (String row : List.copyOf(rows)) {
+      String earlier = sectionByRow.putIfAbsent(row, title);
+      if (earlier != null && !row.contains("| required |")) {
+        rows.remove(row);
+        keysBySection.computeIfAbsent(earlier, _ -> new ArrayList<>()).add(row.split(" ", -1)[1]);
+      }
+    }
+    keysBySection.forEach((section, keys) ->
+        rows.addAll(
+            List.of(
+                "",
+                "It also takes %s, as in [%s](#%s)."
+                    .formatted(String.join(", ", keys), section, MarkdownPage.slug(section)))));
   }
 
   private void keys(String prefix, JsonObject schema) {
@@ -69,9 +93,11 @@ final class SchemaReference {
   private String type(JsonElement element) {
     JsonObject schema = element.getAsJsonObject();
     if (schema.has("$ref")) {
-      return link(
-          root.getAsJsonObject("$defs")
-              .getAsJsonObject(text(schema, "$ref").replace("#/$defs/", "")));
+      JsonObject target = root;
+      for (String step : text(schema, "$ref").substring(2).split("/", -1)) {
+        target = target.getAsJsonObject(step);
+      }
+      return link(target);
     }
     if (schema.has("allOf")) {
       return type(schema.getAsJsonArray("allOf").get(0));

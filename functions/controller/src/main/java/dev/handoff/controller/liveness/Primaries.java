@@ -1,6 +1,6 @@
-package dev.handoff.controller.eligibility;
+package dev.handoff.controller.liveness;
 
-import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;

@@ -1,0 +1,120 @@
+package dev.handoff.ui.help;
+
+import dev.handoff.config.Suggestion;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Prints a part of the manual that the package carries, so that it is there without a network. */
+@Command(
+    name = "manual",
+    description = {
+      "Read the manual: what to do about an alert, or a whole page.",
+      "Each mail names its entry. Without a topic, the command lists the pages."
+    },
+    footer = {"handoff manual node-silent", "handoff manual haproxy | less"})
+public final class ManualCommand extends BaseCommand {
+
+  private static final Pattern ENTRY =
+      Pattern.compile("(?s)<a id=\"([a-z-]+)\"></a>\n\n(.*?)(?=\n<a id|\n## )");
+
+  /** In a recipe, a line that is only a link to one of its files stands for that file. */
+  private static final Pattern RECIPE_FILE =
+      Pattern.compile("\\[`[^`]+`]\\((\\.\\./\\.\\./infra/examples/[^)]+)\\)");
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "TOPIC",
+      description = "The name of an alert, or of a page.")
+  private @Nullable String topic;
+
+  private final Path docs;
+
+  /** Creates the command for the package or the clone in this folder. */
+  public ManualCommand(Path home) {
+    this.docs = home.toAbsolutePath().resolve("docs");
+  }
+
+  @Override
+  public Integer call() throws InvalidInputException, IOException {
+    Map<String, Path> pages = pages();
+    if (topic == null) {
+      for (var page : pages.entrySet()) {
+        out()
+            .printf(
+                "%-24s%s%n",
+                page.getKey(), Files.readAllLines(page.getValue()).getFirst().substring(2));
+      }
+      out().println("\nThe pages are Markdown files in " + docs);
+    } else {
+      // A page links to another one by its path.
+      String name = nameOf(topic);
+      out().print(pages.containsKey(name) ? page(pages.get(name)) : entry(name, pages));
+    }
+    out().flush();
+    return ExitCode.DONE;
+  }
+
+  /** Returns the pages by name. The index of a folder has the folder's name. */
+  private Map<String, Path> pages() throws InvalidInputException, IOException {
+    if (!Files.isDirectory(docs)) {
+      throw new InvalidInputException(docs + " is missing; check HANDOFF_HOME");
+    }
+    Map<String, Path> pages = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(docs)) {
+      files
+          .filter(file -> file.toString().endsWith(".md"))
+          .forEach(file -> pages.put(nameOf(file.toString()), file));
+    }
+    return pages;
+  }
+
+  private static String nameOf(String path) {
+    return path.replaceFirst("(/README)?\\.md(#.*)?$", "").replaceFirst(".*/", "");
+  }
+
+  private static String page(Path file) throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (String line : Files.readString(file).replaceAll("(?m)^<!--.*\n", "").lines().toList()) {
+      text.append(line).append('\n');
+      var link = RECIPE_FILE.matcher(line);
+      if (link.matches()) {
+        text.append('\n').append(Files.readString(file.resolveSibling(link.group(1))).indent(4));
+      }
+    }
+    return text.toString();
+  }
+
+  private String entry(String name, Map<String, Path> pages)
+      throws InvalidInputException, IOException {
+    Map<String, String> entries = new TreeMap<>();
+    ENTRY
+        .matcher(Files.readString(docs.resolve("guides/paged.md")))
+        .results()
+        .forEach(found -> entries.put(found.group(1), found.group(2)));
+    String text = entries.get(name);
+    if (text == null) {
+      List<String> all = Stream.concat(entries.keySet().stream(), pages.keySet().stream()).toList();
+      throw new InvalidInputException(
+          "the manual has no topic '%s'; %s"
+              .formatted(
+                  name,
+                  Suggestion.nearest(name, all)
+                      .or(() -> all.stream().filter(known -> known.contains(name)).findFirst())
+                      .map(near -> "did you mean " + near + "?")
+                      .orElse("'handoff manual' lists its pages")));
+    }
+    return text;
+  }
+}
