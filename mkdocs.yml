@@ -1,6 +1,6 @@
 # The manual. internals/documentation.md says how to build it.
 site_name: Handoff
-site_description: Automatic failover for an IP address on AWS and Oracle Cloud
+site_description: High availability for a floating IP on AWS and Oracle Cloud
 repo_url: !ENV [MANUAL_REPOSITORY, null]
 edit_uri: ""
 site_dir: target/manual
@@ -61,22 +61,7 @@ markdown_extensions:
 nav:
   - Home: README.md
   - I was paged: guides/paged.md
-  - Start:
-      - Try it in the lab: get-started/lab.md
-      - Install the command: get-started/install.md
-      - Set up on AWS: get-started/init.md
-      - Install with SAM: get-started/sam.md
-      - Set up on AWS by hand: get-started/aws.md
-      - Set up on Oracle Cloud: get-started/oci.md
-      - Fall back to a NAT gateway: guides/fallback-gateway.md
-      - Auto Scaling groups: guides/auto-scaling.md
-      - Docker Compose: guides/docker-compose.md
-      - Ansible: guides/ansible.md
-      - cloud-init: guides/cloud-init.md
-      - Prevent split brain: explanation/split-brain.md
-      - Acceptance test: guides/acceptance.md
-      - Production checklist: guides/production-checklist.md
-  - Recipes:
+  - What do you run?:
       - All recipes: recipes/README.md
       - HAProxy: recipes/haproxy.md
       - HAProxy, active-active: recipes/haproxy-active-active.md
@@ -88,9 +73,27 @@ nav:
       - NAT gateway: recipes/nat.md
       - WireGuard: recipes/wireguard.md
       - strongSwan: recipes/strongswan.md
+      - Fall back to a NAT gateway: guides/fallback-gateway.md
+      - Docker Compose: guides/docker-compose.md
+      - Your own check or script: guides/own-check.md
+      - TLS certificates: guides/certificates.md
+  - Start:
+      - Try it in the lab: get-started/lab.md
+      - Install the command: get-started/install.md
+      - Set up on AWS: get-started/init.md
+      - Install with SAM: get-started/sam.md
+      - Set up on AWS by hand: get-started/aws.md
+      - Set up on Oracle Cloud: get-started/oci.md
+      - Auto Scaling groups: guides/auto-scaling.md
+      - Ansible: guides/ansible.md
+      - cloud-init: guides/cloud-init.md
+      - Prevent split brain: explanation/split-brain.md
+      - Acceptance test: guides/acceptance.md
+      - Production checklist: guides/production-checklist.md
   - Operate:
-      - Connect, move and patch: guides/operate.md
+      - Connect, switch over and patch: guides/operate.md
       - Why did it not fail over?: guides/troubleshoot.md
+      - Prefer a node, and fail back: guides/failback.md
       - When a group moves: explanation/moves.md
       - Test a failover: guides/drill.md
       - Add an address: guides/add-address.md
@@ -102,7 +105,7 @@ nav:
       - Prometheus: guides/prometheus.md
       - Run a hook: guides/hooks.md
       - When the store is down: explanation/store-outage.md
-      - Remove Handoff: guides/uninstall.md
+      - Uninstall: guides/uninstall.md
   - Migrate:
       - From Pacemaker: guides/from-pacemaker.md
       - From keepalived: guides/from-keepalived.md
@@ -122,5 +125,7 @@ nav:
       - Dashboard: reference/dashboard.md
       - Alerts and alarms: reference/alerts.md
       - Logs and metrics: reference/metrics.md
+      - Ports and network access: reference/ports.md
+      - Settings of Terraform and SAM: reference/settings.md
       - Permissions: reference/permissions.md
       - Cost and limits: reference/cost-and-limits.md

@@ -16,19 +16,10 @@ LINK = re.compile(r"\[([^\]\n]+)\]\((\.\./[^)#]*)(#[^)]*)?\)")
 RECIPE_FILE = re.compile(r"^\[`[^`]+`\]\(\.\./\.\./(infra/examples/[^)]+)\)$", re.MULTILINE)
 LANGUAGES = {".yaml": "yaml", ".sh": "sh"}
 
-boosts = {}
-
-
-def on_nav(nav, **_):
-    """Notes the pages for users. Search ranks them above the internals, and 'I was paged' first."""
-    for page in nav.pages:
-        if not any(section.title == "Internals" for section in page.ancestors):
-            boosts[page.file.src_uri] = 3 if page.title == "I was paged" else 1
-    return nav
-
 
 def on_page_markdown(markdown, page, config, **_):
-    page.meta["search"] = {"boost": boosts.get(page.file.src_uri, 0.1)}
+    # The subject of an alert must lead to its entry. With a higher weight, so would every other search.
+    page.meta["search"] = {"boost": 2 if page.file.src_uri == "guides/paged.md" else 1}
     markdown = RECIPE_FILE.sub(lambda link: recipe_file(link, config), markdown)
     markdown = LINK.sub(lambda link: link_to_sources(link, page, config), markdown)
     markdown = ENTRY.sub(entry, markdown)
