@@ -149,6 +149,18 @@ final class InstallationChecksTest {
   }
 
   @Test
+  void anEnabledEventSourceWhoseDeliveriesFailIsAFailure() {
+    var source =
+        EventSourceMappingConfiguration.builder()
+            .eventSourceArn("arn:aws:dynamodb:r:1:table/" + PROD.tables() + "-nodes/stream/1")
+            .state("Enabled")
+            .lastProcessingResult("PROBLEM: Function call failed")
+            .build();
+
+    prints(Outcome.FAIL, "Function call failed", FunctionChecks.sources(PROD, List.of(source)));
+  }
+
+  @Test
   void topicNeedsConfirmedSubscription() {
     prints(
         Outcome.OK,

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.Address;
@@ -91,6 +92,8 @@ final class InitCommandTest {
     "--node a, given twice",
     "--node $(reboot), is not valid",
     "--image x, only to --cloud oci",
+    "--sam --state-bucket state, remove --state-bucket",
+    "--sam --address elastic-ip --email a@b.c --email d@e.f, takes one --email",
     "--from-pacemaker cib.xml, remove --address"
   })
   void invalidOptionsWriteNothing(String options, String message) throws IOException {
@@ -112,6 +115,18 @@ final class InitCommandTest {
 
     assertEquals(List.of(mine), files());
     assertEquals("mine", Files.readString(mine));
+  }
+
+  @Test
+  void samGetsTheTemplateAndNoTerraform() throws Exception {
+    init("--sam --node a,b --service haproxy --address elastic-ip --region eu-west-1");
+
+    assertEquals("eu-west-1", SamConfig.read(folder).region());
+    assertTrue(Files.exists(folder.resolve("vendor/template.yaml")));
+    assertFalse(out.toString().contains("terraform apply"), out::toString);
+    assertFalse(
+        Files.exists(folder.resolve("main.tf"))
+            || Files.exists(folder.resolve("vendor/terraform")));
   }
 
   @Test
