@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handover state machine; see {@link Phase} and internals/handover.md. It keeps one
- * rule: <em>no node is ordered to start a group while another node holds it</em>.
+ * The handover state machine; see {@link Phase} and internals/handover.md. It keeps one rule:
+ * <em>no node is ordered to start a group while another node holds it</em>.
  *
  * <p>A step depends only on the record and on what this evaluation has read. So any evaluation can
  * continue the work of one that died.

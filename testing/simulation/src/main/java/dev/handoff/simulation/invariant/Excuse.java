@@ -3,9 +3,9 @@ package dev.handoff.simulation.invariant;
 import java.util.Locale;
 
 /**
- * An exception that internals/invariants.md makes to a guarantee. A checker that accepts
- * something only because of one reports that, and a run prints the counts. So nobody has to guess
- * how much a clean run owes to its exceptions.
+ * An exception that internals/invariants.md makes to a guarantee. A checker that accepts something
+ * only because of one reports that, and a run prints the counts. So nobody has to guess how much a
+ * clean run owes to its exceptions.
  */
 public enum Excuse {
   BLOCKED_GROUP("eligible-target-only"),

@@ -1,6 +1,5 @@
 /**
- * The guarantees of internals/invariants.md as checkers of what really happened in a
- * simulation.
+ * The guarantees of internals/invariants.md as checkers of what really happened in a simulation.
  */
 @NullMarked
 package dev.handoff.simulation.invariant;

@@ -45,7 +45,9 @@ final class DocumentedLinksTest {
         MarkdownPage.ALL.stream()
             .map(MarkdownPage::file)
             .filter(file ->
-                (file.startsWith(DOCS) || file.startsWith(DOCS.resolveSibling("internals"))) && !file.endsWith("README.md") && !listed.contains(file))
+                (file.startsWith(DOCS) || file.startsWith(DOCS.resolveSibling("internals")))
+                    && !file.endsWith("README.md")
+                    && !listed.contains(file))
             .toList(),
         "Link these pages in the README.md of docs, of internals or of its decisions.");
   }

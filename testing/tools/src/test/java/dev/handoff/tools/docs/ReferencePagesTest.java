@@ -16,7 +16,8 @@ final class ReferencePagesTest {
   @EnumSource
   void pageMatchesItsSchema(FileFormat format) throws IOException {
     String folder = format == FileFormat.SCENARIO ? "internals/" : "docs/reference/";
-    Path page = Repository.ROOT.resolve(folder + format.name().toLowerCase(Locale.ROOT) + "-yaml.md");
+    Path page =
+        Repository.ROOT.resolve(folder + format.name().toLowerCase(Locale.ROOT) + "-yaml.md");
     String marker =
         "<!-- ReferencePagesTest generates the rest of this page. Edit the schema instead. -->";
     List<String> lines =
