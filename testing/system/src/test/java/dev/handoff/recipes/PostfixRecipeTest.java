@@ -46,7 +46,8 @@ final class PostfixRecipeTest extends RecipeCase {
     assertTrue(sendsFrom(owner, FLOATING, Vpc.ENDPOINTS));
     owner.sh("systemctl kill --signal=KILL --kill-whom=main handoff-beacon");
 
-    String connections = "ss -Htn state established dst " + Vpc.ENDPOINTS + ":443";
+    // Java's sockets are those of IPv6, so ss shows each address in brackets.
+    String connections = "ss -Htn state established dport = :443 | tr -d ']'";
     owner.await("a connection", () -> owner.sh(connections).contains(owner.host().primary() + ":"));
 
     assertFalse(owner.sh(connections).contains(FLOATING));
