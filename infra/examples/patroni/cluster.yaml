@@ -8,7 +8,8 @@ nodes:
 
 groups:
   writer:
-    # Patroni answers 200 here only on the primary.
-    follows: {http: "http://127.0.0.1:8008/primary"}
+    # Patroni answers 200 here only on the primary, and says whether PostgreSQL runs.
+    follows:
+      http: {url: "http://127.0.0.1:8008/primary", body: '"state": "running"'}
     resources:
       address: {type: private-ip, address: 10.0.1.50, prefix: 24}

@@ -26,9 +26,13 @@ final class PromotionBenchmarkTest extends RecipeCase {
 
   private static final String WATCHERS =
       """
+      install /dev/stdin /etc/keepalived/primary <<'END'
+      #!/bin/sh
+      curl -sf http://127.0.0.1:8008/primary | grep -q '"state": "running"'
+      END
       cat >/etc/keepalived/keepalived.conf <<END
       vrrp_script primary {
-        script "/usr/bin/curl -sf http://127.0.0.1:8008/primary"
+        script /etc/keepalived/primary
         interval 1
         timeout 2
         user root

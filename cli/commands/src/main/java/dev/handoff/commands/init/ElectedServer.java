@@ -14,7 +14,8 @@ enum ElectedServer {
       "postgresql(@.+|-[0-9]+)?|etcd",
       """
       # The address goes to the node that Patroni has elected. Handoff starts and stops no database.
-      follows: {http: "http://127.0.0.1:8008/primary"}
+      follows:
+        http: {url: "http://127.0.0.1:8008/primary", body: '"state": "running"'}
       """,
       "Patroni is asked on port 8008 of 127.0.0.1. If its REST API does not listen there, correct 'follows' in cluster.yaml."),
   SENTINEL(

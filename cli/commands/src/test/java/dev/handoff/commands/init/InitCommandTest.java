@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -342,6 +343,18 @@ final class InitCommandTest {
     GroupSpec group = spec().groups().getFirst();
     assertTrue(spec().followedBy(group.name()).isPresent());
     assertEquals(List.of(), group.services());
+  }
+
+  /** Patroni 3.0.2 was seen to answer 200 with the state "stopping" until its lease ended. */
+  @Test
+  void aPatroniThatShutsItsDatabaseDownIsNoPrimary() throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service patroni");
+
+    String group = spec().groups().getFirst().name();
+    var check = (Monitor.Check.Http) spec().followedBy(group).orElseThrow().check();
+    Pattern body = Pattern.compile(String.valueOf(check.body()));
+    assertTrue(body.matcher("{\"state\": \"running\", \"role\": \"master\"}").find());
+    assertFalse(body.matcher("{\"state\": \"stopping\", \"role\": \"master\"}").find());
   }
 
   @Test
