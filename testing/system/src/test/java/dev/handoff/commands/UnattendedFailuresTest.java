@@ -25,7 +25,7 @@ final class UnattendedFailuresTest {
         - stop-node: {node: a}
         - expect: {group: web, node: b, state: active, within: 60s}
         - start-node: {node: a}
-        - expect: {alert: parked, contains: fails over, within: 60s}
+        - expect: {alert: flap damping, contains: fails over, within: 60s}
         - stop-node: {node: b}
         - expect: {group: web, node: a, state: active, within: 60s}
         """);

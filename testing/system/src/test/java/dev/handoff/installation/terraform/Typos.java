@@ -83,7 +83,7 @@ record Typos(Workstation shell, Machines machines) {
     Files.write(
         shell.directory.resolve("beacon.yml"),
         Workstation.block(
-            "guides/ansible.md", "# Install the beacon with Ansible", "yaml ansible"));
+            "guides/ansible.md", "# Set nodes up with Ansible", "yaml ansible"));
     Files.writeString(shell.directory.resolve("hosts"), "[handoff]\nlb2\nlb1\n");
     // Only the program 'ssh' of this shell reaches the machines.
     Files.writeString(
