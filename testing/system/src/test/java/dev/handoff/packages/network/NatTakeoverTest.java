@@ -186,6 +186,24 @@ class NatTakeoverTest extends NatCase {
   }
 
   @Test
+  void restartInPlaceKeepsUdpFlowsAlthoughTheBackupHasSentACopy() throws Exception {
+    gateway();
+    on(
+        A,
+        "conntrack -I -t 120 -u SEEN_REPLY,ASSURED -n 10.0.1.10:9077 -p udp"
+            + " -s 10.0.9.77 -d 198.51.100.77 --sport 77 --dport 77");
+    // A container on the backup, or its IPv6 traffic, makes such an entry.
+    on(
+        B,
+        "conntrack -I -t 120 -u SEEN_REPLY,ASSURED -p udp -s 172.17.0.2 -d 172.17.0.1 --sport 1 --dport 53");
+    machine(A).await("the copy", () -> on(A, CONNTRACKD + "-e").contains("172.17.0.2"));
+
+    on(A, FLOWS + "stop; " + FLOWS + "start");
+
+    assertContains("dport=9077", on(A, "conntrack -L -s 10.0.9.77 2>/dev/null"));
+  }
+
+  @Test
   void oldAndYoungConnectionsSurviveThreeCrashesInARow() throws Exception {
     Traffic flows = gateway();
     for (Host next : List.of(B, A, B)) {
