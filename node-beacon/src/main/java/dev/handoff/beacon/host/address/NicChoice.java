@@ -85,7 +85,8 @@ record NicChoice(@Nullable String configured, @Nullable LocalAddresses cloud) {
       if (listed.stream().anyMatch(each -> Nic.is(each, address))) {
         return Optional.of(nic);
       }
-      knowsOne |= !listed.isEmpty();
+      // A node often has no IPv6 address until the metadata shows the floating one.
+      knowsOne |= !listed.isEmpty() || (nic.mac() != null && !cloud.of(nic.mac(), false).isEmpty());
     }
     if (!knowsOne) {
       throw new IOException("the metadata lists no address of these interfaces");

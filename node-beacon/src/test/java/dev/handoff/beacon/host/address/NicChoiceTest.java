@@ -61,6 +61,21 @@ class NicChoiceTest {
   }
 
   @Test
+  void waitsForAnIpv6AddressAlthoughTheNodeHasNoOther() throws Exception {
+    LocalAddresses late =
+        (mac, ipv6) -> {
+          if (!ipv6) {
+            return List.of("10.0.1.7");
+          }
+          boolean isListed = mac.equals(SECOND.mac()) && asked.incrementAndGet() > 4;
+          return isListed ? List.of("2001:db8::9") : List.of();
+        };
+
+    assertEquals(
+        Optional.of(SECOND), choose(late, InetAddress.ofLiteral("2001:db8::9"), FIRST, SECOND));
+  }
+
+  @Test
   void guessesIfTheMetadataDoesNotAnswer() throws Exception {
     LocalAddresses silent =
         (_, _) -> {
