@@ -76,7 +76,8 @@ final class AddressRouting {
         updateRules(family, nics, task);
       }
       if (listeners.contains("route-watch")) {
-        for (String change : SourceRoutes.changes(Ip.run("-4 route show", task), source(nics))) {
+        String routes = Ip.run("-4 route show", task);
+        for (String change : SourceRoutes.changes(routes, rules("-4", task), source(nics))) {
           Ip.run(change, task);
         }
       }
@@ -94,15 +95,18 @@ final class AddressRouting {
         holder(address, nics).ifPresent(nic -> owns.put(address, nic.ownAddresses(address)));
       }
     }
-    String listing;
-    try {
-      listing = Ip.run(family + " rule show", task);
-    } catch (IOException _) {
-      return; // A kernel without policy routing has no rule to copy.
-    }
+    String listing = rules(family, task);
     for (String change :
         ReturnRules.changes(listing, owns, address -> holder(address, nics).isPresent())) {
       Ip.run(family + " " + change, task);
+    }
+  }
+
+  private static String rules(String family, Task task) throws InterruptedException {
+    try {
+      return Ip.run(family + " rule show", task);
+    } catch (IOException _) {
+      return ""; // The kernel has no policy routing.
     }
   }
 

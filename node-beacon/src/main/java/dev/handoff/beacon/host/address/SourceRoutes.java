@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class SourceRoutes {
   /** The metadata, the clock and, on Oracle Cloud, the disks. They must outlast a move. */
   private static final String LINK_LOCAL = "169.254.0.0/16";
+
+  /** OpenVPN adds the same halves, and fails if they exist with its own metric of zero. */
+  private static final int METRIC = 65_535;
+
+  private static final Pattern SUPPRESSES =
+      Pattern.compile("lookup main suppress_prefixlength ([0-9]+)");
 
   private SourceRoutes() {}
 
@@ -68,7 +75,9 @@ final class SourceRoutes {
           + " src "
           + source
           + " proto "
-          + AddressRouting.PROTOCOL;
+          + AddressRouting.PROTOCOL
+          + " metric "
+          + METRIC;
     }
   }
 
@@ -76,9 +85,10 @@ final class SourceRoutes {
    * Returns the arguments of {@code ip} that put the routes right, one line for each call.
    *
    * @param listing the output of {@code ip -4 route show}
+   * @param rules the output of {@code ip -4 rule show}
    * @param source null: no address is the source
    */
-  static List<String> changes(String listing, @Nullable Source source) {
+  static List<String> changes(String listing, String rules, @Nullable Source source) {
     List<Route> all = listing.lines().flatMap(line -> Route.parse(line).stream()).toList();
     List<String> present =
         all.stream()
@@ -86,7 +96,9 @@ final class SourceRoutes {
             .map(r -> r.copy(r.block(), r.value("src").orElse("")))
             .toList();
     Set<String> wanted =
-        source == null ? Set.of() : wanted(all.stream().filter(r -> !r.isOurs()).toList(), source);
+        source == null
+            ? Set.of()
+            : wanted(all.stream().filter(r -> !r.isOurs()).toList(), rules, source);
     return Stream.concat(
             present.stream()
                 .filter(route -> !wanted.contains(route))
@@ -98,12 +110,17 @@ final class SourceRoutes {
   }
 
   /** The exceptions come first, so that they are never missing beside the halves. */
-  private static Set<String> wanted(List<Route> foreign, Source source) {
+  private static Set<String> wanted(List<Route> foreign, String rules, Source source) {
+    // wg-quick leads all traffic into its tunnel by a rule that hides the default route. That rule
+    // would not hide the halves, and they would lead around the tunnel.
+    List<Integer> hidden =
+        SUPPRESSES.matcher(rules).results().map(rule -> Integer.valueOf(rule.group(1))).toList();
     List<Route> covered =
         foreign.stream()
             .filter(route -> route.value("dev").filter(source.nic()::equals).isPresent())
             .filter(
                 route -> length(route.block()) < 31 && !block(LINK_LOCAL).contains(route.block()))
+            .filter(route -> !hidden.contains(length(route.block())))
             .filter(route -> chosenFor(route.block(), foreign).filter(route::equals).isPresent())
             .toList();
     Set<String> wanted = new LinkedHashSet<>();

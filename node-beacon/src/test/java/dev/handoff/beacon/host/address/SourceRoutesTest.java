@@ -16,11 +16,11 @@ class SourceRoutesTest {
   void aRouteIsCoveredByItsHalvesExceptForTheMetadataAndTheResolver() {
     assertEquals(
         List.of(
-            "route add 169.254.0.0/16 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104",
-            "route add 10.0.0.2/32 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104",
-            "route add 0.0.0.0/1 via 10.0.1.1 dev eth0 src 10.0.1.50 proto 104",
-            "route add 128.0.0.0/1 via 10.0.1.1 dev eth0 src 10.0.1.50 proto 104"),
-        SourceRoutes.changes(DEFAULT, SOURCE));
+            "route add 169.254.0.0/16 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104 metric 65535",
+            "route add 10.0.0.2/32 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104 metric 65535",
+            "route add 0.0.0.0/1 via 10.0.1.1 dev eth0 src 10.0.1.50 proto 104 metric 65535",
+            "route add 128.0.0.0/1 via 10.0.1.1 dev eth0 src 10.0.1.50 proto 104 metric 65535"),
+        SourceRoutes.changes(DEFAULT, "", SOURCE));
   }
 
   @Test
@@ -32,21 +32,32 @@ class SourceRoutesTest {
         10.0.1.128/25 dev eth0 proto 104 scope link src 10.0.1.50
         """;
 
-    assertEquals(List.of(), SourceRoutes.changes(listing, SOURCE));
+    assertEquals(List.of(), SourceRoutes.changes(listing, "", SOURCE));
   }
 
   @Test
   void trafficThatLeavesByAnotherInterfaceKeepsItsPath() {
     assertEquals(
         List.of(),
-        SourceRoutes.changes("default via 10.0.2.1 dev eth1 metric 50\n" + DEFAULT, SOURCE));
+        SourceRoutes.changes("default via 10.0.2.1 dev eth1 metric 50\n" + DEFAULT, "", SOURCE));
+  }
+
+  @Test
+  void aDefaultRouteThatWgQuickHidesIsNotCovered() {
+    String rules =
+        """
+        32764: from all lookup main suppress_prefixlength 0
+        32765: not from all fwmark 0xca6c lookup 51820
+        """;
+
+    assertEquals(List.of(), SourceRoutes.changes(DEFAULT, rules, SOURCE));
   }
 
   @Test
   void theExceptionsGoWithTheSource() {
     assertEquals(
-        List.of("route del 10.0.0.2/32 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104"),
+        List.of("route del 10.0.0.2/32 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104 metric 65535"),
         SourceRoutes.changes(
-            DEFAULT + "10.0.0.2 via 10.0.1.1 dev eth0 proto 104 src 10.0.1.10", null));
+            DEFAULT + "10.0.0.2 via 10.0.1.1 dev eth0 proto 104 src 10.0.1.10", "", null));
   }
 }
