@@ -4,13 +4,13 @@ apt-get install -y patroni python3-etcd etcd-server postgresql-15
 a=10.0.1.10 b=10.0.1.20 voter=10.0.8.10
 own=$(hostname -I | cut -d' ' -f1)
 
-# The packages have each started an empty server of their own.
-pg_dropcluster --stop 15 main
+# The packages have each started a server of their own. Its data is left alone.
+systemctl disable --now postgresql postgresql@15-main
 systemctl stop etcd
-rm -rf /var/lib/etcd/default
 
 cat >/etc/default/etcd <<END
 ETCD_NAME=$own
+ETCD_DATA_DIR=/var/lib/etcd/patroni
 ETCD_INITIAL_CLUSTER=$a=http://$a:2380,$b=http://$b:2380,$voter=http://$voter:2380
 ETCD_INITIAL_ADVERTISE_PEER_URLS=http://$own:2380
 ETCD_LISTEN_PEER_URLS=http://$own:2380
