@@ -128,6 +128,51 @@ final class BehindAProxyTest {
     assertTrue(result.output().contains("'aws login'"), result::output);
   }
 
+  @Test
+  void aMistypedProfileDoesNotFallBackToTheMachinesRole() throws IOException {
+    AtomicInteger asked = new AtomicInteger();
+    try (LoopbackServer metadata =
+        LoopbackServer.start(exchange -> {
+          asked.incrementAndGet();
+          LoopbackServer.reply(exchange, 404, "");
+        })) {
+      environment
+          .keySet()
+          .removeAll(List.of("AWS_ACCESS_KEY_ID", "AWS_EC2_METADATA_DISABLED", "HTTP_PROXY"));
+      environment.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://127.0.0.1:" + metadata.port());
+      environment.put("AWS_PROFILE", "prdo");
+
+      assertEquals(3, handoff(INIT + "aws").code());
+      assertEquals(0, asked.get());
+    }
+  }
+
+  @Test
+  void theProfileMayBeNamedByTheOlderVariable() throws IOException {
+    Files.writeString(
+        folder.resolve("config"),
+        "[profile prod]\nregion = eu-west-1\naws_access_key_id = a\naws_secret_access_key = b\n");
+    environment.keySet().removeAll(List.of("AWS_ACCESS_KEY_ID", "AWS_REGION"));
+    environment.putAll(Map.of("AWS_CONFIG_FILE", "config", "AWS_DEFAULT_PROFILE", "prod"));
+
+    Program.Result result = handoff(INIT + "aws");
+
+    assertTrue(requests.get() > 0, result::output);
+  }
+
+  /** The AWS CLI also accepts a colon in place of the equals sign. */
+  @Test
+  void aProfileThatTheSdkCannotParseGivesOneSentence() throws IOException {
+    Files.writeString(folder.resolve("config"), "[default]\nregion: eu-west-1\n");
+    environment.put("AWS_CONFIG_FILE", "config");
+
+    Program.Result result = handoff("status --stack handoff");
+
+    assertEquals(3, result.code(), result::output);
+    assertEquals(1, result.output().lines().count(), result::output);
+    assertTrue(result.output().contains("line 2"), result::output);
+  }
+
   /** The stand-in for the AWS CLI prints what its reference says of export-credentials. */
   @Test
   void theAwsCliIsAskedIfTheSdkFindsNoCredentials() throws IOException {

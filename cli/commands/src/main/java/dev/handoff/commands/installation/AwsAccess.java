@@ -8,15 +8,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProcessCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
@@ -31,13 +34,6 @@ import software.amazon.awssdk.services.sts.StsClient;
  */
 public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider credentials) {
 
-  /** The timeout is short, because commands work without the caller's identity. */
-  private static final CallLimits STS_LIMITS =
-      CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
-
-  private static final CallLimits STACK_LIMITS =
-      CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
-
   private static final List<String> EXPORT =
       List.of("aws", "configure", "export-credentials", "--format", "process");
 
@@ -50,11 +46,28 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * signed in, so the CLI itself is asked if the chain finds nothing.
    */
   public static AwsAccess of(Map<String, String> environment) {
+    // On an EC2 instance, the default chain would pass over a profile that is mistyped or signed
+    // out, and the command would act with the machine's role.
+    String profile = namedProfile(environment);
+    AwsCredentialsProvider sdk =
+        profile == null
+            ? DefaultCredentialsProvider.builder().build()
+            : AwsCredentialsProviderChain.of(
+                EnvironmentVariableCredentialsProvider.create(),
+                ProfileCredentialsProvider.create(profile));
     return new AwsAccess(
         environment,
         AwsCredentialsProviderChain.of(
-            DefaultCredentialsProvider.builder().build(),
-            ProcessCredentialsProvider.builder().command(EXPORT).build()));
+            sdk, ProcessCredentialsProvider.builder().command(EXPORT).build()));
+  }
+
+  /** The AWS CLI knows both variables, and the SDK only the first. */
+  private static @Nullable String namedProfile(Map<String, String> environment) {
+    return Stream.of("AWS_PROFILE", "AWS_DEFAULT_PROFILE")
+        .map(variable -> environment.getOrDefault(variable, ""))
+        .filter(name -> !name.isBlank())
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the region from the environment or the profile. */
@@ -66,9 +79,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
       }
     }
     try {
-      return Optional.ofNullable(new AwsProfileRegionProvider().getRegion());
-    } catch (SdkException e) {
-      // There is no profile, or it names no region.
+      return Optional.ofNullable(
+          new AwsProfileRegionProvider(null, namedProfile(environment)).getRegion());
+    } catch (SdkException | IllegalArgumentException _) {
+      // There is no profile, it names no region, or it is malformed, which check() reports.
       return Optional.empty();
     }
   }
@@ -81,6 +95,14 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   public void check() throws NoCredentialsException {
     Egress.configure(environment, "AWS_CA_BUNDLE");
     try {
+      // Every client reads these files, even if the credentials come from elsewhere.
+      ProfileFile.defaultProfileFile();
+    } catch (IllegalArgumentException e) {
+      throw new NoCredentialsException(
+          "AWS's file 'config' or 'credentials' cannot be read (%s)".formatted(e.getMessage()),
+          "write each setting as 'key = value'");
+    }
+    try {
       credentials.resolveCredentials();
     } catch (RuntimeException _) {
       throw new NoCredentialsException(
@@ -91,8 +113,9 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   }
 
   /** Returns the profile's error. It is usually the relevant part of the chain's long message. */
-  private static String profileError() {
-    try (ProfileCredentialsProvider profile = ProfileCredentialsProvider.create()) {
+  private String profileError() {
+    try (ProfileCredentialsProvider profile =
+        ProfileCredentialsProvider.builder().profileName(namedProfile(environment)).build()) {
       profile.resolveCredentials();
       return "the profile has credentials now";
     } catch (RuntimeException e) {
@@ -133,7 +156,9 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws SdkException if the call fails
    */
   public String caller(Region region) {
-    try (StsClient sts = configure(StsClient.builder(), "STS", region, STS_LIMITS).build()) {
+    // The timeout is short, because commands work without the caller's identity.
+    CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
+    try (StsClient sts = configure(StsClient.builder(), "STS", region, limits).build()) {
       return sts.getCallerIdentity().arn();
     }
   }
@@ -144,8 +169,9 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws NoDeploymentException if there is none, or the call fails
    */
   public Deployment deployment(String stack, Region region) throws NoDeploymentException {
+    CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
     try (CloudFormationClient client =
-        configure(CloudFormationClient.builder(), "CLOUDFORMATION", region, STACK_LIMITS).build()) {
+        configure(CloudFormationClient.builder(), "CLOUDFORMATION", region, limits).build()) {
       return DeployedStack.read(client, region, stack).deployment();
     }
   }
