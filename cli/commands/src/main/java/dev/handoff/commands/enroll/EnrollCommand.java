@@ -81,7 +81,7 @@ public final class EnrollCommand extends BaseCommand {
       names = "--remove",
       description =
           "Remove the beacon. A node that still serves a group is refused. If no node is named, this"
-              + " also undoes --launch-template, and all that was done for a stack.")
+              + " also undoes --launch-template. After 'handoff destroy' it undoes all that was done for a stack.")
   private boolean remove;
 
   @Option(
@@ -161,13 +161,10 @@ public final class EnrollCommand extends BaseCommand {
       }
       // A node that refuses still serves, and the cluster needs its tags to fail over.
       if (!rollout.remove()) {
+        print(err(), sam.stack(), "not changed. If a node no longer exists, name only the others.");
         return ExitCode.FAILED;
       }
-      if (chosen.size() == spec.nodes().size()) {
-        stack.releaseAll();
-      } else {
-        stack.release(chosen);
-      }
+      stack.release(chosen);
       return ExitCode.DONE;
     }
   }

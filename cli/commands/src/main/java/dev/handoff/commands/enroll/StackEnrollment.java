@@ -16,6 +16,7 @@ import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
+import dev.handoff.ui.Artifacts;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,7 +109,9 @@ record StackEnrollment(
     Gson gson = new GsonBuilder().disableHtmlEscaping().create();
     JsonObject json = gson.toJsonTree(stack.deployment()).getAsJsonObject();
     json.addProperty("enrolls", spec.cluster());
-    json.addProperty("version", Files.readString(directory.resolve("vendor/VERSION")).strip());
+    // If the deployment of an upgrade was forgotten or rolled back, the beacons must not run ahead.
+    json.addProperty(
+        "version", stack.outputs().getOrDefault(DeployedStack.VERSION, Artifacts.version()));
     json.addProperty("attachment", stack.installation() + "-node");
     json.add("beacons", gson.toJsonTree(beacons));
     Files.writeString(directory.resolve(DeploymentFile.NAME), gson.toJson(json) + "\n");
@@ -130,13 +133,16 @@ record StackEnrollment(
             stack.deployment().region());
   }
 
-  /** Tags all that the function must be able to change, and gives these nodes their permissions. */
+  /**
+   * Tags all that the function must be able to change, and gives these nodes their permissions.
+   * What has left both the file and the applied specs loses its tag.
+   */
   void attach(List<NodeSpec> nodes) throws IOException {
     StackSetup setup = account.stackSetup();
-    Set<String> ids = new TreeSet<>(Preflight.ids(spec).keySet());
-    // The tag on an instance lets the function power it off.
-    ids.removeIf(id -> id.startsWith("i-") && spec.fence() == Fencing.NONE);
-    setup.claim(stack, ids);
+    Set<String> ids = toTag(spec);
+    setup.appliedSpecs(stack).forEach(applied -> ids.addAll(toTag(applied)));
+    setup.claim(stack, toTag(spec));
+    setup.untagAllBut(stack, ids);
     report.accept(stack.installation(), "may change " + String.join(", ", ids));
     for (NodeSpec node : nodes) {
       if (spec.beat().link() != null) {
@@ -148,21 +154,36 @@ record StackEnrollment(
     }
   }
 
-  /** Undoes {@link #attach} for nodes that leave the cluster. */
+  private static Set<String> toTag(ClusterSpec spec) {
+    Set<String> ids = new TreeSet<>(Preflight.ids(spec).keySet());
+    // The tag on an instance lets the function power it off.
+    ids.removeIf(id -> id.startsWith("i-") && spec.fence() == Fencing.NONE);
+    return ids;
+  }
+
+  /**
+   * Undoes {@link #attach}. While the installation has a cluster, which may be another directory's,
+   * that is done only for these nodes.
+   */
   void release(List<NodeSpec> nodes) throws IOException {
+    StackSetup setup = account.stackSetup();
+    List<String> clusters = setup.appliedSpecs(stack).stream().map(ClusterSpec::cluster).toList();
+    if (clusters.isEmpty()) {
+      setup.releaseAll(stack);
+      report.accept(
+          stack.installation(),
+          "nothing depends on the stack any more; remove it with 'sam delete'");
+      return;
+    }
     Set<String> ids = new HashSet<>();
     for (NodeSpec node : nodes) {
       ids.addAll(List.of(instance(node), account.primaryInterface(instance(node)).id()));
       ids.add(node.networkInterface());
     }
-    account.stackSetup().release(stack, ids);
-  }
-
-  /** Undoes {@link #attach} for the whole installation. */
-  void releaseAll() throws IOException {
-    account.stackSetup().releaseAll(stack);
+    setup.release(stack, ids);
     report.accept(
-        stack.installation(), "nothing depends on the stack any more; remove it with 'sam delete'");
+        stack.installation(),
+        "keeps its permissions for the cluster " + String.join(", ", clusters));
   }
 
   private static String instance(NodeSpec node) {

@@ -1,6 +1,7 @@
 package dev.handoff.commands.init;
 
 import dev.handoff.commands.enroll.NodeScript;
+import dev.handoff.commands.installation.DeployedStack;
 import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -83,7 +84,12 @@ record VendorFolder(Path home, Path project) {
         Files.createDirectories(folder()).resolve(VERSION), Artifacts.version() + "\n");
     Files.writeString(folder().resolve("enroll.sh"), NodeScript.text());
     if (SamConfig.isIn(project)) {
-      Files.copy(home.resolve("infra/sam/template.yaml"), folder().resolve("template.yaml"));
+      // The outputs are the template's last section.
+      Files.writeString(
+          folder().resolve("template.yaml"),
+          Files.readString(home.resolve("infra/sam/template.yaml"))
+              + "  %s:\n    Description: The release whose beacons 'handoff enroll' installs\n    Value: \"%s\"\n"
+                  .formatted(DeployedStack.VERSION, Artifacts.version()));
     } else {
       copyModules(cloud);
     }

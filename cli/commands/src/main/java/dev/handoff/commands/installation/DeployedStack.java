@@ -6,6 +6,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
 import software.amazon.awssdk.services.cloudformation.model.Stack;
+import software.amazon.awssdk.services.cloudformation.model.StackStatus;
 
 /**
  * A CloudFormation stack that was made from infra/sam/template.yaml.
@@ -15,6 +16,9 @@ import software.amazon.awssdk.services.cloudformation.model.Stack;
  */
 public record DeployedStack(
     Deployment deployment, Map<String, String> parameters, Map<String, String> outputs) {
+
+  /** The output with the release of the function. {@code handoff init} adds it to the template. */
+  public static final String VERSION = "Version";
 
   /**
    * Asks CloudFormation for a stack.
@@ -27,6 +31,11 @@ public record DeployedStack(
     Map<String, String> outputs = new TreeMap<>();
     try {
       for (Stack stack : client.describeStacks(request -> request.stackName(name)).stacks()) {
+        if (stack.stackStatus() == StackStatus.ROLLBACK_COMPLETE) {
+          throw new NoDeploymentException(
+              "the first deployment of the stack '%s' has failed, and CloudFormation cannot update it; remove it with 'sam delete'"
+                  .formatted(name));
+        }
         stack.parameters().forEach(p -> parameters.put(p.parameterKey(), p.parameterValue()));
         stack.outputs().forEach(output -> outputs.put(output.outputKey(), output.outputValue()));
       }

@@ -1,11 +1,17 @@
 package dev.handoff.commands.stack;
 
+import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.commands.installation.DeployedStack;
 import dev.handoff.commands.installation.NoDeploymentException;
 import dev.handoff.commands.pool.SecurityGroups;
+import dev.handoff.controller.port.CloudUnavailableException;
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.events.spec.ClusterSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +60,8 @@ public record StackSetup(
     try (CloudFormationClient client = stacks.get()) {
       return DeployedStack.read(client, region, name);
     } catch (NoDeploymentException e) {
-      throw new IOException(e.getMessage() + "\nRun 'sam deploy' first.", e);
+      throw new IOException(
+          e.getMessage() + "\nThis command needs a stack that 'sam deploy' has created.", e);
     }
   }
 
@@ -68,6 +75,37 @@ public record StackSetup(
       ec2.createTags(r -> r.resources(ids).tags(tag(stack)));
       protectTables(stack, true);
     });
+  }
+
+  /**
+   * Takes the tag from all addresses, interfaces and instances except these.
+   *
+   * @throws IOException if EC2 denies a call or does not answer
+   */
+  public void untagAllBut(DeployedStack stack, Set<String> ids) throws IOException {
+    callAws(() -> untag(stack, id -> id.matches(OF_A_SPEC) && !ids.contains(id)));
+  }
+
+  /**
+   * Returns the specs of the installation's clusters.
+   *
+   * @throws IOException if one of them cannot be read
+   */
+  public List<ClusterSpec> appliedSpecs(DeployedStack stack) throws IOException {
+    List<ClusterSpec> specs = new ArrayList<>();
+    try (DynamoDbClient client = store.get()) {
+      ClusterStore records = new DynamoDbClusterStore(client, new Tables(stack.installation()));
+      for (String cluster : records.clusters()) {
+        switch (records.read(cluster)) {
+          case Reading.Found found -> specs.add(found.record().spec());
+          case Reading.Absent _ -> {}
+          case Reading.Unreadable unreadable -> throw new IOException(unreadable.detail());
+        }
+      }
+    } catch (CloudUnavailableException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    return specs;
   }
 
   /**
@@ -147,7 +185,7 @@ public record StackSetup(
     });
   }
 
-  private void release(DeployedStack stack, Predicate<String> chosen) {
+  private void untag(DeployedStack stack, Predicate<String> chosen) {
     List<Filter> ours = List.of(filter("key", "handoff"), filter("value", stack.installation()));
     List<String> tagged =
         ec2.describeTagsPaginator(r -> r.filters(ours)).tags().stream()
@@ -157,6 +195,10 @@ public record StackSetup(
     if (!tagged.isEmpty()) {
       ec2.deleteTags(r -> r.resources(tagged).tags(tag(stack)));
     }
+  }
+
+  private void release(DeployedStack stack, Predicate<String> chosen) {
+    untag(stack, chosen);
     String link = stack.outputs().get(LINK_GROUP);
     if (link != null) {
       ec2

@@ -39,6 +39,7 @@ final class FirstUseWithSamIT extends ProxyPairCase {
       client.assertAllAnswersAre("lb2");
     }
     failAService();
+    removeTheBackupAndEnrollItAgain();
     try (SteadyClient client = machines.client("lb1")) {
       addAnAddress();
       follow("guides/upgrade.md", "### With SAM", UnaryOperator.identity());
@@ -55,7 +56,7 @@ final class FirstUseWithSamIT extends ProxyPairCase {
     startTheFunction("samconfig.toml");
 
     Program.Result early = shell.attempt("handoff enroll");
-    assertTrue(early.output().contains("Run 'sam deploy' first."), early::output);
+    assertTrue(early.output().contains("a stack that 'sam deploy' has created"), early::output);
     System.out.println(shell.type(commands.get(0)));
     refusesTheAddressOfAnotherInstallation();
     refusesAWrongSetting();
@@ -91,6 +92,13 @@ final class FirstUseWithSamIT extends ProxyPairCase {
     assertTrue(refused.output().startsWith("beacon_settings.yaml:2:1: "), refused::output);
   }
 
+  private void removeTheBackupAndEnrollItAgain() throws Exception {
+    assertTrue(shell.type("handoff enroll --remove lb2").contains("keeps its permissions"));
+    assertTrue(tablesAreProtected());
+    shell.type("handoff enroll lb2");
+    awaitReady("lb1");
+  }
+
   private void addAnAddress() throws Exception {
     String table =
         ec2.createRouteTable(r -> r.vpcId(instance("lb1").vpcId())).routeTable().routeTableId();
@@ -99,11 +107,17 @@ final class FirstUseWithSamIT extends ProxyPairCase {
         "      route: {type: route, destination: 192.168.1.1/32, tables: [" + table + "]}\n";
     Files.writeString(
         spec, Files.readString(spec).replace("    resources:\n", "    resources:\n" + route));
+    // An earlier version of the spec has left a tag behind.
+    String former =
+        ec2.createRouteTable(r -> r.vpcId(instance("lb1").vpcId())).routeTable().routeTableId();
+    shell.type(
+        "aws ec2 create-tags --tags Key=handoff,Value=%s --resources %s".formatted(name, former));
     String advice = "run 'handoff enroll' again";
 
     assertTrue(shell.attempt("handoff apply cluster.yaml --dry-run").output().contains(advice));
     shell.type("handoff enroll");
     assertFalse(shell.type("handoff apply cluster.yaml").contains(advice));
+    assertFalse(shell.type("aws ec2 describe-tags").contains(former));
   }
 
   private void remove() throws Exception {
