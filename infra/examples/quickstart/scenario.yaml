@@ -35,6 +35,6 @@ steps:
   - expect: {alert: "web", contains: "moved node-b -> node-a", within: 1m}
   - expect: {gap: address, under: 1m}
 
-  - say: "node-b boots again and stands by."
+  - say: "node-b boots again as the backup."
   - start-node: {node: node-b}
   - expect: {still: 3s, group: web, node: node-a}
