@@ -19,6 +19,7 @@ public final class JsonReporter implements LabReporter {
 
   private final Consumer<String> out;
   private final Consumer<String> errors;
+  private boolean hasEnded;
 
   /**
    * Creates a reporter.
@@ -131,12 +132,16 @@ public final class JsonReporter implements LabReporter {
   }
 
   @Override
-  public void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {
+  public synchronized void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {
     write(JsonLine.now("result").with("ok", ok));
+    hasEnded = true;
   }
 
   /** Keeps the lines of different threads apart. */
   private synchronized void write(JsonBuilder line) {
-    out.accept(line.toString());
+    // A script reads the result from the last line, and the cluster runs on until it is shut down.
+    if (!hasEnded) {
+      out.accept(line.toString());
+    }
   }
 }

@@ -101,6 +101,15 @@ final class JsonReporterTest {
   }
 
   @Test
+  void resultStaysTheLastLineWhileTheLabShutsDown() {
+    lines.onScenarioEnd(
+        new Scenario("s", Samples.spec("web", 1), Set.of(), List.of()), true, Duration.ZERO);
+    lines.onAlert(new Alert("web-7", "web", "subject", "text", "{}", Map.of()));
+
+    assertEquals(1, written().lines().count(), this::written);
+  }
+
+  @Test
   void writesErrorsSeparately() {
     lines.onError("the disk is full");
     lines.onLabStart(Samples.spec("web", 1), Map.of(), List.of("eipalloc-1 was created"));
