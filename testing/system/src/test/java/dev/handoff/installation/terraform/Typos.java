@@ -82,8 +82,7 @@ record Typos(Workstation shell, Machines machines) {
   private String play() throws IOException {
     Files.write(
         shell.directory.resolve("beacon.yml"),
-        Workstation.block(
-            "guides/ansible.md", "# Set nodes up with Ansible", "yaml ansible"));
+        Workstation.block("guides/ansible.md", "# Set nodes up with Ansible", "yaml ansible"));
     Files.writeString(shell.directory.resolve("hosts"), "[handoff]\nlb2\nlb1\n");
     // Only the program 'ssh' of this shell reaches the machines.
     Files.writeString(
