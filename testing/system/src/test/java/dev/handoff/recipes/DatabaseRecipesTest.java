@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plays Patroni and Redis on alternate days. {@link RecipeTable} plays all their events. */
-@Tag(Turn.ONE)
+@Tag(Turn.FIVE)
 final class DatabaseRecipesTest extends RecipeCase {
   DatabaseRecipesTest() {
     super(LocalDate.now(ZoneOffset.UTC).getDayOfYear() % 2 == 0 ? Recipe.PATRONI : Recipe.REDIS);

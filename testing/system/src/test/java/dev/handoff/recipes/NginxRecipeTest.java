@@ -7,7 +7,7 @@ import dev.handoff.testing.Turn;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag(Turn.ONE)
+@Tag(Turn.FOUR)
 final class NginxRecipeTest extends RecipeCase {
 
   NginxRecipeTest() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Plays one of the recipes that have no test of their own. Each needs its own bed, which takes
  * minutes, so they take turns by the day. {@link RecipeTable} plays any of them.
  */
-@Tag(Turn.TWO)
+@Tag(Turn.FIVE)
 final class OtherRecipesTest extends RecipeCase {
 
   private static final List<Recipe> RECIPES =

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dhandoff.golden=write} regenerates these files.
  */
 @Slow
-@Tag(Turn.THREE)
+@Tag(Turn.FOUR)
 final class ExamplesTest {
 
   private static final Path EXAMPLES = Path.of("..", "..", "infra", "examples");

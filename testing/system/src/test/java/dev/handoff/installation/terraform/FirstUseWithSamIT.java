@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * because moto's CloudFormation lacks the type. No alarm is created, and nothing rolls back.
  */
 @Requires(Tool.SAM_TRANSLATOR)
-@Tag(Turn.TWO)
+@Tag(Turn.THREE)
 final class FirstUseWithSamIT extends ProxyPairCase {
 
   private static final String GUIDE = "get-started/sam.md";

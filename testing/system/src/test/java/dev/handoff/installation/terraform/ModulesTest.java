@@ -39,7 +39,7 @@ import picocli.CommandLine;
  * providers' answers, so nothing calls a cloud.
  */
 @Requires(Tool.TERRAFORM)
-@Tag(Turn.THREE)
+@Tag(Turn.FIVE)
 final class ModulesTest {
 
   @TempDir Path folder;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * machines, and on neither only during a handover. This also holds when the beacon cannot act and
  * the kernel removes the address.
  */
-@Tag(Turn.THREE)
+@Tag(Turn.FOUR)
 class OwnerFaultsTest extends WebPairCase {
 
   /** The spec's node timeout, plus time for a decision. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks every state of the model of the five rules for orders with spin. */
 @Requires({Tool.SPIN, Tool.GCC})
-@Tag(Turn.TWO)
+@Tag(Turn.FIVE)
 class OrdersModelTest {
   private static final SpinModel MODEL = new SpinModel("orders.pml");
 
