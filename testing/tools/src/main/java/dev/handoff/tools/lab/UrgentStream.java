@@ -6,6 +6,7 @@ import dev.handoff.events.json.MalformedMessageException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,8 @@ final class UrgentStream implements AutoCloseable {
     while (!closed) {
       try {
         poll();
-      } catch (SdkException e) {
+      } catch (SdkException | RejectedExecutionException e) {
+        // A lab that ends during a poll closes the client, whose executor then rejects the request.
         if (!closed) {
           onError.accept(
               "the stream of heartbeats cannot be read: " + e.getClass().getSimpleName());
