@@ -9,6 +9,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -114,6 +115,30 @@ class PagingTest {
     passMinutes(2);
 
     assertEquals(1, cluster.pages().size(), cluster.pages()::toString);
+  }
+
+  /** The simulation found this: all services ran on the new owner, so the group seemed served. */
+  @Test
+  void aPartialGroupWhoseAddressStaysAtADeadNodePages() {
+    Service cache = Specs.service("cache", Service.Runs.EVERYWHERE);
+    Service httpd = Specs.service("httpd", Service.Runs.EVERYWHERE);
+    TestCluster pair =
+        TestCluster.serving(Specs.twoNodes().resources(cache, httpd, Specs.EIP).spec());
+    pair.node("node-a")
+        .reports(
+            new ResourceReport("httpd", ResourceReport.State.FAILED, ResourceReport.FATAL, ""));
+    pair.advance(4);
+    pair.node("node-a")
+        .reports(
+            new ResourceReport("httpd", ResourceReport.State.RUNNING, ResourceReport.FATAL, null));
+
+    pair.node("node-b").die();
+    for (int minutes = 0; minutes < 4; minutes++) {
+      pair.schedule();
+    }
+
+    assertEquals(List.of("httpd", "eip"), pair.group().inactive());
+    assertEquals(1, pair.pages().size(), pair.pages()::toString);
   }
 
   @Test

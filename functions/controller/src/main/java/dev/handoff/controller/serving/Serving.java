@@ -192,8 +192,12 @@ public final class Serving {
   private ServiceStatus behind(Address address, GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
+    // The owner dies, and the other node may run only what precedes the address. That node becomes
+    // the owner, but the address still points to the dead one.
     boolean arrived =
-        assignment.phase().ordersStart() && !(assignment.phase() instanceof Phase.Moving);
+        assignment.phase().ordersStart()
+            && !(assignment.phase() instanceof Phase.Moving)
+            && !assignment.inactive().contains(address.name());
     return switch (places.get(address.name())) {
       case Place.AtNode at -> on(at.node(), group);
       case Place.AtFallback at -> atGateway(address, at.gateway());
