@@ -77,6 +77,7 @@
     <oci-core.version>3.78.0</oci-core.version>
     <packager.version>0.21.0</packager.version>
     <picocli.version>4.7.7</picocli.version>
+    <record-builder.version>52</record-builder.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -279,6 +280,13 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Generates the copying methods of large records. Nothing of it is needed at run time. -->
+        <groupId>io.soabase.record-builder</groupId>
+        <artifactId>record-builder-core</artifactId>
+        <version>${record-builder.version}</version>
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <!-- Writes .rpm files without rpmbuild. Its commons-compress writes .deb and .tar.gz. -->

@@ -18,10 +18,26 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-processor</artifactId>
+              <version>${record-builder.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- Allows two small libraries and no other Handoff module. -->
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -44,6 +60,7 @@
                     <include>com.google.code.gson:gson</include>
                     <include>com.google.errorprone:error_prone_annotations</include>
                     <include>org.jspecify:jspecify</include>
+                    <include>io.soabase.record-builder:record-builder-core:*:*:provided</include>
                   </includes>
                 </bannedDependencies>
               </rules>

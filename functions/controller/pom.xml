@@ -26,10 +26,26 @@
       <groupId>dev.handoff</groupId>
       <artifactId>placement</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-processor</artifactId>
+              <version>${record-builder.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- The core uses only events, config and placement: no SDK, no framework. -->
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -52,6 +68,7 @@
                     <include>com.google.code.gson:gson</include>
                     <include>com.google.errorprone:error_prone_annotations</include>
                     <include>org.jspecify:jspecify</include>
+                    <include>io.soabase.record-builder:record-builder-core:*:*:provided</include>
                     <include>org.yaml:snakeyaml</include>
                     <include>com.github.seancfoley:ipaddress</include>
                     <include>dev.handoff:model</include>

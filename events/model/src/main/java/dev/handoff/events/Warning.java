@@ -1,7 +1,11 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.PlainText;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,44 +15,35 @@ import org.jspecify.annotations.Nullable;
  * @param resource the affected service or address; null: none in particular
  * @param node the affected node; null: none in particular
  * @param detail the reason as one line of at most 400 characters; may be empty
+ * @param mild whether this is the {@linkplain WarningDefinition.MildCase mild case} of its kind
  */
 public record Warning(
-    Kind kind,
+    WarningKind kind,
     @Nullable String group,
     @Nullable String resource,
     @Nullable String node,
-    String detail) {
+    String detail,
+    @OmittedIfFalse boolean mild) {
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(group|resource|node|detail)}");
 
   public Warning {
     detail = PlainText.line(detail, 400);
   }
 
-  /** The conditions; docs/reference/alerts.md says when each is alerted. */
-  public enum Kind {
-    CHECK_UNAVAILABLE,
-    NEVER_PASSED,
-    PLAN_REFUSED,
-    CANNOT_START,
-    FAILURE_NOT_HANDLED,
-    GROUP_DOWN,
-    SEVERAL_PRIMARIES,
-    NOT_REACHED,
-    FAILS_EVERYWHERE,
-    OWNER_UNREACHABLE,
-    CANNOT_FAIL_OVER,
-    CANNOT_LEAVE,
-    FAILSAFE,
-    LINK_DOWN,
-    ADDRESS_CONTESTED,
-    ADDRESS_UNREADABLE,
-    MOVE_REFUSED,
-    MOVE_FAILED,
-    FAILOVER_DENIED,
-    DECISION_LOOP,
-    MAINTENANCE,
-    MAINTENANCE_ENDING,
-    STANDBY,
-    BAN
+  /** Creates a warning of the usual case. */
+  public Warning(
+      WarningKind kind,
+      @Nullable String group,
+      @Nullable String resource,
+      @Nullable String node,
+      String detail) {
+    this(kind, group, resource, node, detail, false);
+  }
+
+  /** Returns a copy that is, or is not, the mild case of its kind. */
+  public Warning withMild(boolean isMild) {
+    return new Warning(kind, group, resource, node, detail, isMild);
   }
 
   /** Returns what identifies the condition while its detail changes. */
@@ -60,39 +55,34 @@ public record Warning(
     return name == null ? "" : " " + name;
   }
 
+  /** Returns the severity of its alert. */
+  public Severity severity() {
+    return kind.definition().severity(mild);
+  }
+
   /** Returns the condition in a few words, without its detail. */
   public String title() {
-    return switch (kind) {
-      case CHECK_UNAVAILABLE -> resource + " cannot be checked on " + node;
-      case NEVER_PASSED -> resource + " is unproven";
-      case NOT_REACHED -> group + " cannot be reached from outside";
-      case PLAN_REFUSED -> node + " refuses the spec";
-      case CANNOT_START -> node + " would not be able to start " + resource;
-      case FAILURE_NOT_HANDLED -> resource + " is down on " + node + " and is not restarted";
-      case FAILSAFE -> node + " cannot reach the store and keeps its groups";
-      case LINK_DOWN -> "the peer link is down";
-      case FAILS_EVERYWHERE -> resource + " keeps failing, and no other node can take over";
-      case OWNER_UNREACHABLE -> node + " is unreachable, and no other node can take over " + group;
-      case CANNOT_FAIL_OVER -> group + " is served, but cannot fail over";
-      case CANNOT_LEAVE ->
-          group + " will go down with " + node + ", which is about to be terminated";
-      case GROUP_DOWN -> group + " is not served";
-      case SEVERAL_PRIMARIES -> group + " has more than one primary";
-      case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
-      case ADDRESS_UNREADABLE -> "the cloud does not show where " + resource + " points";
-      case MOVE_REFUSED -> "the cloud refused to move " + group + " to " + node;
-      case MOVE_FAILED -> node + " still serves " + group + ", because a move has failed";
-      case FAILOVER_DENIED -> "the cloud would deny a failover of " + group;
-      case DECISION_LOOP -> "the controller does not come to a decision";
-      case MAINTENANCE -> "maintenance is still on";
-      case MAINTENANCE_ENDING -> "maintenance ends soon";
-      case STANDBY -> node + " is still on standby";
-      case BAN -> group + " is still banned from " + node;
-    };
+    return fill(kind.definition().title());
   }
 
   /** Returns the title and the detail. */
   public String describe() {
     return detail.isEmpty() ? title() : title() + ": " + detail;
+  }
+
+  /** Returns a text of its definition, with this warning's values in place of the placeholders. */
+  public String fill(String text) {
+    return PLACEHOLDER
+        .matcher(text)
+        .replaceAll(found -> Matcher.quoteReplacement(Objects.toString(value(found.group(1)))));
+  }
+
+  private @Nullable String value(String placeholder) {
+    return switch (placeholder) {
+      case "group" -> group;
+      case "resource" -> resource;
+      case "node" -> node;
+      default -> detail;
+    };
   }
 }

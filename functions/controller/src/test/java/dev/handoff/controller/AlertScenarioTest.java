@@ -72,6 +72,22 @@ class AlertScenarioTest {
   }
 
   @Test
+  void theManualsTableOfEventsGivesEachSeverityThatAnEventIsSentWith() throws IOException {
+    List<String> page = Files.readAllLines(Path.of("../../docs/reference/alerts.md"));
+    Set<String> undocumented = new TreeSet<>();
+    for (Alert alert : all().toList()) {
+      String event = alert.attributes().get("event");
+      String severity = alert.attributes().get("severity");
+      String row = "\\| `%s` \\|[^|]*\\|[^|]*(%s|varies).*".formatted(event, severity);
+      if (page.stream().noneMatch(line -> line.matches(row))) {
+        undocumented.add(event + " as " + severity);
+      }
+    }
+
+    assertEquals(Set.of(), undocumented);
+  }
+
+  @Test
   void everyKindOfHoldHasAScenario() {
     Set<String> holds =
         Arrays.stream(Hold.class.getPermittedSubclasses())

@@ -9,7 +9,7 @@ import dev.handoff.events.Notice;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
@@ -57,7 +57,7 @@ class FailoverWarningsTest {
     cluster.node("node-b").measures("uplink", "down");
     cluster.schedule();
     cluster.schedule();
-    assertEquals(List.of(Kind.CANNOT_FAIL_OVER), open(cluster));
+    assertEquals(List.of(WarningKind.CANNOT_FAIL_OVER), open(cluster));
 
     cluster.node("node-b").measures("uplink", "up");
     cluster.schedule();
@@ -74,7 +74,7 @@ class FailoverWarningsTest {
     assertEquals(List.of(), open(cluster));
 
     cluster.after(Duration.ofMinutes(5));
-    assertEquals(List.of(Kind.CANNOT_FAIL_OVER), open(cluster));
+    assertEquals(List.of(WarningKind.CANNOT_FAIL_OVER), open(cluster));
   }
 
   @Test
@@ -87,7 +87,7 @@ class FailoverWarningsTest {
     cluster.node("node-a").leave();
     cluster.schedule();
 
-    assertTrue(open(cluster).contains(Kind.CANNOT_FAIL_OVER));
+    assertTrue(open(cluster).contains(WarningKind.CANNOT_FAIL_OVER));
   }
 
   @Test
@@ -124,7 +124,7 @@ class FailoverWarningsTest {
     cluster.terminate("i-1");
     cluster.schedule();
     cluster.schedule();
-    assertTrue(open(cluster).contains(Kind.CANNOT_LEAVE));
+    assertTrue(open(cluster).contains(WarningKind.CANNOT_LEAVE));
 
     cluster.operate(new OperatorCommand.Clear("web", "i-2"));
     cluster.schedule();
@@ -143,7 +143,7 @@ class FailoverWarningsTest {
     assertEquals(List.of(), cluster.events(ClusterEvent.WarningRaised.class));
   }
 
-  private static List<Kind> open(TestCluster cluster) {
+  private static List<WarningKind> open(TestCluster cluster) {
     return cluster.record().warnings().stream()
         .filter(active -> active.raised() != null)
         .map(active -> active.warning().kind())

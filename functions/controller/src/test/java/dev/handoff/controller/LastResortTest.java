@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -135,7 +135,7 @@ class LastResortTest {
     assertEquals(
         List.of(),
         cluster.record().warnings().stream()
-            .filter(w -> w.warning().kind() == Warning.Kind.FAILS_EVERYWHERE)
+            .filter(w -> w.warning().kind() == WarningKind.FAILS_EVERYWHERE)
             .toList());
   }
 }

@@ -13,7 +13,7 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.OutsideReport;
-import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
@@ -63,7 +63,7 @@ class OutsideCheckTest {
   }
 
   private static boolean isAlerted(TestCluster cluster) {
-    return ActiveWarning.raised(cluster.record(), Kind.NOT_REACHED, "web").isPresent();
+    return ActiveWarning.raised(cluster.record(), WarningKind.NOT_REACHED, "web").isPresent();
   }
 
   @Test
@@ -276,7 +276,7 @@ class OutsideCheckTest {
     assertEquals(
         List.of(),
         cluster.events(ClusterEvent.WarningRaised.class).stream()
-            .filter(e -> e.warning().kind() == Kind.NOT_REACHED)
+            .filter(e -> e.warning().kind() == WarningKind.NOT_REACHED)
             .toList());
   }
 

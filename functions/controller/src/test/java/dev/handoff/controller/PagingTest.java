@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -27,14 +27,14 @@ class PagingTest {
 
   private List<Duration> outagesRaised() {
     return cluster.events(ClusterEvent.WarningRaised.class).stream()
-        .filter(raised -> raised.warning().kind() == Warning.Kind.GROUP_DOWN)
+        .filter(raised -> raised.warning().kind() == WarningKind.GROUP_DOWN)
         .map(ClusterEvent.WarningRaised::lasted)
         .toList();
   }
 
   private boolean wasCleared() {
     return cluster.events(ClusterEvent.WarningCleared.class).stream()
-        .anyMatch(cleared -> cleared.warning().kind() == Warning.Kind.GROUP_DOWN);
+        .anyMatch(cleared -> cleared.warning().kind() == WarningKind.GROUP_DOWN);
   }
 
   @Test

@@ -16,7 +16,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +76,7 @@ class WarningsTest {
 
     cluster.channel.throttled("node-b", false);
     cluster.schedule();
-    assertEquals(List.of(Kind.CHECK_UNAVAILABLE), cleared());
+    assertEquals(List.of(WarningKind.CHECK_UNAVAILABLE), cleared());
   }
 
   @Test
@@ -131,7 +131,7 @@ class WarningsTest {
 
     cluster.after(Duration.ofMinutes(30));
 
-    assertEquals(List.of(Kind.ADDRESS_CONTESTED), cleared());
+    assertEquals(List.of(WarningKind.ADDRESS_CONTESTED), cleared());
   }
 
   @Test
@@ -269,7 +269,7 @@ class WarningsTest {
         .toList();
   }
 
-  private List<Kind> cleared() {
+  private List<WarningKind> cleared() {
     return cluster.events(ClusterEvent.WarningCleared.class).stream()
         .map(event -> event.warning().kind())
         .toList();

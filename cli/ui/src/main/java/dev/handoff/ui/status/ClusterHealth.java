@@ -4,6 +4,7 @@ import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.NodeView;
@@ -53,7 +54,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
       problems.add(new Problem(Level.DEGRADED, "being destroyed"));
     }
     for (Warning warning : view.warnings()) {
-      Level level = warning.kind() == Warning.Kind.GROUP_DOWN ? Level.DOWN : Level.DEGRADED;
+      Level level = warning.kind() == WarningKind.GROUP_DOWN ? Level.DOWN : Level.DEGRADED;
       problems.add(new Problem(level, warning.describe()));
     }
     for (GroupView group : view.groups()) {
@@ -64,7 +65,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     }
     view.manualPreferences().stream()
         .filter(mark -> mark.kind() == OperatorConstraint.Kind.KEPT)
-        .map(mark -> new Warning(Warning.Kind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
+        .map(mark -> new Warning(WarningKind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
         .forEach(warning -> problems.add(new Problem(Level.DEGRADED, warning.title())));
     for (NodeView node : view.nodes()) {
       of(node).ifPresent(problems::add);

@@ -24,6 +24,8 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningDefinition.Trait;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
@@ -118,7 +120,8 @@ final class ClusterViewBuilder {
             .toList(),
         Stream.concat(
                 missingGroups(),
-                Conditions.of(preview).stream().filter(ClusterViewBuilder::isListed))
+                Conditions.of(preview).stream()
+                    .filter(warning -> warning.kind().has(Trait.LISTED_IN_STATUS)))
             .toList(),
         record.maintenanceUntil());
   }
@@ -132,38 +135,7 @@ final class ClusterViewBuilder {
         .filter(name -> record.spec().group(name).isEmpty())
         .flatMap(name ->
             record.awaitsSecondStep(name).stream()
-                .map(why -> new Warning(Warning.Kind.GROUP_DOWN, name, null, null, why)));
-  }
-
-  private static boolean isListed(Warning warning) {
-    return switch (warning.kind()) {
-      case CHECK_UNAVAILABLE,
-          PLAN_REFUSED,
-          CANNOT_START,
-          FAILURE_NOT_HANDLED,
-          ADDRESS_CONTESTED,
-          ADDRESS_UNREADABLE,
-          DECISION_LOOP,
-          FAILSAFE,
-          CANNOT_LEAVE,
-          NEVER_PASSED,
-          SEVERAL_PRIMARIES,
-          LINK_DOWN ->
-          true;
-      case GROUP_DOWN,
-          NOT_REACHED,
-          MOVE_REFUSED,
-          MOVE_FAILED,
-          FAILOVER_DENIED,
-          FAILS_EVERYWHERE,
-          OWNER_UNREACHABLE,
-          CANNOT_FAIL_OVER,
-          MAINTENANCE,
-          MAINTENANCE_ENDING,
-          STANDBY,
-          BAN ->
-          false;
-    };
+                .map(why -> new Warning(WarningKind.GROUP_DOWN, name, null, null, why)));
   }
 
   private NodeView node(NodeSpec node) {

@@ -1,5 +1,7 @@
 package dev.handoff.controller.alert;
 
+import dev.handoff.events.Severity;
+import dev.handoff.events.SuggestedCommand;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ record AlertContent(
     String summary,
     List<String> why,
     List<String> timeline,
-    List<Command> next) {
+    List<SuggestedCommand> next) {
 
   AlertContent {
     subjects = List.copyOf(subjects);
@@ -36,16 +38,9 @@ record AlertContent(
     next = List.copyOf(next);
   }
 
-  /**
-   * A command line.
-   *
-   * @param line as it is typed, without the program's name and the cluster
-   * @param does what it does, or when it is the right one
-   */
-  record Command(String line, String does) {}
-
   /** Creates content with one subject and no timeline. */
-  static AlertContent of(Severity severity, String subject, String summary, Command... next) {
+  static AlertContent of(
+      Severity severity, String subject, String summary, SuggestedCommand... next) {
     return new AlertContent(
         severity, null, null, List.of(subject), null, summary, List.of(), List.of(), List.of(next));
   }

@@ -6,7 +6,10 @@ import dev.handoff.controller.record.Trials;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningDefinition.Trait;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +57,7 @@ final class AlertText {
     text.section("Why", news.why());
     LatestApply apply = record.alerting().latestApply();
     if (entry.details() instanceof ClusterEvent.WarningRaised raised
-        && raised.warning().kind() == Warning.Kind.NEVER_PASSED) {
+        && raised.warning().kind() == WarningKind.NEVER_PASSED) {
       text.section("It came with this change", origin(raised.warning(), record.trials()));
     } else if (apply != null && isFailure(news, entry.details())) {
       text.section("The spec was changed shortly before", change(apply, entry));
@@ -100,8 +103,7 @@ final class AlertText {
     return switch (event) {
       case ClusterEvent.ResourceRecovered recovered -> recovered.failCount() > 0;
       case ClusterEvent.ConstraintExpiring _, ClusterEvent.ClusterDestroyed _ -> false;
-      case ClusterEvent.WarningRaised raised
-          when raised.warning().kind() == Warning.Kind.MAINTENANCE_ENDING ->
+      case ClusterEvent.WarningRaised raised when raised.warning().kind().has(Trait.REMINDER) ->
           false;
       default -> news.severity() != Severity.INFO;
     };

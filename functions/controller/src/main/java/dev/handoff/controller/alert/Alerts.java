@@ -6,6 +6,7 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.text.Kebab;

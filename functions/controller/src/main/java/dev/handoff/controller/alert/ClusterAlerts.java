@@ -2,11 +2,12 @@ package dev.handoff.controller.alert;
 
 import static dev.handoff.events.text.TimeText.span;
 
-import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
+import dev.handoff.events.SuggestedCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The alerts about nodes, holds, and the whole cluster. */
 final class ClusterAlerts {
 
-  private static final Command STATUS = new Command("status", "shows which node serves each group");
+  private static final SuggestedCommand STATUS =
+      new SuggestedCommand("status", "shows which node serves each group");
 
   private ClusterAlerts() {}
 
@@ -31,7 +33,7 @@ final class ClusterAlerts {
             "%s has sent no heartbeat for %s. Check its instance in the cloud console. Handoff moves nothing to this node until it is back."
                 .formatted(silent.node(), span(silent.silentFor())),
             STATUS,
-            new Command("history --node " + silent.node(), "shows its latest events"))
+            new SuggestedCommand("history --node " + silent.node(), "shows its latest events"))
         .about(null, silent.node());
   }
 
@@ -137,48 +139,49 @@ final class ClusterAlerts {
     };
   }
 
-  private static Command[] commands(@Nullable String group, Hold hold) {
+  private static SuggestedCommand[] commands(@Nullable String group, Hold hold) {
     String named = group == null ? "GROUP" : group;
     return switch (hold) {
       case Hold.AllSilent _ ->
-          new Command[] {
-            new Command("doctor", "checks whether heartbeats can arrive at all"),
-            new Command("status --watch", "shows when a node is reachable again")
+          new SuggestedCommand[] {
+            new SuggestedCommand("doctor", "checks whether heartbeats can arrive at all"),
+            new SuggestedCommand("status --watch", "shows when a node is reachable again")
           };
       case Hold.MoveLimitReached _ ->
-          new Command[] {
-            new Command("history --group " + named, "shows why it moved so often"),
-            new Command("cleanup " + named, "clears its failures and lets it move again"),
-            new Command("move " + named + " NODE", "moves it anyway")
+          new SuggestedCommand[] {
+            new SuggestedCommand("history --group " + named, "shows why it moved so often"),
+            new SuggestedCommand("cleanup " + named, "clears its failures and lets it move again"),
+            new SuggestedCommand("move " + named + " NODE", "moves it anyway")
           };
       case Hold.StopFailed _ ->
-          new Command[] {
-            new Command("explain " + named, "shows what it is waiting for"),
-            new Command("status --watch", "shows when the service has stopped and the group moves")
+          new SuggestedCommand[] {
+            new SuggestedCommand("explain " + named, "shows what it is waiting for"),
+            new SuggestedCommand(
+                "status --watch", "shows when the service has stopped and the group moves")
           };
       case Hold.FenceUnconfirmed h ->
-          new Command[] {
-            new Command("status --watch", "shows when the cloud has confirmed it"),
-            new Command(
+          new SuggestedCommand[] {
+            new SuggestedCommand("status --watch", "shows when the cloud has confirmed it"),
+            new SuggestedCommand(
                 "apply cluster.yaml",
                 "continues the failover if you have deleted %s from that file. Do that only if you know that the machine is off"
                     .formatted(h.node()))
           };
       case Hold.FenceRefused _ ->
-          new Command[] {
-            new Command("doctor", "checks the permission to power nodes off"),
-            new Command("explain " + named, "shows what it is waiting for")
+          new SuggestedCommand[] {
+            new SuggestedCommand("doctor", "checks the permission to power nodes off"),
+            new SuggestedCommand("explain " + named, "shows what it is waiting for")
           };
       case Hold.RecordBehind _ ->
-          new Command[] {
-            new Command(
+          new SuggestedCommand[] {
+            new SuggestedCommand(
                 "apply cluster.yaml", "makes failover work again, and stops or restarts no service")
           };
       case Hold.RecordTooLarge _ ->
-          new Command[] {
-            new Command(
+          new SuggestedCommand[] {
+            new SuggestedCommand(
                 "doctor", "checks whether alerts can be delivered; unsent ones fill the record"),
-            new Command(
+            new SuggestedCommand(
                 "apply cluster.yaml",
                 "makes room if you have removed groups or nodes from that file")
           };
@@ -195,9 +198,10 @@ final class ClusterAlerts {
             "the %s ends in %s, and it then %s".formatted(what, left, then),
             "The manual %s ends at %s. The spec alone then decides where %s runs, so it %s."
                 .formatted(what, Phrases.moment(expiring.until()), expiring.group(), then),
-            new Command(
+            new SuggestedCommand(
                 verb + expiring.group() + " " + expiring.node() + " --lifetime 1h", "extends it"),
-            new Command("clear " + expiring.group() + " " + expiring.node(), "ends it now"))
+            new SuggestedCommand(
+                "clear " + expiring.group() + " " + expiring.node(), "ends it now"))
         .orShorter("the %s ends in %s".formatted(what, left))
         .about(expiring.group(), expiring.node());
   }
@@ -212,7 +216,8 @@ final class ClusterAlerts {
                 .formatted(
                     destroyed.by() == null ? "An operator" : destroyed.by(),
                     destroyed.disposal().describe()),
-            new Command("apply cluster.yaml", "creates the cluster again, if this was a mistake"))
+            new SuggestedCommand(
+                "apply cluster.yaml", "creates the cluster again, if this was a mistake"))
         .because(addresses);
   }
 }

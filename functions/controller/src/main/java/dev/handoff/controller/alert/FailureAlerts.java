@@ -2,10 +2,11 @@ package dev.handoff.controller.alert;
 
 import static dev.handoff.events.text.TimeText.span;
 
-import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
+import dev.handoff.events.SuggestedCommand;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.text.FailCounts;
 import dev.handoff.events.text.Kebab;
@@ -29,7 +30,7 @@ final class FailureAlerts {
             failure-timeout has passed, the node has rebooted, or you run the command below.\
             """
                 .formatted(failed.node(), failed.group()),
-            new Command(
+            new SuggestedCommand(
                 "cleanup " + failed.group() + " " + failed.node(),
                 "after the fix: lets " + failed.node() + " run it again"))
         .about(failed.group(), failed.node())
@@ -44,8 +45,8 @@ final class FailureAlerts {
             The cloud has refused the call that moves the address, usually because a permission or
             a tag is missing. While clients are not served, Handoff keeps trying by itself.\
             """,
-            new Command("doctor", "checks permissions and suggests fixes"),
-            new Command("status --watch", "shows the progress"))
+            new SuggestedCommand("doctor", "checks permissions and suggests fixes"),
+            new SuggestedCommand("status --watch", "shows the progress"))
         .about(stuck.group(), null)
         .because(List.of("the cloud's answer for " + stuck.address() + ": " + stuck.detail()));
   }
@@ -63,7 +64,8 @@ final class FailureAlerts {
             Handoff is moving the address back. Find out what took it, such as a change in
             the cloud console or a 'terraform apply'.\
             """,
-            new Command("history --group " + drift.group(), "shows how often this has happened"))
+            new SuggestedCommand(
+                "history --group " + drift.group(), "shows how often this has happened"))
         .about(drift.group(), null)
         .because(List.of(drift.address() + " was found " + place));
   }
@@ -87,7 +89,7 @@ final class FailureAlerts {
             "Its monitor has on-fail: %s, so Handoff does not restart it and waits for you. %s"
                 .formatted(Kebab.of(onFail), onFail == OnFail.BLOCK ? MAY_RUN_TWICE : "")
                 .strip(),
-            new Command(
+            new SuggestedCommand(
                 "cleanup " + failed.resource() + " " + failed.node(),
                 "after the fix: clears the failure"))
         .about(null, failed.node())
@@ -107,7 +109,7 @@ final class FailureAlerts {
               Severity.INFO,
               what + " runs again on " + recovered.node() + " " + after,
               "The service is healthy, and its failures on this node have been cleared.",
-              new Command("status", "shows which node serves each group"))
+              new SuggestedCommand("status", "shows which node serves each group"))
           .about(null, recovered.node());
     }
     String failed = what + " failed on " + recovered.node() + " and runs again " + after;
@@ -122,7 +124,7 @@ final class FailureAlerts {
                 """
                     .formatted(recovered.threshold())
                 : "Handoff has restarted it on the same node. It has no migration-threshold, so such failures never move the group.",
-            new Command("history --node " + recovered.node(), "shows how it failed"))
+            new SuggestedCommand("history --node " + recovered.node(), "shows how it failed"))
         .orShorter(failed, what + " was restarted on " + recovered.node())
         .about(null, recovered.node());
   }

@@ -1,9 +1,10 @@
 package dev.handoff.controller.alert;
 
-import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
+import dev.handoff.events.SuggestedCommand;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class FallbackAlerts {
 Open connections break, and new ones have the gateway's public address. The routes come back
 once a node has been healthy for a minute.\
 """,
-            new Command("explain " + begun.group(), "shows why no node has them"))
+            new SuggestedCommand("explain " + begun.group(), "shows why no node has them"))
         .withAddresses(List.copyOf(begun.gateways().keySet()))
         .about(begun.group(), null)
         .because(why);
@@ -48,7 +49,7 @@ once a node has been healthy for a minute.\
             to == null
                 ? "The spec no longer has a managed route with 'otherwise' in this group."
                 : to + " is healthy, and gets the routes back. Open connections break once more.",
-            new Command("status", "shows where each route points"))
+            new SuggestedCommand("status", "shows where each route points"))
         .about(ended.group(), to);
   }
 }

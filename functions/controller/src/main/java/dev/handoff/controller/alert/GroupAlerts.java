@@ -2,7 +2,6 @@ package dev.handoff.controller.alert;
 
 import static dev.handoff.events.text.TimeText.span;
 
-import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -10,6 +9,8 @@ import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Requester;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Severity;
+import dev.handoff.events.SuggestedCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ final class GroupAlerts {
             Severity.WARNING,
             "is failing over " + way + why,
             "Handoff carries out this failover by itself. You need to act only if a critical alert follows.",
-            new Command("status --watch", "shows the progress"))
+            new SuggestedCommand("status --watch", "shows the progress"))
         .orShorter("is failing over" + why)
         .withAddresses(List.of())
         .about(begun.group(), null)
@@ -160,26 +161,29 @@ final class GroupAlerts {
     return timeline.lines();
   }
 
-  private static Command[] commands(ClusterEvent.OwnerChanged changed) {
-    Command explain =
-        new Command("explain " + changed.group(), "shows why it is there and what would move it");
+  private static SuggestedCommand[] commands(ClusterEvent.OwnerChanged changed) {
+    SuggestedCommand explain =
+        new SuggestedCommand(
+            "explain " + changed.group(), "shows why it is there and what would move it");
     if (changed.cause() instanceof Cause.Drift) {
-      return new Command[] {
-        new Command(
+      return new SuggestedCommand[] {
+        new SuggestedCommand(
             "history --kind drift-found", "shows where the address was found, and how often")
       };
     }
     if (changed.cause() instanceof Cause.CalledOff || changed.cause() instanceof Cause.MoveFailed) {
-      return new Command[] {new Command("doctor", "shows what would keep it from moving")};
+      return new SuggestedCommand[] {
+        new SuggestedCommand("doctor", "shows what would keep it from moving")
+      };
     }
     return changed.cause() instanceof Cause.ServiceFailed failed
-        ? new Command[] {
+        ? new SuggestedCommand[] {
           explain,
-          new Command(
+          new SuggestedCommand(
               "cleanup " + failed.resource() + " " + failed.node(),
               "after the fix: lets " + failed.node() + " run it again")
         }
-        : new Command[] {explain};
+        : new SuggestedCommand[] {explain};
   }
 
   static AlertContent stopped(ClusterEvent.GroupStopped stopped) {
@@ -190,7 +194,7 @@ final class GroupAlerts {
               Severity.INFO,
               "is stopped" + why,
               "The stop was requested.",
-              new Command("explain " + group, "shows what would start it"))
+              new SuggestedCommand("explain " + group, "shows what would start it"))
           .withAddresses(List.of())
           .about(group, null);
     }
@@ -203,8 +207,8 @@ final class GroupAlerts {
             It starts by itself as soon as a node may run it. The reason for each node is
             listed below, with a fix if there is one.\
             """,
-            new Command("explain " + group, "shows what would start it"),
-            new Command("cleanup " + group, "after the fix: clears its failures"))
+            new SuggestedCommand("explain " + group, "shows what would start it"),
+            new SuggestedCommand("cleanup " + group, "after the fix: clears its failures"))
         .about(group, null)
         .because(bulleted(reasons));
   }
@@ -224,8 +228,8 @@ final class GroupAlerts {
                 "it runs only in part: " + left + why,
                 parts
                     + "no node may run all of it. The rest starts by itself as soon as a node may.",
-                new Command("explain " + group, "shows what keeps it off each node"),
-                new Command("cleanup " + group, "after the fix: clears its failures"));
+                new SuggestedCommand("explain " + group, "shows what keeps it off each node"),
+                new SuggestedCommand("cleanup " + group, "after the fix: clears its failures"));
     return content
         .orShorter("it runs only in part" + why)
         .about(group, incomplete.node())

@@ -1,16 +1,17 @@
 package dev.handoff.controller.alert;
 
-import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
+import dev.handoff.events.SuggestedCommand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The alerts about the members of a pool. A replacement that goes well sends one. */
 final class PoolAlerts {
-  private static final Command STATUS =
-      new Command("status", "shows the nodes, and which one serves");
+  private static final SuggestedCommand STATUS =
+      new SuggestedCommand("status", "shows the nodes, and which one serves");
 
   private PoolAlerts() {}
 

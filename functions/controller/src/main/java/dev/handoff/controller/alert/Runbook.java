@@ -94,14 +94,14 @@ final class Runbook {
       # fence-refused
       Warning: Remove a node from the spec only if you know that its machine is off. Handoff takes your word for it and starts the service elsewhere, so a machine that still runs would run it a second time.
       1. Stop the instance yourself in the cloud console. If it cannot be stopped, as with a one-time spot instance, terminate it.
-      2. If the failover does not continue within a minute, remove the node.
+      2. If the failover does not continue within a minute, remove the node ('handoff manual replace-node', under 'If the node is dead').
       3. Afterwards, find the missing permission or tag, so that the next failover does not need you:
           handoff doctor
       # stop-failed
       1. Log in to the node, and find out what hangs with 'systemctl status UNIT'.
       2. Kill the service there. The group then continues its move to another node:
           sudo systemctl kill --signal=KILL UNIT
-      3. If you cannot log in, or the service survives even that, reboot the instance in the cloud console. If the machine does not come back, stop it there, and only then remove the node.
+      3. If you cannot log in, or the service survives even that, reboot the instance in the cloud console. If the machine does not come back, stop it there, and only then remove the node ('handoff manual replace-node', under 'If the node is dead').
       # fence-unconfirmed
       Warning: Remove a node from the spec only if you know that its machine is off. Handoff takes your word for it and starts the service elsewhere, so a machine that still runs would run it a second time.
       1. Look at the instance in the cloud console, and at your provider's status page.
@@ -115,7 +115,7 @@ final class Runbook {
       # node-silent
       1. Look at the instance in the cloud console, and start it if it is stopped.
       2. If it runs, log in and run 'sudo handoff-beacon wait'. It prints why the heartbeat does not arrive. A machine can also be unreachable because its disk hangs or has failed, or because its conntrack table is full; 'dmesg' shows both.
-      3. If the machine is lost for good, replace it.
+      3. If the machine is lost for good, replace it ('handoff manual replace-node', under 'If the node is dead').
       4. The alert ends with the node's next heartbeat. If its beacon is not running, start it there:
           sudo systemctl start handoff-beacon
       # owner-unreachable
@@ -126,8 +126,8 @@ final class Runbook {
           handoff cleanup GROUP
       # plan-refused
       1. Read the node's reason under 'Why' in the mail.
-      2. Allow the program in 'beacon_settings', or take it out of the spec and apply that.
-      3. After you have changed 'beacon_settings', roll that out with 'handoff enroll'. If you write 'beacon.yaml' yourself, restart the beacon instead. Its services keep running:
+      2. Allow the program ('handoff manual beacon', under 'Allowed programs') in 'beacon_settings', or take it out of the spec and apply that.
+      3. After you have changed 'beacon_settings', roll that out ('handoff manual beacon', under 'Allowed programs') with 'handoff enroll'. If you write 'beacon.yaml' yourself, restart the beacon instead. Its services keep running:
           sudo systemctl restart handoff-beacon
       # cannot-start
       1. Read the reason under 'Why' in the mail, and repair the unit or its configuration on that node.
@@ -139,7 +139,7 @@ final class Runbook {
           handoff apply cluster.yaml
       # check-unavailable
       1. Log in to the node and run 'sudo handoff-beacon check'. It shows why.
-      2. If the command is refused, allow it in 'beacon_settings', and roll that out with 'handoff enroll'.
+      2. If the command is refused, allow it ('handoff manual beacon', under 'Allowed programs') in 'beacon_settings', and roll that out ('handoff manual beacon', under 'Allowed programs') with 'handoff enroll'.
       3. If the mistake is in the spec, correct it and apply it:
           handoff apply cluster.yaml
       # resource-recovered
@@ -168,13 +168,13 @@ final class Runbook {
           handoff cleanup GROUP
       # drift-found
       1. Ask who has just run 'terraform apply' or used the cloud console. The cloud's audit log has the call.
-      2. If it was Terraform, tell it to ignore the address.
+      2. If it was Terraform, tell it to ignore the address ('handoff manual settings', under 'Keep Terraform from undoing a failover').
       3. The alert ends by itself. If you want the address on another node, move it through Handoff:
           handoff move GROUP NODE
       # address-contested
       1. Run 'handoff history --kind drift-found' to see where the address was found. The cloud's audit log names the caller.
       2. Look for Pacemaker, keepalived or a cron job on the nodes, for a pipeline that runs Terraform, and with 'handoff status --all' for a second cluster.
-      3. Turn the other tool off. The alert ends half an hour after the last move. For keepalived, follow these steps, and then check the address:
+      3. Turn the other tool off. The alert ends half an hour after the last move. For keepalived, follow these steps ('handoff manual from-keepalived', under '4. Switch over'), and then check the address:
           handoff status
       # group-down
       1. Run 'handoff explain GROUP'. It shows what the group waits for, and the command that ends the wait.
@@ -200,7 +200,7 @@ final class Runbook {
       3. Run the command that it has printed. Handoff repeats the refused call by itself, and waits longer after each attempt. It also prefers other nodes to the one for which the move was refused, so clear that refusal after your fix:
           handoff cleanup GROUP
       # failover-denied
-      1. If Terraform has removed the tag, tell it to ignore that tag, or it will do so again.
+      1. If Terraform has removed the tag, tell it to ignore that tag ('handoff manual settings', under 'Keep Terraform from undoing a failover'), or it will do so again.
       2. Let 'doctor' find the resource that has lost its tag. It prints a command that restores the tag, which you then run:
           handoff doctor
       # record-too-large
@@ -220,7 +220,7 @@ final class Runbook {
       4. The next launch ends the alert. To watch for it:
           handoff status --watch
       # link-down
-      1. Allow UDP port 7447 between the nodes, in their security groups and in their own firewalls.
+      1. Allow UDP port 7447 ('handoff manual peer-link', under 'Open the port') between the nodes, in their security groups and in their own firewalls.
       2. The alert ends by itself. To check each pair of nodes:
           handoff doctor
       """;

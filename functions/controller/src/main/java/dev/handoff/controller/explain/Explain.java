@@ -14,6 +14,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.TimeText;
@@ -122,12 +123,12 @@ public final class Explain {
   /** Describes what a condition of the peer link means for the group. */
   private Optional<String> ofLink(Warning warning) {
     String owner = assignment().owner();
-    if (warning.kind() == Warning.Kind.FAILSAFE && owner != null && owner.equals(warning.node())) {
+    if (warning.kind() == WarningKind.FAILSAFE && owner != null && owner.equals(warning.node())) {
       return Optional.of(
           "%s cannot reach the store, and keeps %s while its peers hear it. New orders for %s would fail it over."
               .formatted(owner, group.name(), owner));
     }
-    if (warning.kind() == Warning.Kind.LINK_DOWN) {
+    if (warning.kind() == WarningKind.LINK_DOWN) {
       return Optional.of(
           "The peer link is down %s. That moves nothing, but a lost node is detected only after %s."
               .formatted(warning.detail(), Durations.format(record.spec().beat().timeout())));

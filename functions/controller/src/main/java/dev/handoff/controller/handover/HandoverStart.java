@@ -13,7 +13,7 @@ import dev.handoff.events.IsolationState;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
@@ -274,7 +274,7 @@ final class HandoverStart {
                   .map(since -> Duration.between(since, c.now()));
           case Cause.NewPrimary _ ->
               c.record().warnings().stream()
-                  .filter(active -> active.warning().kind() == Warning.Kind.GROUP_DOWN)
+                  .filter(active -> active.warning().kind() == WarningKind.GROUP_DOWN)
                   .filter(active -> c.group().name().equals(active.warning().group()))
                   .map(active -> Duration.between(active.since(), c.now()))
                   .filter(Duration::isPositive)

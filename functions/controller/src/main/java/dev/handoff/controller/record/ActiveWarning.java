@@ -1,6 +1,7 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public record ActiveWarning(
 
   /** Returns a group's warning of this kind, if it has been alerted and not cleared. */
   public static Optional<ActiveWarning> raised(
-      ClusterRecord record, Warning.Kind kind, String group) {
+      ClusterRecord record, WarningKind kind, String group) {
     return record.warnings().stream()
         .filter(active -> active.raised() != null && active.warning().kind() == kind)
         .filter(active -> group.equals(active.warning().group()))

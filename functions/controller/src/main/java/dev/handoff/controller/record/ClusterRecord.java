@@ -7,7 +7,7 @@ import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Orders;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
@@ -450,14 +450,13 @@ public record ClusterRecord(
                 .anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.UNSEEN));
   }
 
-  /** Whether a group is down or has two primaries, and an evaluation must page if that lasts. */
+  /** Whether an urgent condition holds, and an evaluation must page if that lasts. */
   public boolean awaitsPage() {
     return deletion == null
         && warnings().stream()
             .filter(active -> active.raised() == null)
             .map(ActiveWarning::warning)
-            .filter(w ->
-                w.kind() == Warning.Kind.GROUP_DOWN || w.kind() == Warning.Kind.SEVERAL_PRIMARIES)
+            .filter(warning -> warning.kind().has(Trait.URGENT))
             .anyMatch(warning -> !awaitsBeacons(Objects.requireNonNull(warning.group())));
   }
 

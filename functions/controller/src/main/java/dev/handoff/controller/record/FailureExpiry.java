@@ -1,6 +1,6 @@
 package dev.handoff.controller.record;
 
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
@@ -52,7 +52,7 @@ public final class FailureExpiry {
     Instant last = failures.last();
     Assignment assignment = record.group(group.name());
     ActiveWarning trouble =
-        ActiveWarning.raised(record, Warning.Kind.FAILS_EVERYWHERE, group.name()).orElse(null);
+        ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name()).orElse(null);
     if (usual == null
         || last == null
         || trouble == null

@@ -13,7 +13,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
@@ -148,7 +148,7 @@ final class LastResort {
       return false;
     }
     boolean hasTried =
-        ActiveWarning.raised(record, Warning.Kind.FAILS_EVERYWHERE, group.name())
+        ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name())
             .filter(trouble -> assignment.moves().stream().anyMatch(trouble.since()::isBefore))
             .isPresent();
     return (!hasTried && !(assignment.hold() instanceof Hold.MoveLimitReached))

@@ -7,6 +7,7 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Takeover.Barred;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
             record.warnings().stream()
                 .map(ActiveWarning::warning)
                 .filter(w ->
-                    w.kind() == Warning.Kind.ADDRESS_UNREADABLE && group.name().equals(w.group()))
+                    w.kind() == WarningKind.ADDRESS_UNREADABLE && group.name().equals(w.group()))
                 .map(Warning::title)
                 .findFirst());
   }

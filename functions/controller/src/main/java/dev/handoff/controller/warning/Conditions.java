@@ -18,7 +18,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
-import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -80,7 +80,7 @@ public final class Conditions {
     for (GroupSpec group : record.spec().groups()) {
       new Reachability(record, group, verdicts, now)
           .finding()
-          .map(detail -> new Warning(Kind.NOT_REACHED, group.name(), null, null, detail))
+          .map(detail -> new Warning(WarningKind.NOT_REACHED, group.name(), null, null, detail))
           .ifPresent(conditions.found::add);
       Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
     }
@@ -99,28 +99,33 @@ public final class Conditions {
     List<String> nodes = primaries.nodes();
     if (nodes.size() > 1) {
       String detail = "the check passes on " + String.join(" and ", nodes);
-      found.add(new Warning(Kind.SEVERAL_PRIMARIES, primaries.group().name(), null, null, detail));
+      found.add(
+          new Warning(WarningKind.SEVERAL_PRIMARIES, primaries.group().name(), null, null, detail));
     }
   }
 
   private void ofOperators(Instant now) {
     Instant end = record.maintenanceUntil();
     if (record.maintenance()) {
-      found.add(new Warning(Kind.MAINTENANCE, null, null, null, ""));
+      found.add(new Warning(WarningKind.MAINTENANCE, null, null, null, ""));
     }
     if (end != null && !end.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
       found.add(
           new Warning(
-              Kind.MAINTENANCE_ENDING, null, null, null, "it ends at " + TimeText.moment(end)));
+              WarningKind.MAINTENANCE_ENDING,
+              null,
+              null,
+              null,
+              "it ends at " + TimeText.moment(end)));
     }
     for (NodeSpec node : record.spec().nodes()) {
       if (record.node(node.name()).standby()) {
-        found.add(new Warning(Kind.STANDBY, null, null, node.name(), ""));
+        found.add(new Warning(WarningKind.STANDBY, null, null, node.name(), ""));
       }
     }
     for (OperatorConstraint ban : record.constraints()) {
       if (ban.kind() == OperatorConstraint.Kind.BAN && ban.until() == null) {
-        found.add(new Warning(Kind.BAN, ban.group(), null, ban.node(), ""));
+        found.add(new Warning(WarningKind.BAN, ban.group(), null, ban.node(), ""));
       }
     }
   }
@@ -134,13 +139,13 @@ public final class Conditions {
       if (mark.kind() == OperatorConstraint.Kind.ADDRESS_REFUSED
           && mark.group().equals(group.name())
           && !mark.node().equals(now.owner())) {
-        found.add(new Warning(Kind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
+        found.add(new Warning(WarningKind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
       }
       if (mark.kind() == OperatorConstraint.Kind.KEPT
           && mark.group().equals(group.name())
           && KeptGroups.isOnItsNode(record, mark)) {
         String why = KeptGroups.describe(mark);
-        found.add(new Warning(Kind.MOVE_FAILED, group.name(), null, mark.node(), why));
+        found.add(new Warning(WarningKind.MOVE_FAILED, group.name(), null, mark.node(), why));
       }
     }
     for (Address address : now.owner() == null ? List.<Address>of() : now.addresses(group)) {
@@ -148,12 +153,17 @@ public final class Conditions {
       if (place instanceof Place.Unreadable(String detail)) {
         found.add(
             new Warning(
-                Kind.ADDRESS_UNREADABLE, group.name(), record.nameOf(address), null, detail));
+                WarningKind.ADDRESS_UNREADABLE,
+                group.name(),
+                record.nameOf(address),
+                null,
+                detail));
       } else if (place == null) {
         record.warnings().stream()
             .map(ActiveWarning::warning)
             .filter(w ->
-                w.kind() == Kind.ADDRESS_UNREADABLE && record.nameOf(address).equals(w.resource()))
+                w.kind() == WarningKind.ADDRESS_UNREADABLE
+                    && record.nameOf(address).equals(w.resource()))
             .forEach(found::add);
       }
     }
@@ -170,7 +180,8 @@ public final class Conditions {
             .toList();
     if (!calls.isEmpty() && group.isManaged()) {
       found.add(
-          new Warning(Kind.FAILOVER_DENIED, group.name(), null, null, String.join("; ", calls)));
+          new Warning(
+              WarningKind.FAILOVER_DENIED, group.name(), null, null, String.join("; ", calls)));
     }
   }
 
@@ -192,7 +203,7 @@ public final class Conditions {
         && group.isManaged()
         && verdicts.values().stream()
             .allMatch(other -> other.canTakeGroups() || other.isOffline())) {
-      found.add(new Warning(Kind.OWNER_UNREACHABLE, group.name(), null, owner, ""));
+      found.add(new Warning(WarningKind.OWNER_UNREACHABLE, group.name(), null, owner, ""));
     }
     for (Service service : group.services()) {
       String name = service.name();
@@ -211,7 +222,7 @@ public final class Conditions {
           && (!runs || (failures.isRecent(now) && !failures.areOutweighed(service, now)))) {
         String detail =
             "on " + owner + ": " + Objects.requireNonNullElse(failures.detail(), "no reason given");
-        found.add(new Warning(Kind.FAILS_EVERYWHERE, group.name(), name, null, detail));
+        found.add(new Warning(WarningKind.FAILS_EVERYWHERE, group.name(), name, null, detail));
       }
     }
   }
@@ -222,7 +233,7 @@ public final class Conditions {
    */
   private void untilRecovered(GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
     Warning open =
-        ActiveWarning.raised(record, Kind.FAILS_EVERYWHERE, group.name())
+        ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name())
             .map(ActiveWarning::warning)
             .orElse(null);
     String service = open == null ? null : open.resource();
@@ -266,7 +277,7 @@ public final class Conditions {
   private void ofNode(Beat beat) {
     String refusal = beat.beacon().planRefusal();
     if (refusal != null) {
-      found.add(new Warning(Kind.PLAN_REFUSED, null, null, beat.node(), refusal));
+      found.add(new Warning(WarningKind.PLAN_REFUSED, null, null, beat.node(), refusal));
     }
     for (ResourceReport report : beat.resources()) {
       // A service that groups share is reported once, if possible for a group that the node owns.
@@ -287,19 +298,24 @@ public final class Conditions {
       // A typo fails on all nodes, and is worth one mail.
       found.add(
           new Warning(
-              Kind.NEVER_PASSED, group.name(), service, null, "on " + node + ": " + failure));
+              WarningKind.NEVER_PASSED,
+              group.name(),
+              service,
+              null,
+              "on " + node + ": " + failure));
     } else if (report.state() == State.UNKNOWN) {
-      found.add(new Warning(Kind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
+      found.add(new Warning(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
     } else if (report.unchecked() != null
         && report.obstacle() == null
         && !node.equals(now.owner())) {
       String why = "its standby-check is skipped: " + report.unchecked();
-      found.add(new Warning(Kind.CHECK_UNAVAILABLE, group.name(), service, node, why));
+      found.add(new Warning(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, why));
     } else if (!node.equals(now.owner())) {
       if (report.obstacle() != null
           && group.requires(service)
           && !Eligibility.isForbidden(record, group, node)) {
-        found.add(new Warning(Kind.CANNOT_START, group.name(), service, node, report.obstacle()));
+        found.add(
+            new Warning(WarningKind.CANNOT_START, group.name(), service, node, report.obstacle()));
       }
     } else if (down
         && now.phase().handoverUnderWay() == null
@@ -307,7 +323,11 @@ public final class Conditions {
       whyNotHandled(group, report)
           .map(why ->
               new Warning(
-                  Kind.FAILURE_NOT_HANDLED, group.name(), service, node, detail + "; " + why))
+                  WarningKind.FAILURE_NOT_HANDLED,
+                  group.name(),
+                  service,
+                  node,
+                  detail + "; " + why))
           .ifPresent(found::add);
     }
   }
@@ -334,7 +354,8 @@ public final class Conditions {
       if (verdict instanceof LivenessVerdict.Alive(Beat beat, String heardBy)
           && !record.isInTransit(beat.node())) {
         if (heardBy != null) {
-          found.add(new Warning(Kind.FAILSAFE, null, null, beat.node(), heardBy + " hears it"));
+          found.add(
+              new Warning(WarningKind.FAILSAFE, null, null, beat.node(), heardBy + " hears it"));
         }
         for (Beat other : live) {
           if (beat.link() == null || !beat.link().state(other.node()).isUp()) {
@@ -345,7 +366,7 @@ public final class Conditions {
       }
     }
     if (!down.isEmpty()) {
-      found.add(new Warning(Kind.LINK_DOWN, null, null, null, String.join(", ", down)));
+      found.add(new Warning(WarningKind.LINK_DOWN, null, null, null, String.join(", ", down)));
     }
   }
 }

@@ -10,7 +10,7 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Warning;
-import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Instant;
@@ -50,9 +50,9 @@ final class FailoverWarnings {
     // The last node fails too. That must not be mailed as the end of this warning.
     if (!(assignment.phase() instanceof Phase.Settled)
         || record.maintenance()
-        || ActiveWarning.raised(record, Kind.FAILS_EVERYWHERE, group.name()).isPresent()
+        || ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()
         || !(verdicts.get(assignment.owner()) instanceof LivenessVerdict.Alive)) {
-      return ActiveWarning.raised(record, Kind.CANNOT_FAIL_OVER, group.name())
+      return ActiveWarning.raised(record, WarningKind.CANNOT_FAIL_OVER, group.name())
           .map(ActiveWarning::warning);
     }
     List<String> others =
@@ -63,7 +63,8 @@ final class FailoverWarnings {
             .toList();
     return others.isEmpty() || others.stream().anyMatch(n -> preview().couldTake(group.name(), n))
         ? Optional.empty()
-        : Optional.of(new Warning(Kind.CANNOT_FAIL_OVER, group.name(), null, null, reasons(group)));
+        : Optional.of(
+            new Warning(WarningKind.CANNOT_FAIL_OVER, group.name(), null, null, reasons(group)));
   }
 
   /** The owner will be terminated, and no handover has begun. It ends when another node serves. */
@@ -76,11 +77,18 @@ final class FailoverWarnings {
       String why = record.maintenance() ? "maintenance is on" : reasons(group);
       String detail =
           notice.describe("it") + (why.isEmpty() ? ", and there is no other node" : "; " + why);
-      return Optional.of(new Warning(Kind.CANNOT_LEAVE, group.name(), null, owner, detail));
+      return Optional.of(
+          new Warning(WarningKind.CANNOT_LEAVE, group.name(), null, owner, detail)
+              .withMild(mayWaitForSuccessor(owner)));
     }
-    return ActiveWarning.raised(record, Kind.CANNOT_LEAVE, group.name())
+    return ActiveWarning.raised(record, WarningKind.CANNOT_LEAVE, group.name())
         .map(ActiveWarning::warning)
         .filter(_ -> !atRest || !(verdicts.get(owner) instanceof LivenessVerdict.Alive));
+  }
+
+  /** A lifecycle hook holds the instance while its successor boots. A spot notice does not. */
+  private boolean mayWaitForSuccessor(@Nullable String node) {
+    return node != null && record.noticeOf(node) == Notice.LIFECYCLE && !record.maintenance();
   }
 
   private String reasons(GroupSpec group) {

@@ -13,6 +13,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.List;
@@ -34,7 +35,9 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         .filter(this::shouldBeServed)
         .flatMap(group ->
             whyDown(group).stream()
-                .map(why -> new Warning(Warning.Kind.GROUP_DOWN, group.name(), null, null, why)))
+                .map(why ->
+                    new Warning(WarningKind.GROUP_DOWN, group.name(), null, null, why)
+                        .withMild(record.awaitsBeacons(group.name()))))
         .toList();
   }
 

@@ -10,7 +10,8 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.Warning;
-import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.WarningDefinition.Trait;
+import dev.handoff.events.WarningKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,11 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Raises a warning when its condition has lasted, repeats it daily, and clears it at the end. */
 public final class Warnings {
-
-  /**
-   * An address is contested after so many drifts, each within {@link Incident#QUIET} of the last.
-   */
-  static final int CONTESTED_AFTER = 3;
 
   /** The record has to stay small. Beyond this, only groups that are down are added. */
   private static final int MAX_ACTIVE = 30;
@@ -62,7 +58,7 @@ public final class Warnings {
     return record.outbox().stream()
         .anyMatch(entry ->
             entry.details() instanceof ClusterEvent.WarningRaised(Warning warning, _)
-                && warning.kind() == Kind.GROUP_DOWN);
+                && warning.kind() == WarningKind.GROUP_DOWN);
   }
 
   private static ClusterRecord update(
@@ -90,16 +86,16 @@ public final class Warnings {
     for (ActiveWarning active : tracked.values()) {
       if (kept.size() >= MAX_ACTIVE
           && active.raised() == null
-          && active.warning().kind() != Kind.GROUP_DOWN) {
+          && active.warning().kind() != WarningKind.GROUP_DOWN) {
         continue;
       }
       boolean recent =
           active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
       Warning warning = recent ? active.warning() : current.get(active.warning().key());
       String node = active.warning().node();
-      if (record.hold() != null && active.warning().kind() != Kind.GROUP_DOWN) {
+      if (record.hold() != null && active.warning().kind() != WarningKind.GROUP_DOWN) {
         kept.add(active);
-      } else if (warning != null && patience.isOver(active)) {
+      } else if (warning != null && patience.isOver(active, warning)) {
         next =
             next.withEvent(
                 now,
@@ -116,15 +112,10 @@ public final class Warnings {
 
   /** A condition that a node reported stays active while the node sends no beats. */
   private static boolean isUnheard(@Nullable LivenessVerdict node, ActiveWarning active) {
-    Kind kind = active.warning().kind();
     return node != null
         && node.heard().isEmpty()
         && active.raised() != null
-        && kind != Kind.FAILSAFE
-        && kind != Kind.OWNER_UNREACHABLE
-        && kind != Kind.CANNOT_LEAVE
-        && kind != Kind.STANDBY
-        && kind != Kind.BAN;
+        && active.warning().kind().has(Trait.OUTLASTS_SILENCE);
   }
 
   /** Returns the record with one more drift of an address counted. */
@@ -133,7 +124,7 @@ public final class Warnings {
     String detail =
         "its last place was: " + Objects.requireNonNullElse(drift.foundAt(), "unassigned");
     Warning warning =
-        new Warning(Kind.ADDRESS_CONTESTED, drift.group(), drift.address(), null, detail);
+        new Warning(WarningKind.ADDRESS_CONTESTED, drift.group(), drift.address(), null, detail);
     List<ActiveWarning> all = new ArrayList<>(record.warnings());
     ActiveWarning before =
         all.stream()
@@ -142,7 +133,7 @@ public final class Warnings {
             .orElse(new ActiveWarning(warning, now, null, List.of()));
     List<Instant> times =
         Stream.concat(Stream.of(now), before.occurrences().stream())
-            .limit(CONTESTED_AFTER)
+            .limit(warning.kind().definition().occurrences())
             .toList();
     all.remove(before);
     all.add(new ActiveWarning(warning, before.since(), before.raised(), times));
@@ -156,10 +147,12 @@ public final class Warnings {
    * @param steps what the last round decided
    */
   public static ClusterRecord looped(ClusterRecord record, String steps, Instant now) {
-    Warning warning = new Warning(Kind.DECISION_LOOP, null, null, null, steps);
+    Warning warning = new Warning(WarningKind.DECISION_LOOP, null, null, null, steps);
     List<ActiveWarning> all = new ArrayList<>(record.warnings());
     Optional<ActiveWarning> before =
-        all.stream().filter(active -> active.warning().kind() == Kind.DECISION_LOOP).findFirst();
+        all.stream()
+            .filter(active -> active.warning().kind() == WarningKind.DECISION_LOOP)
+            .findFirst();
     before.ifPresent(all::remove);
     all.add(
         new ActiveWarning(

@@ -4,17 +4,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.testing.Golden;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,8 @@ class PagedEntryTest {
   private static final Pattern ENTRY =
       Pattern.compile(
           "(?s)<a id=\"([a-z-]+)\"></a>\n\n### ([^\n]+)\n\n`\\1` · \\w+\n(.*?)(?=\n<a id|\n## )");
+
+  private static final Pattern LINK = Pattern.compile("\\[([^]]+)]\\(([^)#]*)#?([^)]*)\\)");
 
   /** These send no alert, or one that names the entry of its warning, its hold or its beginning. */
   private static final Set<String> WITHOUT_ENTRY =
@@ -58,7 +64,7 @@ class PagedEntryTest {
     Set<String> kinds = new TreeSet<>();
     Stream.of(ClusterEvent.class.getPermittedSubclasses()).map(Kebab::of).forEach(kinds::add);
     Stream.of(Hold.class.getPermittedSubclasses()).map(Kebab::of).forEach(kinds::add);
-    Stream.of(Warning.Kind.values()).map(Kebab::of).forEach(kinds::add);
+    Stream.of(WarningKind.values()).map(Kebab::of).forEach(kinds::add);
     kinds.removeAll(WITHOUT_ENTRY);
 
     assertEquals(
@@ -101,15 +107,60 @@ class PagedEntryTest {
         .check(Path.of("src/main/java/dev/handoff/controller/alert/Runbook.java"), source);
   }
 
+  @Test
+  void aLinkInAStepKeepsItsPageAndItsSection() {
+    assertEquals(
+        List.of("1. Then go on ('handoff manual from-keepalived', under '4. Switch over')."),
+        plainSteps("1. Then [go on](from-keepalived.md#4-switch-over).").toList());
+  }
+
+  @Test
+  void theEntryOfAWarningGivesTheSeverityOfItsDefinition() throws IOException {
+    String page = Files.readString(Path.of("../..", PagedEntry.PAGE));
+
+    assertEquals(
+        List.of(),
+        Stream.of(WarningKind.values())
+            .map(kind ->
+                "`%s` · %s".formatted(Kebab.of(kind), Kebab.of(kind.definition().severity())))
+            .filter(line -> !page.contains(line))
+            .toList());
+  }
+
   /** Returns the warning, the steps and their commands, without Markdown. */
   private static Stream<String> plainSteps(String entry) {
     return entry
         .replace("> [!WARNING]\n> ", "Warning: ")
-        .replaceAll("\\[([^]]+)]\\([^)]+\\)", "$1")
+        .transform(text -> LINK.matcher(text).replaceAll(PagedEntryTest::plainLink))
         .replaceAll("\\*([^*\n]+)\\*", "'$1'")
         .lines()
         .filter(line -> line.matches("(Warning: |\\d\\. | {4}[^`]).*"))
         .map(line -> line.replace('`', '\''));
+  }
+
+  /** Returns a link's text, followed by the command that prints its page, and by its section. */
+  private static String plainLink(MatchResult link) {
+    Path paged = Path.of("../..", PagedEntry.PAGE);
+    Path page = link.group(2).isEmpty() ? paged : paged.resolveSibling(link.group(2));
+    String topic = page.toString().replaceFirst("(/README)?\\.md$", "").replaceFirst(".*/", "");
+    String section =
+        heading(page, link.group(3)).map(title -> ", under *" + title + "*").orElse("");
+    return Matcher.quoteReplacement(
+        "%s (`handoff manual %s`%s)".formatted(link.group(1), topic, section));
+  }
+
+  private static Optional<String> heading(Path page, String anchor) {
+    try {
+      return Files.readAllLines(page).stream()
+          .filter(line -> line.startsWith("##"))
+          .map(line -> line.replaceFirst("#+ ", ""))
+          .filter(title ->
+              anchor.equals(
+                  title.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-')))
+          .findFirst();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static Stream<MatchResult> entries() throws IOException {

@@ -2,7 +2,7 @@ package dev.handoff.simulation.client;
 
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -119,7 +119,7 @@ public final class Client {
 
   private static boolean pages(ClusterEvent event, GroupSpec group) {
     return event instanceof ClusterEvent.WarningRaised raised
-        && raised.warning().kind() == Warning.Kind.GROUP_DOWN
+        && raised.warning().kind() == WarningKind.GROUP_DOWN
         && group.name().equals(raised.warning().group());
   }
 

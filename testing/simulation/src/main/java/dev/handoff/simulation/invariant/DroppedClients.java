@@ -5,6 +5,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import java.util.HashMap;
@@ -69,7 +70,7 @@ final class DroppedClients {
   }
 
   private static boolean isAbout(Warning warning, String group) {
-    return warning.kind() == Warning.Kind.NOT_REACHED && group.equals(warning.group());
+    return warning.kind() == WarningKind.NOT_REACHED && group.equals(warning.group());
   }
 
   private void notePass(GroupSpec group, FunctionView view, Ledger ledger, GroundTruth truth) {

@@ -4,6 +4,7 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import java.time.Duration;
@@ -111,7 +112,7 @@ final class OutsideCauses {
         violations.report(event + ", but it has moved for that reason already");
       }
     } else if (event instanceof ClusterEvent.WarningRaised(Warning warning, Duration lasted)
-        && warning.kind() == Warning.Kind.NOT_REACHED
+        && warning.kind() == WarningKind.NOT_REACHED
         && lasted.toDays() == 0) { // A daily reminder goes on until the check passes.
       String group = Objects.requireNonNull(warning.group());
       Ledger before = Objects.requireNonNullElse(truth.formerLedger(), ledger);

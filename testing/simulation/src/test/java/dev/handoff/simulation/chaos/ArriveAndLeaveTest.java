@@ -7,7 +7,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.HandoverBegun;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
@@ -198,7 +198,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     assertTrue(
         events(ClusterEvent.WarningRaised.class).stream()
             .map(ClusterEvent.WarningRaised::warning)
-            .anyMatch(w -> w.kind() == Warning.Kind.GROUP_DOWN && "shop".equals(w.group())));
+            .anyMatch(w -> w.kind() == WarningKind.GROUP_DOWN && "shop".equals(w.group())));
   }
 
   @Test
@@ -226,7 +226,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
 
     assertServedWithoutABreak();
     assertEquals(
-        List.of(Warning.Kind.OWNER_UNREACHABLE, Warning.Kind.GROUP_DOWN),
+        List.of(WarningKind.OWNER_UNREACHABLE, WarningKind.GROUP_DOWN),
         events(ClusterEvent.WarningRaised.class).stream().map(e -> e.warning().kind()).toList());
   }
 

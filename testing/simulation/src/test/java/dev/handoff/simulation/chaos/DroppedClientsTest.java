@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -41,7 +41,7 @@ class DroppedClientsTest extends ScriptedCluster {
 
   private long warnings() {
     return events(ClusterEvent.WarningRaised.class).stream()
-        .filter(raised -> raised.warning().kind() == Warning.Kind.NOT_REACHED)
+        .filter(raised -> raised.warning().kind() == WarningKind.NOT_REACHED)
         .count();
   }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.WarningRaised;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.testing.Slow;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class LastNodeTest extends ScriptedCluster {
     assertEquals(
         1,
         events(WarningRaised.class).stream()
-            .filter(e -> e.warning().kind() == Warning.Kind.FAILS_EVERYWHERE)
+            .filter(e -> e.warning().kind() == WarningKind.FAILS_EVERYWHERE)
             .count());
     assertEquals(List.of(), record().warnings());
   }
@@ -149,7 +149,7 @@ final class LastNodeTest extends ScriptedCluster {
     assertEquals(
         1,
         events(ClusterEvent.WarningCleared.class).stream()
-            .filter(e -> e.warning().kind() == Warning.Kind.FAILS_EVERYWHERE)
+            .filter(e -> e.warning().kind() == WarningKind.FAILS_EVERYWHERE)
             .count());
   }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
@@ -164,6 +164,6 @@ class NewDefinitionTest extends ScriptedCluster {
 
     assertTrue(
         events(ClusterEvent.WarningRaised.class).stream()
-            .anyMatch(raised -> raised.warning().kind() == Warning.Kind.GROUP_DOWN));
+            .anyMatch(raised -> raised.warning().kind() == WarningKind.GROUP_DOWN));
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +61,7 @@ final class PassingNodeTest extends ScriptedCluster {
   private List<Warning> outageWarnings() {
     return events(ClusterEvent.WarningRaised.class).stream()
         .map(ClusterEvent.WarningRaised::warning)
-        .filter(warning -> warning.kind() == Warning.Kind.FAILS_EVERYWHERE)
+        .filter(warning -> warning.kind() == WarningKind.FAILS_EVERYWHERE)
         .toList();
   }
 

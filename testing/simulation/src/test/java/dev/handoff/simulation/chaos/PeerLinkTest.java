@@ -15,7 +15,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
@@ -115,7 +115,7 @@ class PeerLinkTest extends ScriptedCluster {
     start(SPEC);
     begin("a", FaultKind.LINK_CUT);
     pass(Duration.ofMinutes(20));
-    assertEquals(List.of(Warning.Kind.LINK_DOWN), warnings());
+    assertEquals(List.of(WarningKind.LINK_DOWN), warnings());
   }
 
   @Test
@@ -172,7 +172,7 @@ class PeerLinkTest extends ScriptedCluster {
     assertServedByAFor(Duration.ofMinutes(10));
     end.run();
     assertServedByAFor(Duration.ofMinutes(2));
-    assertEquals(List.of(Warning.Kind.FAILSAFE), warnings());
+    assertEquals(List.of(WarningKind.FAILSAFE), warnings());
     assertEquals(1, events(ClusterEvent.WarningCleared.class).size());
   }
 
@@ -470,7 +470,7 @@ class PeerLinkTest extends ScriptedCluster {
     assertTrue(min <= actual && actual <= max, actual + " is not from " + min + " to " + max);
   }
 
-  private List<Warning.Kind> warnings() {
+  private List<WarningKind> warnings() {
     return events(ClusterEvent.WarningRaised.class).stream().map(e -> e.warning().kind()).toList();
   }
 

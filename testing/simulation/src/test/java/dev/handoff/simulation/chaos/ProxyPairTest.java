@@ -7,7 +7,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
@@ -184,7 +184,7 @@ class ProxyPairTest extends ScriptedCluster {
     assertEquals(
         List.of(),
         events(ClusterEvent.WarningRaised.class).stream()
-            .filter(raised -> raised.warning().kind() == Warning.Kind.FAILS_EVERYWHERE)
+            .filter(raised -> raised.warning().kind() == WarningKind.FAILS_EVERYWHERE)
             .toList());
   }
 

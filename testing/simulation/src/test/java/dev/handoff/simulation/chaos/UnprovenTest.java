@@ -7,7 +7,7 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -64,7 +64,7 @@ final class UnprovenTest extends ScriptedCluster {
     addExporterThatCannotStart(HTTPD, EXPORTER);
 
     assertEquals(List.of(), stops);
-    assertEquals(List.of(Warning.Kind.NEVER_PASSED), warnings());
+    assertEquals(List.of(WarningKind.NEVER_PASSED), warnings());
   }
 
   @Test
@@ -142,7 +142,7 @@ final class UnprovenTest extends ScriptedCluster {
     assertEquals(List.of("b"), running("httpd"));
   }
 
-  private List<Warning.Kind> warnings() {
+  private List<WarningKind> warnings() {
     return events(ClusterEvent.WarningRaised.class).stream()
         .map(raised -> raised.warning().kind())
         .toList();

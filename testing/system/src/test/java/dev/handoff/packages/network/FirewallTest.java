@@ -7,7 +7,7 @@ import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.OutsideReport;
-import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.testbed.Mail;
 import dev.handoff.testbed.VirtualMachine;
@@ -35,7 +35,7 @@ class FirewallTest extends WebPairCase {
     bed.apply(spec());
     bed.await(
         "no alert",
-        () -> ActiveWarning.raised(cluster.record(), Warning.Kind.NOT_REACHED, GROUP).isEmpty());
+        () -> ActiveWarning.raised(cluster.record(), WarningKind.NOT_REACHED, GROUP).isEmpty());
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.tools.acceptance.Failover.Arrival;
 import dev.handoff.tools.acceptance.Testbed.Client;
@@ -63,7 +64,7 @@ final class FailoverPlayer {
       return Poller.PollResult.missing("no other node could take over " + group.ineligible());
     }
     for (Warning warning : view.warnings()) {
-      if (warning.kind() == Warning.Kind.LINK_DOWN) {
+      if (warning.kind() == WarningKind.LINK_DOWN) {
         return Poller.PollResult.missing(warning.describe());
       }
     }

@@ -1,7 +1,7 @@
-package dev.handoff.controller.alert;
+package dev.handoff.events;
 
 /** How urgent an alert is. */
-enum Severity {
+public enum Severity {
   /** No action is needed: an incident has ended, or the change was requested. */
   INFO,
   /** The controller handles the problem. A person should check within the day. */

@@ -1,0 +1,109 @@
+package dev.handoff.events;
+
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Everything about one {@link WarningKind} except the code that finds its condition. Titles,
+ * subjects and commands may hold the placeholders {@code {group}}, {@code {resource}}, {@code
+ * {node}} and {@code {detail}}, which {@link Warning#fill} replaces.
+ *
+ * @param title the condition in a few words, as {@code status} and the history show it
+ * @param condition the condition as the manual's table explains it, in Markdown
+ * @param delay how long the condition must last before it is alerted
+ * @param occurrences how often it must have happened, if it is a series of events; otherwise 0
+ * @param mild null: the delay and the severity are always the same
+ * @param subject the condition for a mail's subject, which has named the group already
+ * @param advice what the condition means, and what ends it
+ * @param commands what the mail suggests to run
+ * @param endSubject the subject of the mail that says that the condition is over
+ * @param endAdvice the text of that mail
+ */
+@RecordBuilder
+public record WarningDefinition(
+    Severity severity,
+    String title,
+    String condition,
+    Duration delay,
+    int occurrences,
+    @Nullable MildCase mild,
+    String subject,
+    String advice,
+    List<SuggestedCommand> commands,
+    String endSubject,
+    String endAdvice,
+    Set<Trait> traits)
+    implements WarningDefinitionBuilder.With {
+
+  public WarningDefinition {
+    commands = List.copyOf(commands);
+    traits = Set.copyOf(traits);
+  }
+
+  /**
+   * A case of the condition that is alerted later, or with a lower severity.
+   *
+   * @param when completes a sentence of the manual, as in "15 min <i>if a node is on standby</i>"
+   */
+  public record MildCase(String when, Duration delay, Severity severity) {}
+
+  /** Where a warning shows, and how the controller keeps it. */
+  public enum Trait {
+    /** {@code status} lists it. Without this, the line of its group or node already shows it. */
+    LISTED_IN_STATUS,
+    /** The delay begins after the time that a restart of the group may take. */
+    ALLOWS_A_RESTART,
+    /** Nodes keep calling the controller until it is raised, so it need not await the schedule. */
+    URGENT,
+    /** Once it is raised, it does not end merely because its node sends no beats. */
+    OUTLASTS_SILENCE,
+    /** It only recalls what an operator has set, so its mail blames no change of the spec. */
+    REMINDER
+  }
+
+  /** Returns a definition that is alerted at once, and whose subjects are made of its title. */
+  static WarningDefinition of(Severity severity, String title) {
+    return new WarningDefinition(
+        severity,
+        title,
+        "",
+        Duration.ZERO,
+        0,
+        null,
+        title,
+        "",
+        List.of(),
+        "warning cleared (" + title + ")",
+        "The problem that this warning reported is over.",
+        Set.of());
+  }
+
+  /** Returns a copy that suggests one more command. */
+  WarningDefinition withCommand(String line, String does) {
+    var command = new SuggestedCommand(line, does);
+    return withCommands(Stream.concat(commands.stream(), Stream.of(command)).toList());
+  }
+
+  /** Returns a copy that also suggests {@code handoff status}. */
+  WarningDefinition withStatusCommand() {
+    return withCommand("status", "shows whether the problem is still there");
+  }
+
+  WarningDefinition withTraits(Trait... all) {
+    return withTraits(Set.of(all));
+  }
+
+  /** Returns the severity of the mild case, or of the usual one. */
+  public Severity severity(boolean isMild) {
+    return isMild && mild != null ? mild.severity() : severity;
+  }
+
+  /** Returns the delay of the mild case, or of the usual one. */
+  public Duration delay(boolean isMild) {
+    return isMild && mild != null ? mild.delay() : delay;
+  }
+}

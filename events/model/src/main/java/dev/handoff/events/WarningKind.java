@@ -1,0 +1,301 @@
+package dev.handoff.events;
+
+import static dev.handoff.events.Severity.CRITICAL;
+import static dev.handoff.events.Severity.INFO;
+import static dev.handoff.events.Severity.WARNING;
+import static dev.handoff.events.WarningDefinition.Trait.ALLOWS_A_RESTART;
+import static dev.handoff.events.WarningDefinition.Trait.LISTED_IN_STATUS;
+import static dev.handoff.events.WarningDefinition.Trait.OUTLASTS_SILENCE;
+import static dev.handoff.events.WarningDefinition.Trait.REMINDER;
+import static dev.handoff.events.WarningDefinition.Trait.URGENT;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+
+import dev.handoff.events.WarningDefinition.MildCase;
+import java.time.Duration;
+
+/**
+ * The kinds of {@link Warning}, each with its definition. Mails, {@code status} and the table in
+ * docs/reference/alerts.md are all made from these. A new kind also needs the code that finds its
+ * condition, in the controller's package {@code warning}, and an entry in docs/guides/paged.md.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // A definition holds only unmodifiable collections.
+public enum WarningKind {
+  CHECK_UNAVAILABLE(
+      WarningDefinition.of(WARNING, "{resource} cannot be checked on {node}")
+          .withCondition(
+              "a monitor cannot make its check: a misspelt or forbidden command, an untrusted certificate, a name that does not resolve; or a `standby-check` is not allowed")
+          .withDelay(ofSeconds(30))
+          .withAdvice(
+              "A failure of this service may go unnoticed. Fix the check, in the spec or on the node.")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, OUTLASTS_SILENCE)),
+
+  PLAN_REFUSED(
+      WarningDefinition.of(WARNING, "{node} refuses the spec")
+          .withCondition("a node refuses the spec")
+          .withDelay(ofSeconds(30))
+          .withAdvice(
+              "The node goes on with the spec that it had before. Correct the spec, or add the program that it names to 'allow' in beacon_settings, and enroll the node again.")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
+
+  CANNOT_START(
+      WarningDefinition.of(WARNING, "{node} would not be able to start {resource}")
+          .withCondition("a backup reports that it could not start a service")
+          .withDelay(ofSeconds(30))
+          .withAdvice(
+              "The group does not move to this node. Fix the node; it checks again by itself.")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, OUTLASTS_SILENCE)),
+
+  FAILURE_NOT_HANDLED(
+      WarningDefinition.of(WARNING, "{resource} is down on {node} and is not restarted")
+          .withCondition(
+              "a service is down during maintenance, with `managed: false`, or with `on-fail: ignore`")
+          .withAdvice(
+              "Handoff does not act on this. If it is not intended, restart the service by hand.")
+          .withCommand("maintenance off", "lets Handoff act, if maintenance is the reason")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
+
+  FAILS_EVERYWHERE(
+      WarningDefinition.of(CRITICAL, "{resource} keeps failing, and no other node can take over")
+          .withCondition(
+              "a service is at its `migration-threshold`, and no other node can take over. It ends when the service has run for a minute")
+          .withAdvice(
+              "Handoff keeps restarting it, with growing pauses, until its checks pass. If it fails in the same way on all nodes, check what they share: the spec, the service's configuration, or a backend.")
+          .withCommand("explain {group}", "shows why no other node takes it")),
+
+  OWNER_UNREACHABLE(
+      WarningDefinition.of(
+              WARNING, "{node} is unreachable, and no other node can take over {group}")
+          .withCondition(
+              "the owner is unreachable and no other node can take over, with neither self-fencing nor fencing. It keeps the group")
+          .withSubject("{node} is unreachable, and no other node can take over")
+          .withAdvice(
+              "Check the instances in the cloud console. The group moves as soon as another node can run it.")
+          .withCommand("explain {group}", "shows why no other node takes it")),
+
+  GROUP_DOWN(
+      WarningDefinition.of(CRITICAL, "{group} is not served")
+          .withCondition("a group should be served, and is not; see [Paging](#paging)")
+          .withDelay(Delays.ONE_SCHEDULE)
+          // The spec may be applied before the beacons are installed, and no client is waiting yet.
+          .withMild(
+              new MildCase(
+                  "before the first start, while a beacon has yet to report",
+                  ofMinutes(10),
+                  CRITICAL))
+          .withSubject("still not served: {detail}")
+          .withAdvice(
+              "This has lasted too long for a restart or a failover. This alert is repeated daily.")
+          .withCommand("explain {group}", "shows what would start it")
+          .withEndSubject("warning cleared (it was not served)")
+          .withTraits(URGENT)),
+
+  SEVERAL_PRIMARIES(
+      WarningDefinition.of(CRITICAL, "{group} has more than one primary")
+          .withCondition(
+              "the check that a group [follows](monitors.md#following-a-primary) passes on more than one node")
+          // After a planned failover by Redis Sentinel, both nodes say "master" for 11 s.
+          .withDelay(ofSeconds(15))
+          .withSubject("it has more than one primary: {detail}")
+          .withAdvice(
+              "Each of these nodes may accept writes. Handoff leaves the address where it is, because it cannot know which one is right. Demote the wrong one with the database's own tools.")
+          .withCommand("ban {group} NODE", "keeps clients away from the wrong one")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, URGENT)),
+
+  NEVER_PASSED(
+      WarningDefinition.of(WARNING, "{resource} is unproven")
+          .withCondition(
+              "a monitor or a service that an `apply` brought [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
+          .withAdvice(
+              "This service or its monitor is new, and has not passed on any node. Until it has, Handoff restarts and moves nothing for it, and does not know whether the service works. Correct the spec, or repair the service.")
+          .withCommand("history", "shows what that apply changed")
+          .withTraits(LISTED_IN_STATUS)),
+
+  NOT_REACHED(
+      WarningDefinition.of(WARNING, "{group} cannot be reached from outside")
+          .withCondition(
+              "the owner reports that a group runs, but its [check from outside](monitors.md#the-check-from-outside) has failed for `beat.timeout`. It ends when the check passes, or the owner or the node that checks is gone")
+          .withAdvice(
+              "Clients probably get no answer. Look at the owner's firewall, its security group, and the address that the service listens on.")
+          .withCommand("status", "shows whether the group has moved, and is reached again")
+          .withCommand("move {group}", "tries another node")),
+
+  CANNOT_FAIL_OVER(
+      WarningDefinition.of(WARNING, "{group} is served, but cannot fail over")
+          .withCondition(
+              "a group is served, but no other node could take it, whatever the reason. Nodes that a `location` of `-INFINITY` names do not count")
+          .withDelay(Delays.ONE_SCHEDULE)
+          // A failure-timeout or a reboot usually ends it within the longer time.
+          .withMild(
+              new MildCase(
+                  "if the other nodes are offline, on standby or banned, or another alert has given the reason",
+                  ofMinutes(15),
+                  WARNING))
+          .withSubject("it cannot fail over")
+          .withAdvice("If the node that serves it fails, no other one can take over.")
+          .withCommand("explain {group}", "shows what keeps it off each node")
+          .withEndSubject("warning cleared (it could not fail over)")),
+
+  CANNOT_LEAVE(
+      WarningDefinition.of(
+              CRITICAL, "{group} will go down with {node}, which is about to be terminated")
+          .withCondition(
+              "the owner has a spot notice or is leaving its Auto Scaling group, and the group cannot move, for example during maintenance. It ends when another node serves")
+          .withMild(
+              new MildCase("while a lifecycle hook waits for a successor", ofMinutes(4), CRITICAL))
+          .withSubject("it cannot leave {node}, which is about to be terminated")
+          .withAdvice(
+              "The cloud is taking the node away, and the group cannot move. It moves as soon as the reason below is gone.")
+          .withCommand("maintenance off", "lets it move, if maintenance is the reason")
+          .withCommand("explain {group}", "shows why no other node takes it")
+          .withTraits(LISTED_IN_STATUS)),
+
+  FAILSAFE(
+      WarningDefinition.of(WARNING, "{node} cannot reach the store and keeps its groups")
+          .withCondition(
+              "an owner cannot reach the store, and keeps its groups by the [peer link](../explanation/peer-link.md); it also ends when that node is lost")
+          .withAdvice(
+              "The node cannot send heartbeats, so check its route to the store and its permissions. It goes on serving as long as the other nodes hear it, and still restarts a service that fails. It does not learn of a new spec. If one of its groups has to move or stop, all of them fail over.")
+          .withStatusCommand()
+          // It also ends when the node is about to be declared lost, so its end is no all-clear.
+          .withEndSubject("{node} has left failsafe mode")
+          .withEndAdvice(
+              "Either it reaches the store again, or its groups fail over and an alert says so.")
+          .withTraits(LISTED_IN_STATUS)),
+
+  LINK_DOWN(
+      WarningDefinition.of(WARNING, "the peer link is down")
+          .withCondition("two reachable nodes do not hear each other")
+          .withDelay(ofMinutes(5))
+          .withAdvice(
+              "Failover still works, but a dead node is noticed later, and a node that loses only its connection to the store is taken for dead. Allow the link's UDP port between the nodes, in the cloud and on the hosts.")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS)),
+
+  DECISION_LOOP(
+      WarningDefinition.of(CRITICAL, "the controller does not come to a decision")
+          .withCondition(
+              "an evaluation was stopped at its limit of 100 rounds, which is a bug in Handoff; it ends 30 min after the last one")
+          .withAdvice(
+              "The controller has changed its decision so often that it had to give up, so a failover may not finish. This is a bug in Handoff; please report it.")
+          .withCommand("history", "shows what it repeats")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS)),
+
+  ADDRESS_CONTESTED(
+      WarningDefinition.of(CRITICAL, "something else keeps taking {resource}")
+          .withCondition(
+              "something else keeps moving an address, each time within 30 min of the last; the alert names where it was found")
+          .withOccurrences(3)
+          .withSubject("something else keeps taking it")
+          .withAdvice(
+              "The address was moved back three times or more, and clients lose it each time. Another cluster, a script or Terraform also claims it. Remove it there.")
+          .withCommand("status --all", "lists the other clusters of this installation")
+          .withCommand("history --kind drift-found", "lists where it was found")
+          .withTraits(LISTED_IN_STATUS)),
+
+  ADDRESS_UNREADABLE(
+      WarningDefinition.of(CRITICAL, "the cloud does not show where {resource} points")
+          .withCondition(
+              "the cloud does not show where an address points, for example because a route table was deleted")
+          .withDelay(ofSeconds(90))
+          .withSubject("the cloud does not show where it points")
+          .withAdvice(
+              "A failover cannot finish while this lasts. If the address or a route table was deleted, remove it from the spec.")
+          .withCommand("doctor", "checks the addresses and the permissions")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS)),
+
+  FAILOVER_DENIED(
+      WarningDefinition.of(CRITICAL, "the cloud would deny a failover of {group}")
+          .withCondition(
+              "a [dry run](status.md#what-can-fail-over-means) shows that the cloud would deny a call that a failover needs, usually because a tag is gone. Two dry runs have to agree. AWS only")
+          // Terraform may take a tag away and put it back, so two dry runs have to agree.
+          .withDelay(ofSeconds(30))
+          .withSubject("the cloud would deny a failover")
+          .withAdvice(
+              "A dry run shows that the controller has lost a permission that a failover needs. Usually something has removed the tag 'handoff' from a resource.")
+          .withCommand("doctor", "names the resource, and the command that fixes it")),
+
+  MOVE_FAILED(
+      WarningDefinition.of(WARNING, "{node} still serves {group}, because a move has failed")
+          .withCondition(
+              "a group stays on its node because a [switchover has failed](../explanation/moves.md#when-a-switchover-fails)")
+          .withDelay(Delays.ONE_SCHEDULE)
+          .withSubject("a switchover from {node} has failed")
+          .withAdvice(
+              "Do not shut this node down, even if it is on standby or banned. If it fails, Handoff still tries a failover.")
+          .withCommand("doctor", "checks permissions and suggests fixes")
+          .withCommand("cleanup {group}", "after the fix: lets the group move again")
+          .withTraits(OUTLASTS_SILENCE)),
+
+  MOVE_REFUSED(
+      WarningDefinition.of(WARNING, "the cloud refused to move {group} to {node}")
+          .withCondition("a node is passed over because the cloud refused to move an address to it")
+          .withDelay(ofSeconds(90))
+          .withSubject("the cloud refused to move it to {node}")
+          .withAdvice(
+              "The group goes to this node only if no other one can run it, and would probably be refused again.")
+          .withCommand("doctor", "checks permissions and suggests fixes")
+          .withCommand("cleanup {group} {node}", "after the fix: lets the group move there again")
+          .withTraits(OUTLASTS_SILENCE)),
+
+  MAINTENANCE_ENDING(
+      WarningDefinition.of(WARNING, "maintenance ends soon")
+          .withCondition("maintenance ends within five minutes")
+          .withAdvice("When maintenance ends, Handoff starts, stops and moves services again.")
+          .withCommand("maintenance on --lifetime 1h", "extends it")
+          .withCommand("maintenance off", "ends maintenance now")
+          .withTraits(REMINDER)),
+
+  MAINTENANCE(
+      WarningDefinition.of(WARNING, "maintenance is still on")
+          .withCondition("maintenance is on")
+          .withDelay(ofHours(2))
+          .withAdvice("Nothing is restarted, and nothing fails over.")
+          .withCommand("maintenance off", "ends maintenance now")),
+
+  STANDBY(
+      WarningDefinition.of(INFO, "{node} is still on standby")
+          .withCondition("a node is on standby")
+          .withDelay(ofDays(1))
+          .withAdvice("No group can fail over to this node.")
+          .withCommand("online {node}", "ends the standby")),
+
+  BAN(
+      WarningDefinition.of(INFO, "{group} is still banned from {node}")
+          .withCondition("a ban has no end")
+          .withDelay(ofDays(1))
+          .withAdvice("The group cannot fail over to this node.")
+          .withCommand("clear {group} {node}", "ends the ban"));
+
+  private final WarningDefinition definition;
+
+  WarningKind(WarningDefinition definition) {
+    this.definition = definition;
+  }
+
+  public WarningDefinition definition() {
+    return definition;
+  }
+
+  /** Returns whether its definition has this trait. */
+  public boolean has(WarningDefinition.Trait trait) {
+    return definition.traits().contains(trait);
+  }
+
+  private static final class Delays {
+    /**
+     * Just under the schedule's minute. One run of the schedule sees a condition and the next one
+     * alerts it, so a person knows within two minutes.
+     */
+    static final Duration ONE_SCHEDULE = ofSeconds(50);
+  }
+}
