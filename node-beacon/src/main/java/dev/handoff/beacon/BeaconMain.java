@@ -164,7 +164,7 @@ public final class BeaconMain {
           given.node().equals(BeaconConfig.AUTO)
               ? new PoolInstance(Objects.requireNonNull(given.ec2Metadata()), log)
               : null;
-      BeaconConfig config = member == null ? given : given.named(member.name());
+      BeaconConfig config = member == null ? given : given.withNode(member.name());
       Transport transport = Transports.open(config, log);
       BeaconProcess beacon = new BeaconProcess(config, boot(config), state, transport, log);
       if (member != null) {

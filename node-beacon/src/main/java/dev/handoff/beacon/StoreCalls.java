@@ -93,7 +93,7 @@ final class StoreCalls {
 
   private Beat stamped(Action.Publish action) {
     Beat beat = action.draft().sentAt(Instant.now()).withPreviousBoot(previousBoot);
-    return VERSION == null ? beat : beat.sentBy(VERSION);
+    return VERSION == null ? beat : beat.withVersion(VERSION);
   }
 
   private static Event answer(Action.Publish action, Reply reply) {

@@ -106,7 +106,7 @@ final class TestInstallation implements AutoCloseable {
   void addCluster(ClusterSpec spec, String applied, String stored) {
     var store = new DynamoDbClusterStore(dynamoDb, new Tables(tables));
     store.commit(
-        spec.cluster(), 0, Operations.create(spec, 1, Instant.now(), null).appliedFrom(applied));
+        spec.cluster(), 0, Operations.create(spec, 1, Instant.now(), null).withSpecText(applied));
     store.writeSpecText(spec.cluster(), stored);
   }
 

@@ -86,7 +86,7 @@ class PlanChecksTest {
             plan.node(),
             new BeatSpec(plan.beat().interval(), plan.beat().timeout(), null),
             plan.isolation(),
-            plan.groups().stream().map(group -> group.with(List.of()).checkedBy(check)).toList(),
+            plan.groups().stream().map(group -> group.with(List.of()).withOutside(check)).toList(),
             plan.probes(),
             plan.options(),
             plan.watch());

@@ -2,6 +2,7 @@ package dev.handoff.events;
 
 import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.text.PlainText;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param shutdownTook the time from the start of a shutdown until its exclusive services were down,
  *     less than a day; null: they are not, or it took no time. It only shows when an outage began
  */
+@RecordBuilder
 public record BeaconReport(
     @Nullable String version,
     @Nullable String previousBoot,
@@ -35,7 +37,8 @@ public record BeaconReport(
     @Nullable Notice notice,
     @OmittedIfFalse boolean measuring,
     @OmittedIfFalse boolean shuttingDown,
-    @Nullable Duration shutdownTook) {
+    @Nullable Duration shutdownTook)
+    implements BeaconReportBuilder.With {
 
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
@@ -63,107 +66,7 @@ public record BeaconReport(
     return isolation != null;
   }
 
-  BeaconReport withVersion(String other) {
-    return new BeaconReport(
-        other,
-        previousBoot,
-        incarnation,
-        planRefusal,
-        isolation,
-        notice,
-        measuring,
-        shuttingDown,
-        shutdownTook);
-  }
-
-  BeaconReport withPreviousBoot(String other) {
-    return new BeaconReport(
-        version,
-        other,
-        incarnation,
-        planRefusal,
-        isolation,
-        notice,
-        measuring,
-        shuttingDown,
-        shutdownTook);
-  }
-
-  public BeaconReport withIncarnation(@Nullable String other) {
-    return new BeaconReport(
-        version,
-        previousBoot,
-        other,
-        planRefusal,
-        isolation,
-        notice,
-        measuring,
-        shuttingDown,
-        shutdownTook);
-  }
-
-  public BeaconReport withPlanRefusal(@Nullable String other) {
-    return new BeaconReport(
-        version,
-        previousBoot,
-        incarnation,
-        other,
-        isolation,
-        notice,
-        measuring,
-        shuttingDown,
-        shutdownTook);
-  }
-
-  public BeaconReport withIsolation(@Nullable IsolationState other) {
-    return new BeaconReport(
-        version,
-        previousBoot,
-        incarnation,
-        planRefusal,
-        other,
-        notice,
-        measuring,
-        shuttingDown,
-        shutdownTook);
-  }
-
-  public BeaconReport withNotice(@Nullable Notice other) {
-    return new BeaconReport(
-        version,
-        previousBoot,
-        incarnation,
-        planRefusal,
-        isolation,
-        other,
-        measuring,
-        shuttingDown,
-        shutdownTook);
-  }
-
-  public BeaconReport withMeasuring(boolean other) {
-    return new BeaconReport(
-        version,
-        previousBoot,
-        incarnation,
-        planRefusal,
-        isolation,
-        notice,
-        other,
-        shuttingDown,
-        shutdownTook);
-  }
-
   public BeaconReport withShutdown(boolean asksForRelief, @Nullable Duration took) {
-    return new BeaconReport(
-        version,
-        previousBoot,
-        incarnation,
-        planRefusal,
-        isolation,
-        notice,
-        measuring,
-        asksForRelief,
-        took);
+    return withShuttingDown(asksForRelief).withShutdownTook(took);
   }
 }

@@ -141,7 +141,7 @@ public record Beat(
   }
 
   /** Returns a copy that reports the version of the sending beacon. */
-  public Beat sentBy(String version) {
+  public Beat withVersion(String version) {
     return toBuilder().beacon(beacon.withVersion(version)).build();
   }
 

@@ -23,7 +23,7 @@ public record Incident(String about, String id, Instant since, int times, @Nulla
     return over == null;
   }
 
-  public Incident ended(Instant now) {
+  public Incident withEnd(Instant now) {
     return new Incident(about, id, since, times, now);
   }
 

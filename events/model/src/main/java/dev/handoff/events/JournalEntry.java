@@ -38,12 +38,12 @@ public record JournalEntry(
     return Boolean.TRUE.equals(refused);
   }
 
-  public JournalEntry asRefused() {
+  public JournalEntry withRefusal() {
     return new JournalEntry(cluster, number, at, details, incident, true);
   }
 
   /** Returns a copy that belongs to an incident. */
-  public JournalEntry of(@Nullable Incident other) {
+  public JournalEntry withIncident(@Nullable Incident other) {
     return new JournalEntry(cluster, number, at, details, other);
   }
 

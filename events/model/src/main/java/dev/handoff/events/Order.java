@@ -42,7 +42,7 @@ public record Order(
   }
 
   /** Returns a copy with these counters forgiven too. The higher value wins. */
-  public Order forgiving(Map<String, Long> more) {
+  public Order withMoreForgiven(Map<String, Long> more) {
     Map<String, Long> both = new TreeMap<>(forgiven);
     more.forEach((resource, upTo) -> both.merge(resource, upTo, Math::max));
     return new Order(group, epoch, role, both, stopped, unowned);

@@ -57,12 +57,12 @@ public record Orders(
   }
 
   /** Returns a copy with another revision. */
-  public Orders revised(long other) {
+  public Orders withRevision(long other) {
     return new Orders(cluster, incarnation, other, boot, planVersion, orders, peers, busy);
   }
 
   /** Whether both are equal apart from the revision. */
   public boolean sameAs(Orders other) {
-    return revised(other.revision).equals(other);
+    return withRevision(other.revision).equals(other);
   }
 }

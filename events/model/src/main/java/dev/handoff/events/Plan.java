@@ -5,6 +5,7 @@ import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Probe;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 
 /**
@@ -16,6 +17,7 @@ import java.util.List;
  * @param watch the peers whose beats this node reads at each beat of its own
  * @param unproven the definitions that have not passed on any node yet
  */
+@RecordBuilder
 public record Plan(
     String version,
     String cluster,
@@ -26,9 +28,10 @@ public record Plan(
     List<Probe> probes,
     List<ClusterOption> options,
     List<Peer> watch,
-    List<Unproven> unproven) {
+    List<Unproven> unproven)
+    implements PlanBuilder.With {
 
-  /** The version of a {@linkplain #released released} plan. */
+  /** The version of a {@linkplain #withoutControl released} plan. */
   public static final String RELEASED = "released";
 
   public Plan {
@@ -53,12 +56,6 @@ public record Plan(
     this(version, cluster, node, beat, isolation, groups, probes, options, watch, List.of());
   }
 
-  /** Returns a copy in which these definitions have yet to pass. */
-  public Plan withUnproven(List<Unproven> others) {
-    return new Plan(
-        version, cluster, node, beat, isolation, groups, probes, options, watch, others);
-  }
-
   /** Returns what has yet to pass of a service's definition, which may be nothing. */
   public Unproven unproven(String service) {
     return unproven.stream()
@@ -67,44 +64,19 @@ public record Plan(
         .orElse(new Unproven(service, List.of(), false));
   }
 
-  /** Returns a copy with this version. */
-  public Plan versioned(String other) {
-    return new Plan(
-        other, cluster, node, beat, isolation, groups, probes, options, watch, unproven);
-  }
-
   /** Returns a copy with other groups and probes of the same names. */
   public Plan with(List<GroupSpec> otherGroups, List<Probe> otherProbes) {
-    return new Plan(
-        version,
-        cluster,
-        node,
-        beat,
-        isolation,
-        otherGroups,
-        otherProbes,
-        options,
-        watch,
-        unproven);
+    return withGroups(otherGroups).withProbes(otherProbes);
   }
 
   /**
    * Returns the plan of a node that has left its cluster. It only watches: nothing is started,
    * stopped or isolated.
    */
-  public Plan released() {
-    List<GroupSpec> unmanaged = groups.stream().map(GroupSpec::unmanaged).toList();
-    return new Plan(
-        RELEASED,
-        cluster,
-        node,
-        beat,
-        Isolation.IGNORE,
-        unmanaged,
-        probes,
-        options,
-        watch,
-        unproven);
+  public Plan withoutControl() {
+    return withVersion(RELEASED)
+        .withIsolation(Isolation.IGNORE)
+        .withGroups(groups.stream().map(GroupSpec::withoutManagement).toList());
   }
 
   /** Whether the node retries a service beyond its migration-threshold. */

@@ -158,7 +158,7 @@ public final class Controller {
           && from != null
           && !from.equals(to.node())) {
         MoveFacts facts = new MoveFacts(snapshot.record(), record, verdicts, now);
-        choice.setValue(choice.getValue().because(facts.cause(choice.getKey(), from, to.node())));
+        choice.setValue(choice.getValue().withCause(facts.cause(choice.getKey(), from, to.node())));
       }
     }
     return Fallbacks.after(
@@ -184,14 +184,16 @@ public final class Controller {
 
   private static ClusterRecord hold(ClusterRecord record, Instant now, Hold hold) {
     boolean sameKind = record.hold() != null && record.hold().getClass() == hold.getClass();
-    return sameKind ? record : record.held(hold).withEvent(now, new ClusterEvent.Held(null, hold));
+    return sameKind
+        ? record
+        : record.withHold(hold).withEvent(now, new ClusterEvent.Held(null, hold));
   }
 
   /** After a hold every node gets a grace period: the fault may have been the controller's. */
   private static ClusterRecord leaveHold(ClusterRecord record, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     record.nodes().forEach((name, node) -> nodes.put(name, withGracePeriod(node, now)));
-    ClusterRecord fresh = record.withNodes(nodes).graceSince(now).held(null);
+    ClusterRecord fresh = record.withNodes(nodes).withGraceSince(now).withHold(null);
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
 
@@ -209,6 +211,6 @@ public final class Controller {
     LastBeat fresh =
         lastBeat == null ? null : new LastBeat(lastBeat.boot(), lastBeat.sequence(), now);
     Presence presence = node.presence() == Presence.SILENT ? Presence.PRESENT : node.presence();
-    return node.withLastBeat(fresh).present(presence);
+    return node.withLastBeat(fresh).withPresence(presence);
   }
 }

@@ -40,7 +40,7 @@ class AlertDuringHandoverTest {
     Assignment moving =
         served
             .group("web")
-            .handedTo("node-b", "boot", new Phase.Moving(handover, null, false, moved));
+            .withNextEpoch("node-b", "boot", new Phase.Moving(handover, null, false, moved));
     var lost = new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(5));
     var entry = new JournalEntry(served.spec().cluster(), 1, now, lost);
     return Alerts.of(entry, served.withGroups(Map.of("web", moving)), Map.of(), _ -> List.of())

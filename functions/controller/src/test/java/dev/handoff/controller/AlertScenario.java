@@ -321,7 +321,7 @@ enum AlertScenario {
       "the record is restored from a backup, and the spec is applied again",
       Specs.twoNodes(),
       cluster -> {
-        Orders later = cluster.orders("node-a").revised(1_000);
+        Orders later = cluster.orders("node-a").withRevision(1_000);
         cluster.channel.send(cluster.spec, cluster.spec.nodes().getFirst(), later, null);
         cluster.schedule();
         cluster.apply(cluster.spec);

@@ -42,7 +42,7 @@ class MeanwhileTest {
     int before = testCluster.addresses.calls().size();
     testCluster.node("node-a").leave();
 
-    evaluate(new Meanwhile(() -> commit(record -> record.held(new Hold.AllSilent()))));
+    evaluate(new Meanwhile(() -> commit(record -> record.withHold(new Hold.AllSilent()))));
 
     assertEquals(before, testCluster.addresses.calls().size());
   }

@@ -93,7 +93,7 @@ class OneMailTest {
   @Test
   void aClaimByAClockThatWasAheadDoesNotHoldAlertsBack() {
     List<String> owed = owe(1);
-    store(record -> record.outboxClaimedAt(cluster.clock.now().plus(Duration.ofMinutes(10))));
+    store(record -> record.withOutboxClaimedAt(cluster.clock.now().plus(Duration.ofMinutes(10))));
 
     cluster.evaluate();
 

@@ -44,7 +44,8 @@ class OutsideCheckTest {
   static TestCluster cluster(OnFail onFail) {
     ClusterSpec spec = Specs.twoNodes().spec();
     return TestCluster.serving(
-        spec.with(group -> group.checkedBy(check(443, onFail))).withLink(LinkSpec.DEFAULT));
+        spec.withEachGroup(group -> group.withOutside(check(443, onFail)))
+            .withLink(LinkSpec.DEFAULT));
   }
 
   /** The standby reports this about the owner, and two runs of the schedule see it. */
@@ -286,7 +287,8 @@ class OutsideCheckTest {
     ClusterSpec spec =
         Specs.twoNodes().resources(shared, Specs.service("httpd", Service.Runs.ACTIVE)).spec();
     OutsideCheck check = check(443, OnFail.MOVE);
-    TestCluster cluster = TestCluster.serving(spec.with(group -> group.checkedBy(check)));
+    TestCluster cluster =
+        TestCluster.serving(spec.withEachGroup(group -> group.withOutside(check)));
     cluster.node("node-b").findsOutside(new OutsideReport("web", null, 1, check.id(), null));
     cluster.schedule();
     cluster.addresses.assign(shared, "node-b");

@@ -200,7 +200,7 @@ class PoolHooksTest {
 
   @Test
   void aSpecThatKeepsThePoolKeepsItsHooks() {
-    cluster.apply(cluster.spec.declared().withLimits(new Limits(5, Duration.ofHours(1))));
+    cluster.apply(cluster.spec.withoutMembers().withLimits(new Limits(5, Duration.ofHours(1))));
 
     assertFalse(cluster.pools.hasLostItsHooks(Specs.POOL));
   }

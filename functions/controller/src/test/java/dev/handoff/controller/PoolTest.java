@@ -336,7 +336,7 @@ class PoolTest {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.pools.listingFails(true);
 
-    cluster.apply(cluster.spec.declared().withLimits(new Limits(5, Duration.ofHours(1))));
+    cluster.apply(cluster.spec.withoutMembers().withLimits(new Limits(5, Duration.ofHours(1))));
 
     assertEquals(List.of("i-1", "i-2"), nodes(cluster));
     assertEquals(

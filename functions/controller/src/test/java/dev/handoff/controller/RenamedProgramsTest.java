@@ -101,7 +101,7 @@ class RenamedProgramsTest {
     var shop =
         new GroupSpec(
             "shop", List.of(service("z", REDIS)), web.meta(), web.targetRole(), true, false);
-    cluster.apply(cluster.record().spec().withConstraints(List.of()).with(_ -> shop));
+    cluster.apply(cluster.record().spec().withConstraints(List.of()).withEachGroup(_ -> shop));
     cluster.advance(60);
 
     assertTrue(wasPaged("waits until node-a has stopped what the spec has dropped"));
@@ -176,7 +176,7 @@ class RenamedProgramsTest {
             OutsideCheck.OnFail.ALERT);
     List<Resource> resources = List.of(Specs.EIP, new Address.PrivateIp("renamed", "10.0.0.9", 24));
     ClusterSpec next =
-        cluster.record().spec().with(group -> group.with(resources).checkedBy(check));
+        cluster.record().spec().withEachGroup(group -> group.with(resources).withOutside(check));
 
     assertNull(FirstStep.of(cluster.record().spec(), next).groups().getFirst().outside());
   }

@@ -193,7 +193,7 @@ class RestoreTest {
   private void restore(Reading.Found old) {
     cluster.store.commit(cluster.spec.cluster(), found().version(), old.record());
     NodeSpec node = cluster.spec.nodes().getFirst();
-    Orders ahead = cluster.orders(node.name()).revised(found().version() + 1);
+    Orders ahead = cluster.orders(node.name()).withRevision(found().version() + 1);
     cluster.channel.send(cluster.spec, node, ahead, ahead.stamp());
   }
 }

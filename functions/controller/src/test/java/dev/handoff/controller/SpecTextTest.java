@@ -52,7 +52,7 @@ class SpecTextTest {
 
     assertEquals(new Reply.Done("the spec is already applied"), reply);
     assertEquals(Optional.of("# second"), liveText());
-    assertTrue(cluster.record().hasSameDecisionsAs(before.appliedFrom("# second")));
+    assertTrue(cluster.record().hasSameDecisionsAs(before.withSpecText("# second")));
   }
 
   @Test

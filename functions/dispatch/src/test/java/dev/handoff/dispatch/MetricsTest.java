@@ -85,7 +85,7 @@ class MetricsTest {
     ClusterRecord record = ((Reading.Found) store.read("one")).record();
     long version = ((Reading.Found) store.read("one")).version();
     ClusterRecord silent =
-        record.withNodes(Map.of("n1", record.node("n1").present(Presence.SILENT)));
+        record.withNodes(Map.of("n1", record.node("n1").withPresence(Presence.SILENT)));
     assertTrue(store.commit("one", version, silent) instanceof Commit.Committed);
     reported.clear();
 

@@ -183,7 +183,7 @@ final class Allocation {
           Comparator.comparingLong((Integer i) -> -(long) table.score(dependent, nodeOf(i)))
               .thenComparingInt(i -> load[nodeOf(i)])
               .thenComparing(i -> table.nodes.get(nodeOf(i)));
-      follow(dependent, link.to(Collections.min(usable, best)));
+      follow(dependent, link.withPrimary(Collections.min(usable, best)));
     } else if (link.mandatory()) {
       List<Integer> nodes = usable.stream().map(this::nodeOf).toList();
       for (int n = 0; n < table.nodeCount; n++) {
@@ -192,7 +192,7 @@ final class Allocation {
         }
       }
     } else {
-      instances.forEach(instance -> follow(dependent, link.to(instance)));
+      instances.forEach(instance -> follow(dependent, link.withPrimary(instance)));
     }
   }
 

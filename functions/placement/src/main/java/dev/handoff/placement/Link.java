@@ -24,7 +24,7 @@ record Link(String id, int dependent, int primary, int score, boolean influence)
   }
 
   /** Returns a copy whose primary is one clone instance. */
-  Link to(int instance) {
+  Link withPrimary(int instance) {
     return new Link(id, dependent, instance, score, influence);
   }
 }

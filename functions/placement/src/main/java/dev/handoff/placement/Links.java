@@ -178,7 +178,7 @@ final class Links {
    */
   private record Branch(int member, float factor, boolean absolute) {
 
-    Branch along(Link link) {
+    Branch withLink(Link link) {
       float sign = factor < 0 ? -1 : 1;
       return new Branch(member, sign * link.factor(), absolute && link.absolute());
     }
@@ -234,7 +234,7 @@ final class Links {
     if (keep) {
       for (Link link : withThis(table.lastMember(end))) {
         if (reaches(link)) {
-          work = withBranch(branch.along(link), link.dependent(), work);
+          work = withBranch(branch.withLink(link), link.dependent(), work);
         }
       }
     }

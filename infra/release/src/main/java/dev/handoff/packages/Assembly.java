@@ -163,7 +163,7 @@ public final class Assembly {
   private void writePackages() throws IOException {
     write(build, contents(), target);
     write(
-        build.asPortable(),
+        build.withSystemJava(),
         contents().remove(HOME.substring(1) + "/runtime"),
         Files.createDirectories(target.resolve("portable")));
   }

@@ -38,7 +38,7 @@ public record BeaconConfig(
   }
 
   /** Returns a copy with another name of the node. */
-  public BeaconConfig named(String name) {
+  public BeaconConfig withNode(String name) {
     return new BeaconConfig(
         cluster,
         name,

@@ -98,7 +98,7 @@ class LinkKeysTest {
     String item =
         "node arn:aws:ec2:ap-southeast-2:123456789012:instance/i-0123456789abcdef0"
             + " kind beat by node beat "
-            + Json.write(beat.sentBy("1.0.0"));
+            + Json.write(beat.withVersion("1.0.0"));
 
     assertTrue(item.length() < 1024, item);
   }

@@ -103,7 +103,7 @@ class AddressLeasesTest {
 
   @Test
   void addressIsPermanentInMaintenance() {
-    assertTrue(afterwards(group().unmanaged()).isPermanent());
+    assertTrue(afterwards(group().withoutManagement()).isPermanent());
   }
 
   @Test

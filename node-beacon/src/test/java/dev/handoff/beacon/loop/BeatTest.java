@@ -47,7 +47,7 @@ class BeatTest {
   void remindsTheControllerWhileItsOrdersAreBusy() {
     LoopHarness world = LoopHarness.active(PLAN);
     world.run(Duration.ofSeconds(20));
-    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(99), true);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).withRevision(99), true);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
 
@@ -77,9 +77,9 @@ class BeatTest {
   @Test
   void pollsNothingOnceTheOrdersAreNoLongerBusy() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(98), true);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).withRevision(98), true);
     world.run(Duration.ofSeconds(3));
-    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(99), false);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).withRevision(99), false);
     world.run(Duration.ofSeconds(1));
     world.done.clear();
 
@@ -91,7 +91,7 @@ class BeatTest {
   @Test
   void stopsPollingOrdersThatStayBusy() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = withBusy(Objects.requireNonNull(world.orders).revised(99), true);
+    world.orders = withBusy(Objects.requireNonNull(world.orders).withRevision(99), true);
     world.run(OrderPoller.BUSY_PERIOD.plusSeconds(2));
     world.done.clear();
 

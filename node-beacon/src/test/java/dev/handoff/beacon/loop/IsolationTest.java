@@ -295,7 +295,7 @@ class IsolationTest {
   @Test
   void isolatesWhenNewPlanEnablesIt() {
     LoopHarness world = LoopHarness.active(plan(Isolation.Action.IGNORE));
-    Plan stop = plan(Isolation.Action.STOP).versioned("2");
+    Plan stop = plan(Isolation.Action.STOP).withVersion("2");
     world.plan = stop;
     world.refusal = "not yet";
     world.order(1, Role.ACTIVE);

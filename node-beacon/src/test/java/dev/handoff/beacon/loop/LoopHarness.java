@@ -301,7 +301,7 @@ public final class LoopHarness {
   }
 
   private void reviseOrders() {
-    orders = orders == null ? null : orders.revised(++revision);
+    orders = orders == null ? null : orders.withRevision(++revision);
   }
 
   private void inspect(Action.Inspect action) {

@@ -113,7 +113,7 @@ class OrdersTest {
     world.run(Duration.ofSeconds(5));
     assertFalse(world.service("web").runs);
 
-    world.plan = PLAN.versioned("2");
+    world.plan = PLAN.withVersion("2");
     world.run(Duration.ofSeconds(5));
     assertTrue(world.service("web").runs);
   }
@@ -251,7 +251,7 @@ class OrdersTest {
   @Test
   void keepsItsPlanIfTheStoreHasAnotherOneThanTheOrdersName() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.plan = PLAN.versioned("0");
+    world.plan = PLAN.withVersion("0");
     world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of(order(1, Role.ACTIVE)));
 
     world.run(Duration.ofSeconds(5));

@@ -34,7 +34,7 @@ class OutsideChecksTest {
   private static final String SERVICE = Action.RunMonitor.outsideName("front", null);
 
   private static LoopHarness standby(Address address) {
-    GroupSpec group = Plans.group("front", 3, address).checkedBy(CHECK);
+    GroupSpec group = Plans.group("front", 3, address).withOutside(CHECK);
     LoopHarness world =
         LoopHarness.standby(
             new Plan(

@@ -178,7 +178,7 @@ class RemovedAddressTest {
 
   @Test
   void itIsLeftAloneWhereItsGroupIsNotManaged() {
-    LoopHarness world = LoopHarness.active(plan(group().unmanaged()));
+    LoopHarness world = LoopHarness.active(plan(group().withoutManagement()));
     world.service("vip").runs = true;
     world.restartBeacon();
     world.run(Duration.ofSeconds(3));

@@ -86,7 +86,11 @@ final class Rollout {
   /** Returns why the spec will not take effect without a person. */
   private static Optional<String> obstacle(ClusterRecord record, ClusterSpec applied) {
     // The client adds the installation's topic to a spec that names none.
-    if (!record.appliedSpec().declared().alerting(null).equals(applied.declared().alerting(null))) {
+    if (!record
+        .appliedSpec()
+        .withoutMembers()
+        .withTopic(null)
+        .equals(applied.withoutMembers().withTopic(null))) {
       return Optional.of("another spec was applied in the meantime; 'handoff spec' shows it");
     }
     return record.maintenance()

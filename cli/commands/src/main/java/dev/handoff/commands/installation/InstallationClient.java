@@ -137,7 +137,7 @@ public final class InstallationClient implements ClusterClient {
   /** A spec that names no topic gets the installation's. */
   private ClusterSpec withTopic(ClusterSpec spec) {
     return spec.topic() == null && !installation.topic().isEmpty()
-        ? spec.alerting(installation.topic())
+        ? spec.withTopic(installation.topic())
         : spec;
   }
 

@@ -103,8 +103,8 @@ final class BeatChecksTest {
   @Test
   void reportsBeaconVersionMismatch() {
     NodeReading.Heard heard = (NodeReading.Heard) heard(2, "plan-1", ORDERS);
-    NodeReading old = new NodeReading.Heard(heard.beat().sentBy("1.9"), ORDERS);
-    NodeReading same = new NodeReading.Heard(heard.beat().sentBy("2.0"), ORDERS);
+    NodeReading old = new NodeReading.Heard(heard.beat().withVersion("1.9"), ORDERS);
+    NodeReading same = new NodeReading.Heard(heard.beat().withVersion("2.0"), ORDERS);
     NodeReading before = heard(1, "plan-1", ORDERS);
 
     prints(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record EffectiveMeta(String id, Settings settings) {
 
   /** Returns the meta-attributes of an entry that inherits these. */
-  public EffectiveMeta of(Entry child) {
+  public EffectiveMeta withChild(Entry child) {
     return new EffectiveMeta(child.id(), child.meta().orElse(settings));
   }
 

@@ -113,7 +113,9 @@ final class Layout {
   /** Returns the meta-attributes in force for a top-level resource or one of its members. */
   EffectiveMeta meta(Entry entry) {
     EffectiveMeta defaults = new EffectiveMeta("", from.defaults().meta());
-    return defaults.of(Objects.requireNonNullElse(rootOf(entry.id()), entry)).of(entry);
+    return defaults
+        .withChild(Objects.requireNonNullElse(rootOf(entry.id()), entry))
+        .withChild(entry);
   }
 
   /** Returns whether a resource runs only where a location allows it. */

@@ -95,7 +95,7 @@ final class MetaAttributes {
     boolean lone = members.size() == 1 && members.getFirst().id().equals(id);
     EffectiveMeta group =
         lone
-            ? defaults.of(members.getFirst())
+            ? defaults.withChild(members.getFirst())
             : new EffectiveMeta(id, own.orElse(defaults.settings()));
     if (group.score("priority").value() != 0) {
       fields.add(Field.of("priority", Integer.toString(group.score("priority").value())));
@@ -112,10 +112,10 @@ final class MetaAttributes {
       ConsumableSettings remaining = new ConsumableSettings(member.id(), member.meta());
       List<Field> ofMember = differing.getOrDefault(member.id(), List.of());
       if (!lone) {
-        states(group.of(member), group, ofMember);
-        memberScores(group.of(member), group, own, ofMember);
+        states(group.withChild(member), group, ofMember);
+        memberScores(group.withChild(member), group, own, ofMember);
       }
-      if (!group.of(member).isCritical()) {
+      if (!group.withChild(member).isCritical()) {
         ofMember.add(Field.of("critical", "false"));
       }
       takeKnown(remaining);
@@ -159,7 +159,7 @@ final class MetaAttributes {
     List<Primitive> relevant = counted.isEmpty() ? members : counted;
     Set<String> values = new LinkedHashSet<>();
     for (Primitive member : relevant) {
-      values.add(value(name, group.of(member)));
+      values.add(value(name, group.withChild(member)));
     }
     String ofGroup = values.size() == 1 ? values.iterator().next() : value(name, group);
     if (!ofGroup.equals(value(name, defaults))) {
@@ -167,7 +167,7 @@ final class MetaAttributes {
     }
     for (Primitive member : members) {
       Setting own = member.meta().get(name);
-      String ofMember = value(name, group.of(member));
+      String ofMember = value(name, group.withChild(member));
       if (ofMember.equals(ofGroup)) {
         continue;
       }

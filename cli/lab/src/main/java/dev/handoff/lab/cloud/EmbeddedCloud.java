@@ -69,7 +69,7 @@ public final class EmbeddedCloud implements LabCloud {
 
   @Override
   public ClusterSpec prepare(ClusterSpec spec) {
-    return spec.topic() == null ? spec.alerting(TOPIC) : spec;
+    return spec.topic() == null ? spec.withTopic(TOPIC) : spec;
   }
 
   @Override

@@ -112,7 +112,7 @@ public final class LabPlans {
           });
     }
     // All nodes of the lab share one address, and the private IPs of the spec do not exist.
-    return group.with(resources).checkedBy(null);
+    return group.with(resources).withOutside(null);
   }
 
   /** Replaces an interface address with an idle process: lab nodes have no interface. */
@@ -238,9 +238,9 @@ public final class LabPlans {
           // Drop the conditions that only the real service can meet.
           simulated
               ? new Check.Http(withPort(http.url(), own))
-              : http.at(withPort(http.url(), own));
+              : http.withUrl(withPort(http.url(), own));
       case Check.Tcp tcp when redirected ->
-          simulated ? new Check.Tcp(tcp.host(), own) : tcp.at(tcp.host(), own);
+          simulated ? new Check.Tcp(tcp.host(), own) : tcp.withEndpoint(tcp.host(), own);
       case Check.AnyOf any ->
           new Check.AnyOf(
               any.checks().stream().map(one -> check(one, named, own, simulated, demo)).toList());

@@ -142,7 +142,7 @@ final class ExpectationChecker {
     GroupState state = held ? GroupState.HELD : GroupState.of(assignment);
     // A held group also matches its underlying state.
     boolean isState =
-        state == expected.state() || GroupState.of(assignment.held(null)) == expected.state();
+        state == expected.state() || GroupState.of(assignment.withHold(null)) == expected.state();
     boolean isThere = expected.node() == null || expected.node().equals(assignment.owner());
     String message =
         expected.group()

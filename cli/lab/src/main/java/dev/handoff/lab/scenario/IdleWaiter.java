@@ -56,7 +56,7 @@ final class IdleWaiter {
   }
 
   private Optional<ClusterView> poll() {
-    return target.view().map(ClusterView::timeless);
+    return target.view().map(ClusterView::withoutTimes);
   }
 
   /** Returns whether the cluster became idle. */

@@ -69,7 +69,7 @@ record BeatTrace(
    *
    * @param before time of the previous poll
    */
-  BeatTrace next(NodeBeat node, Instant before, Instant now) {
+  BeatTrace withPoll(NodeBeat node, Instant before, Instant now) {
     List<Tick> all = new ArrayList<>(ticks);
     boolean reboot = node.boot() != null && !node.boot().equals(latest.boot());
     boolean moved = reboot || (node.boot() != null && node.sequence() > latest.sequence());
@@ -95,7 +95,7 @@ record BeatTrace(
   }
 
   /** Returns a copy with the ticks after the given time, or all if it is null. */
-  BeatTrace since(@Nullable Instant moment) {
+  BeatTrace withTicksSince(@Nullable Instant moment) {
     return moment == null
         ? this
         : new BeatTrace(

@@ -92,7 +92,9 @@ final class ClusterPoller {
       BeatTrace known = beatTraces.get(node.node());
       next.put(
           node.node(),
-          known == null || restart ? BeatTrace.first(node, now) : known.next(node, before, now));
+          known == null || restart
+              ? BeatTrace.first(node, now)
+              : known.withPoll(node, before, now));
     }
     beatTraces.clear();
     beatTraces.putAll(next);

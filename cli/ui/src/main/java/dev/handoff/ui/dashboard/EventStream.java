@@ -77,7 +77,7 @@ final class EventStream {
           .toString();
     }
     List<BeatTrace> beatTraces =
-        snapshot.beatTraces().stream().map(trace -> trace.since(sentUntil)).toList();
+        snapshot.beatTraces().stream().map(trace -> trace.withTicksSince(sentUntil)).toList();
     sentUntil = snapshot.at().minus(OVERLAP);
     return events
         .append(event("beats", Json.write(new Beats(snapshot.at(), pollInterval, beatTraces))))

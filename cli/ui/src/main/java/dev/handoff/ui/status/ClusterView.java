@@ -114,7 +114,7 @@ public record ClusterView(
     }
 
     /** Returns the group without the texts that count seconds. */
-    GroupView timeless() {
+    GroupView withoutTimes() {
       return new GroupView(
           name,
           state,
@@ -219,7 +219,7 @@ public record ClusterView(
   }
 
   /** Returns a copy without clock-dependent values, to detect changes. */
-  public ClusterView timeless() {
+  public ClusterView withoutTimes() {
     return new ClusterView(
         cluster,
         Instant.EPOCH,
@@ -227,7 +227,7 @@ public record ClusterView(
         hold,
         closing,
         nodes,
-        groups.stream().map(GroupView::timeless).toList(),
+        groups.stream().map(GroupView::withoutTimes).toList(),
         addresses,
         constraints,
         manualPreferences,

@@ -27,8 +27,8 @@ final class BeatTraceTest {
   @Test
   void spacingFollowsTheNodeClock() {
     BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
-    trace = trace.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(1_000));
-    trace = trace.next(beat("boot", 12, 3_000), NOON.plusMillis(1_000), NOON.plusMillis(2_400));
+    trace = trace.withPoll(beat("boot", 11, 2_000), NOON, NOON.plusMillis(1_000));
+    trace = trace.withPoll(beat("boot", 12, 3_000), NOON.plusMillis(1_000), NOON.plusMillis(2_400));
 
     Duration apart = Duration.between(trace.ticks().get(0).at(), trace.ticks().get(1).at());
     assertTrue(apart.minusSeconds(1).abs().toMillis() < 5, apart::toString);
@@ -37,7 +37,7 @@ final class BeatTraceTest {
   @Test
   void pollWithLeastLagSetsTheTime() {
     BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
-    trace = trace.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(700));
+    trace = trace.withPoll(beat("boot", 11, 2_000), NOON, NOON.plusMillis(700));
 
     assertEquals(NOON.plusMillis(700), trace.quietSince());
     assertEquals(List.of(new Tick(NOON.plusMillis(700), Kind.ORDINARY)), trace.ticks());
@@ -47,7 +47,7 @@ final class BeatTraceTest {
   void missedBeatsAreSpreadEvenly() {
     BeatTrace trace =
         BeatTrace.first(beat("boot", 10, 1_000), NOON)
-            .next(beat("boot", 13, 4_000), NOON, NOON.plusMillis(3_000));
+            .withPoll(beat("boot", 13, 4_000), NOON, NOON.plusMillis(3_000));
 
     assertEquals(
         List.of(1_000L, 2_000L, 3_000L),
@@ -58,7 +58,7 @@ final class BeatTraceTest {
   void unchangedBeatAddsNoTick() {
     BeatTrace trace = BeatTrace.first(beat("boot", 10, 1_000), NOON);
 
-    BeatTrace later = trace.next(beat("boot", 10, 1_000), NOON, NOON.plusSeconds(9));
+    BeatTrace later = trace.withPoll(beat("boot", 10, 1_000), NOON, NOON.plusSeconds(9));
 
     assertEquals(List.of(), later.ticks());
     assertEquals(NOON, later.quietSince());
@@ -68,7 +68,7 @@ final class BeatTraceTest {
   void rebootAddsABootTickDespiteSequenceReset() {
     BeatTrace trace =
         BeatTrace.first(beat("old", 10, 9_000), NOON)
-            .next(beat("new", 1, 100), NOON, NOON.plusSeconds(5));
+            .withPoll(beat("new", 1, 100), NOON, NOON.plusSeconds(5));
 
     assertEquals(List.of(new Tick(NOON.plusSeconds(5), Kind.BOOT)), trace.ticks());
   }
@@ -76,7 +76,8 @@ final class BeatTraceTest {
   @Test
   void firstBeatOfAnUnseenNodeIsABoot() {
     BeatTrace trace =
-        BeatTrace.first(beat(null, 0, 0), NOON).next(beat("b", 1, 50), NOON, NOON.plusSeconds(1));
+        BeatTrace.first(beat(null, 0, 0), NOON)
+            .withPoll(beat("b", 1, 50), NOON, NOON.plusSeconds(1));
 
     assertEquals(Kind.BOOT, trace.ticks().getFirst().kind());
   }
@@ -95,7 +96,7 @@ final class BeatTraceTest {
             null);
 
     BeatTrace trace =
-        BeatTrace.first(beat("boot", 10, 1_000), NOON).next(urgent, NOON, NOON.plusMillis(400));
+        BeatTrace.first(beat("boot", 10, 1_000), NOON).withPoll(urgent, NOON, NOON.plusMillis(400));
 
     assertEquals(Kind.URGENT, trace.ticks().getFirst().kind());
   }
@@ -107,7 +108,7 @@ final class BeatTraceTest {
     for (int i = 1; i < 5_000; i++) {
       // The node's clock runs a little slower than ours.
       Instant now = NOON.plusMillis(i * 1_000L + i / 20);
-      trace = trace.next(beat("boot", i, i * 1_000L), before, now);
+      trace = trace.withPoll(beat("boot", i, i * 1_000L), before, now);
       before = now;
     }
 

@@ -27,7 +27,7 @@ class MoveOutcomeTest {
   private static final Instant NOON = SampleViews.NOON;
   private static final String GROUP = SampleViews.SPEC.groups().getFirst().name();
   private static final Phase.Handover PLANNED =
-      new Phase.Handover("a", new Cause.NodeStandby("a"), NOON, Duration.ZERO).dueAt(NOON);
+      new Phase.Handover("a", new Cause.NodeStandby("a"), NOON, Duration.ZERO).withDeadline(NOON);
   private static final ClusterRecord STOPPING = record("b", new Phase.Releasing(PLANNED, NOON));
 
   private final Deque<ClusterRecord> records = new ArrayDeque<>(List.of(STOPPING));

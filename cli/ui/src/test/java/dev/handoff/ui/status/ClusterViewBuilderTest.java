@@ -85,7 +85,7 @@ class ClusterViewBuilderTest {
     Assignment moved =
         Assignment.NONE
             .withHolders(Map.of("node-b", new Holder(1, "boot-1", false)))
-            .handedTo("node-a", "boot-1", new Phase.Moving(handover, null, false, NOW));
+            .withNextEpoch("node-a", "boot-1", new Phase.Moving(handover, null, false, NOW));
 
     assertEquals(
         "waits until node-b must have stopped: " + handover.cause().describe(),
@@ -95,7 +95,7 @@ class ClusterViewBuilderTest {
   @ParameterizedTest
   @CsvSource({"1.9.0, true", "1.10.0-SNAPSHOT, true", "1.10.0, false", "2.0.0, false", "x, false"})
   void showsABeaconThatIsOlderThanTheController(String version, boolean shown) {
-    String text = StatusText.lines(view(Presence.PRESENT, beat().sentBy(version))).toString();
+    String text = StatusText.lines(view(Presence.PRESENT, beat().withVersion(version))).toString();
 
     assertEquals(shown, text.contains("its beacon " + version + " is older"), text);
   }
@@ -172,9 +172,10 @@ class ClusterViewBuilderTest {
   }
 
   private static String statusAfterAClearedFailure(String detail) {
-    NodeRecord.Failures cleared = NodeRecord.Failures.NONE.reporting(1, "killed", NOW).forgive();
+    NodeRecord.Failures cleared =
+        NodeRecord.Failures.NONE.withCounter(1, "killed", NOW).withAllForgiven();
     NodeRecord nodeB =
-        NodeRecord.UNSEEN.present(Presence.PRESENT).withFailures(Map.of("httpd", cleared));
+        NodeRecord.UNSEEN.withPresence(Presence.PRESENT).withFailures(Map.of("httpd", cleared));
     Beat beat = beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 1, detail)));
     Assignment served =
         new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
@@ -210,14 +211,14 @@ class ClusterViewBuilderTest {
   }
 
   private static ClusterView view(Assignment front, Presence nodeB, Beat beat) {
-    return view(front, NodeRecord.UNSEEN.present(nodeB), beat);
+    return view(front, NodeRecord.UNSEEN.withPresence(nodeB), beat);
   }
 
   private static ClusterView view(Assignment front, NodeRecord nodeB, Beat beat) {
     ClusterRecord record =
         new ClusterRecord(
             SPEC,
-            Map.of("node-a", NodeRecord.UNSEEN.present(Presence.PRESENT), "node-b", nodeB),
+            Map.of("node-a", NodeRecord.UNSEEN.withPresence(Presence.PRESENT), "node-b", nodeB),
             Map.of("front", front),
             List.of(),
             false,
@@ -226,7 +227,7 @@ class ClusterViewBuilderTest {
             1,
             List.of());
     return ClusterView.of(
-        record.writtenBy("1.10.0"),
+        record.withControllerVersion("1.10.0"),
         Map.of(
             "node-a",
             new NodeReading.Heard(beatOf("node-a", "httpd", State.RUNNING), null),

@@ -220,7 +220,8 @@ public enum Views {
         switch (service) {
           case RUNNING -> ServiceStatus.served(owner);
           case STARTING ->
-              ServiceStatus.unknown(owner, "httpd is starting on " + owner).as(Outage.TRANSIENT);
+              ServiceStatus.unknown(owner, "httpd is starting on " + owner)
+                  .withOutage(Outage.TRANSIENT);
           default ->
               ServiceStatus.unknown(
                   owner, "no heartbeat from " + owner + " for 2 h; it may still serve");

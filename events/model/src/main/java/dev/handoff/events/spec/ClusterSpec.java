@@ -1,5 +1,6 @@
 package dev.handoff.events.spec;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param options the cluster options, each once
  * @param topic where alerts go (an SNS topic ARN or an ONS topic OCID); null: none are sent
  */
+@RecordBuilder
 public record ClusterSpec(
     String cluster,
     BeatSpec beat,
@@ -34,7 +36,8 @@ public record ClusterSpec(
     List<Probe> probes,
     List<ClusterOption> options,
     @Nullable String topic,
-    List<PoolSpec> pools) {
+    List<PoolSpec> pools)
+    implements ClusterSpecBuilder.With {
   public ClusterSpec {
     pools = List.copyOf(pools);
     options = List.copyOf(options);
@@ -46,24 +49,11 @@ public record ClusterSpec(
 
   /** Returns a copy with other nodes and groups of the same names. */
   public ClusterSpec with(List<NodeSpec> otherNodes, List<GroupSpec> otherGroups) {
-    return new ClusterSpec(
-        cluster,
-        beat,
-        isolation,
-        fence,
-        limits,
-        symmetric,
-        otherNodes,
-        otherGroups,
-        constraints,
-        probes,
-        options,
-        topic,
-        pools);
+    return withNodes(otherNodes).withGroups(otherGroups);
   }
 
   /** Returns the spec as its operator has written it, without the members of its pools. */
-  public ClusterSpec declared() {
+  public ClusterSpec withoutMembers() {
     return pools.isEmpty() && nodes.stream().noneMatch(NodeSpec::isMember)
         ? this
         : with(nodes.stream().filter(node -> !node.isMember()).toList(), groups);
@@ -71,7 +61,7 @@ public record ClusterSpec(
 
   /** Returns this spec with the members that another one has, as far as it keeps their pools. */
   public ClusterSpec withMembersOf(ClusterSpec present) {
-    ClusterSpec declared = declared();
+    ClusterSpec declared = withoutMembers();
     Stream<NodeSpec> members =
         present.nodes.stream()
             .filter(node ->
@@ -91,59 +81,9 @@ public record ClusterSpec(
     return pools.stream().filter(pool -> pool.name().equals(node.pool())).findFirst();
   }
 
-  /** Returns a copy with another alert topic. */
-  public ClusterSpec alerting(@Nullable String otherTopic) {
-    return new ClusterSpec(
-        cluster,
-        beat,
-        isolation,
-        fence,
-        limits,
-        symmetric,
-        nodes,
-        groups,
-        constraints,
-        probes,
-        options,
-        otherTopic,
-        pools);
-  }
-
-  /** Returns the same cluster with another limit on moves. */
-  public ClusterSpec withLimits(Limits other) {
-    return new ClusterSpec(
-        cluster,
-        beat,
-        isolation,
-        fence,
-        other,
-        symmetric,
-        nodes,
-        groups,
-        constraints,
-        probes,
-        options,
-        topic,
-        pools);
-  }
-
   /** Returns a copy with another peer link; null: with none. */
   public ClusterSpec withLink(@Nullable LinkSpec link) {
-    BeatSpec timing = new BeatSpec(beat.interval(), beat.timeout(), link);
-    return new ClusterSpec(
-        cluster,
-        timing,
-        isolation,
-        fence,
-        limits,
-        symmetric,
-        nodes,
-        groups,
-        constraints,
-        probes,
-        options,
-        topic,
-        pools);
+    return withBeat(new BeatSpec(beat.interval(), beat.timeout(), link));
   }
 
   /** Whether a failed start bans the node at once. */
@@ -169,24 +109,6 @@ public record ClusterSpec(
       }
     }
     return Optional.empty();
-  }
-
-  /** Returns a copy with other probes. */
-  public ClusterSpec withProbes(List<Probe> others) {
-    return new ClusterSpec(
-        cluster,
-        beat,
-        isolation,
-        fence,
-        limits,
-        symmetric,
-        nodes,
-        groups,
-        constraints,
-        others,
-        options,
-        topic,
-        pools);
   }
 
   public Optional<NodeSpec> node(String name) {
@@ -252,20 +174,13 @@ public record ClusterSpec(
   }
 
   /** Returns a copy with every group unmanaged, as in maintenance. */
-  public ClusterSpec unmanaged() {
-    return with(GroupSpec::unmanaged);
+  public ClusterSpec withoutManagement() {
+    return withEachGroup(GroupSpec::withoutManagement);
   }
 
   /** Returns a copy with other groups of the same names. */
-  public ClusterSpec with(UnaryOperator<GroupSpec> change) {
+  public ClusterSpec withEachGroup(UnaryOperator<GroupSpec> change) {
     return with(nodes, groups.stream().map(change).toList());
-  }
-
-  /** Returns a copy with other constraints. */
-  public ClusterSpec withConstraints(List<Constraint> others) {
-    return new ClusterSpec(
-        cluster, beat, isolation, fence, limits, symmetric, nodes, groups, others, probes, options,
-        topic, pools);
   }
 
   public Stream<Address> addresses() {

@@ -70,7 +70,7 @@ public record GroupSpec(
   }
 
   /** Returns a copy with another check from outside; null: with none. */
-  public GroupSpec checkedBy(@Nullable OutsideCheck other) {
+  public GroupSpec withOutside(@Nullable OutsideCheck other) {
     return new GroupSpec(name, resources, meta, targetRole, managed, overlap, own, other);
   }
 
@@ -218,7 +218,7 @@ public record GroupSpec(
   }
 
   /** Returns an unmanaged copy, which is not started, stopped or moved. */
-  public GroupSpec unmanaged() {
+  public GroupSpec withoutManagement() {
     return new GroupSpec(name, resources, meta, targetRole, false, overlap);
   }
 
@@ -232,7 +232,7 @@ public record GroupSpec(
     }
     GroupSpec rest =
         with(resources.stream().filter(resource -> !names.contains(resource.name())).toList());
-    return rest.sharedAddress().equals(sharedAddress()) ? rest : rest.checkedBy(null);
+    return rest.sharedAddress().equals(sharedAddress()) ? rest : rest.withOutside(null);
   }
 
   /** The desired state of the group: Pacemaker's {@code target-role}. */

@@ -105,7 +105,7 @@ public record Monitor(
       }
 
       /** Returns a copy with another URL. */
-      public Http at(String otherUrl) {
+      public Http withUrl(String otherUrl) {
         return new Http(otherUrl, status, body, host, tls);
       }
 
@@ -146,7 +146,7 @@ public record Monitor(
       }
 
       /** Returns a copy with another endpoint. */
-      public Tcp at(String otherHost, int otherPort) {
+      public Tcp withEndpoint(String otherHost, int otherPort) {
         return new Tcp(otherHost, otherPort, expect);
       }
     }

@@ -42,7 +42,7 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
   public Monitor at(String address) {
     Check aimed =
         switch (check) {
-          case Check.Tcp tcp -> tcp.at(address, tcp.port());
+          case Check.Tcp tcp -> tcp.withEndpoint(address, tcp.port());
           case Check.Http http -> at(http, address);
           default -> throw new IllegalStateException("not a check from outside: " + check);
         };

@@ -2,6 +2,7 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.events.Severity;
 import dev.handoff.events.SuggestedCommand;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeline the events with their times, one per line; empty: only the alert's time
  * @param next the suggested commands
  */
+@RecordBuilder
 record AlertContent(
     Severity severity,
     @Nullable String group,
@@ -29,7 +31,8 @@ record AlertContent(
     String summary,
     List<String> why,
     List<String> timeline,
-    List<SuggestedCommand> next) {
+    List<SuggestedCommand> next)
+    implements AlertContentBuilder.With {
 
   AlertContent {
     subjects = List.copyOf(subjects);
@@ -45,29 +48,14 @@ record AlertContent(
         severity, null, null, List.of(subject), null, summary, List.of(), List.of(), List.of(next));
   }
 
-  AlertContent about(@Nullable String otherGroup, @Nullable String otherNode) {
-    return new AlertContent(
-        severity, otherGroup, otherNode, subjects, addresses, summary, why, timeline, next);
-  }
-
-  AlertContent because(List<String> lines) {
-    return new AlertContent(
-        severity, group, node, subjects, addresses, summary, lines, timeline, next);
-  }
-
-  AlertContent when(List<String> lines) {
-    return new AlertContent(severity, group, node, subjects, addresses, summary, why, lines, next);
-  }
-
-  /** Returns a copy whose subjects directly follow these addresses. */
-  AlertContent withAddresses(List<String> named) {
-    return new AlertContent(severity, group, node, subjects, named, summary, why, timeline, next);
+  AlertContent withGroupAndNode(@Nullable String otherGroup, @Nullable String otherNode) {
+    return withGroup(otherGroup).withNode(otherNode);
   }
 
   /** Returns a copy with shorter alternative subjects, for long names. */
-  AlertContent orShorter(String... shorter) {
+  AlertContent withShorterSubjects(String... shorter) {
     List<String> all = new ArrayList<>(subjects);
     all.addAll(List.of(shorter));
-    return new AlertContent(severity, group, node, all, addresses, summary, why, timeline, next);
+    return withSubjects(all);
   }
 }

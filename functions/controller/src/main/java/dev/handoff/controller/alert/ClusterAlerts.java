@@ -34,7 +34,7 @@ final class ClusterAlerts {
                 .formatted(silent.node(), span(silent.silentFor())),
             STATUS,
             new SuggestedCommand("history --node " + silent.node(), "shows its latest events"))
-        .about(null, silent.node());
+        .withGroupAndNode(null, silent.node());
   }
 
   /** The return of a node is alerted only if its silence was. */
@@ -49,7 +49,7 @@ final class ClusterAlerts {
             "%s is back after %s".formatted(returned.node(), span(away)),
             "The node is reachable again, and can run groups if its services are healthy.",
             STATUS)
-        .about(null, returned.node());
+        .withGroupAndNode(null, returned.node());
   }
 
   /**
@@ -63,13 +63,13 @@ final class ClusterAlerts {
             summarize(hold),
             meaning(hold),
             commands(held.group(), hold))
-        .because(
+        .withWhy(
             switch (hold) {
               case Hold.FenceRefused refused -> List.of("the cloud's answer: " + refused.detail());
               case Hold.RecordTooLarge large -> List.of(large.detail());
               default -> List.of();
             })
-        .about(held.group(), null);
+        .withGroupAndNode(held.group(), null);
   }
 
   private static String meaning(Hold hold) {
@@ -122,7 +122,7 @@ final class ClusterAlerts {
             ended.hold().describeEnd() + after,
             "This ends the alert '" + summarize(ended.hold()) + "'.",
             STATUS)
-        .about(ended.group(), null);
+        .withGroupAndNode(ended.group(), null);
   }
 
   private static String summarize(Hold hold) {
@@ -202,8 +202,8 @@ final class ClusterAlerts {
                 verb + expiring.group() + " " + expiring.node() + " --lifetime 1h", "extends it"),
             new SuggestedCommand(
                 "clear " + expiring.group() + " " + expiring.node(), "ends it now"))
-        .orShorter("the %s ends in %s".formatted(what, left))
-        .about(expiring.group(), expiring.node());
+        .withShorterSubjects("the %s ends in %s".formatted(what, left))
+        .withGroupAndNode(expiring.group(), expiring.node());
   }
 
   static AlertContent destroyed(ClusterEvent.ClusterDestroyed destroyed) {
@@ -218,6 +218,6 @@ final class ClusterAlerts {
                     destroyed.disposal().describe()),
             new SuggestedCommand(
                 "apply cluster.yaml", "creates the cluster again, if this was a mistake"))
-        .because(addresses);
+        .withWhy(addresses);
   }
 }

@@ -33,8 +33,8 @@ final class FailureAlerts {
             new SuggestedCommand(
                 "cleanup " + failed.group() + " " + failed.node(),
                 "after the fix: lets " + failed.node() + " run it again"))
-        .about(failed.group(), failed.node())
-        .because(List.of(failed.node() + ": " + failed.detail()));
+        .withGroupAndNode(failed.group(), failed.node())
+        .withWhy(List.of(failed.node() + ": " + failed.detail()));
   }
 
   static AlertContent stuck(ClusterEvent.AddressMoveRefused stuck) {
@@ -47,8 +47,8 @@ final class FailureAlerts {
             """,
             new SuggestedCommand("doctor", "checks permissions and suggests fixes"),
             new SuggestedCommand("status --watch", "shows the progress"))
-        .about(stuck.group(), null)
-        .because(List.of("the cloud's answer for " + stuck.address() + ": " + stuck.detail()));
+        .withGroupAndNode(stuck.group(), null)
+        .withWhy(List.of("the cloud's answer for " + stuck.address() + ": " + stuck.detail()));
   }
 
   static @Nullable AlertContent drifted(JournalEntry entry, ClusterEvent.DriftFound drift) {
@@ -66,8 +66,8 @@ final class FailureAlerts {
             """,
             new SuggestedCommand(
                 "history --group " + drift.group(), "shows how often this has happened"))
-        .about(drift.group(), null)
-        .because(List.of(drift.address() + " was found " + place));
+        .withGroupAndNode(drift.group(), null)
+        .withWhy(List.of(drift.address() + " was found " + place));
   }
 
   /** Reports a failure that needs an operator. One that causes a restart is not alerted yet. */
@@ -92,8 +92,8 @@ final class FailureAlerts {
             new SuggestedCommand(
                 "cleanup " + failed.resource() + " " + failed.node(),
                 "after the fix: clears the failure"))
-        .about(null, failed.node())
-        .because(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
+        .withGroupAndNode(null, failed.node())
+        .withWhy(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
   }
 
   static @Nullable AlertContent recovered(
@@ -110,7 +110,7 @@ final class FailureAlerts {
               what + " runs again on " + recovered.node() + " " + after,
               "The service is healthy, and its failures on this node have been cleared.",
               new SuggestedCommand("status", "shows which node serves each group"))
-          .about(null, recovered.node());
+          .withGroupAndNode(null, recovered.node());
     }
     String failed = what + " failed on " + recovered.node() + " and runs again " + after;
     String counts = FailCounts.of(recovered.failCount(), recovered.threshold());
@@ -125,7 +125,7 @@ final class FailureAlerts {
                     .formatted(recovered.threshold())
                 : "Handoff has restarted it on the same node. It has no migration-threshold, so such failures never move the group.",
             new SuggestedCommand("history --node " + recovered.node(), "shows how it failed"))
-        .orShorter(failed, what + " was restarted on " + recovered.node())
-        .about(null, recovered.node());
+        .withShorterSubjects(failed, what + " was restarted on " + recovered.node())
+        .withGroupAndNode(null, recovered.node());
   }
 }

@@ -32,8 +32,8 @@ once a node has been healthy for a minute.\
 """,
             new SuggestedCommand("explain " + begun.group(), "shows why no node has them"))
         .withAddresses(List.copyOf(begun.gateways().keySet()))
-        .about(begun.group(), null)
-        .because(why);
+        .withGroupAndNode(begun.group(), null)
+        .withWhy(why);
   }
 
   static AlertContent ended(JournalEntry entry, ClusterEvent.FallbackEnded ended) {
@@ -50,6 +50,6 @@ once a node has been healthy for a minute.\
                 ? "The spec no longer has a managed route with 'otherwise' in this group."
                 : to + " is healthy, and gets the routes back. Open connections break once more.",
             new SuggestedCommand("status", "shows where each route points"))
-        .about(ended.group(), to);
+        .withGroupAndNode(ended.group(), to);
   }
 }

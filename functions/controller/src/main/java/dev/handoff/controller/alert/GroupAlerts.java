@@ -47,10 +47,10 @@ final class GroupAlerts {
             "is failing over " + way + why,
             "Handoff carries out this failover by itself. You need to act only if a critical alert follows.",
             new SuggestedCommand("status --watch", "shows the progress"))
-        .orShorter("is failing over" + why)
+        .withShorterSubjects("is failing over" + why)
         .withAddresses(List.of())
-        .about(begun.group(), null)
-        .because(List.of(cause(begun.cause())));
+        .withGroupAndNode(begun.group(), null)
+        .withWhy(List.of(cause(begun.cause())));
   }
 
   static @Nullable AlertContent moved(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
@@ -75,11 +75,11 @@ final class GroupAlerts {
             way + took + why,
             summary(changed),
             commands(changed))
-        .orShorter(way + why, "is on " + changed.to() + why)
+        .withShorterSubjects(way + why, "is on " + changed.to() + why)
         .withAddresses(changed.addresses().isEmpty() ? List.of(group) : changed.addresses())
-        .about(group, changed.to())
-        .because(because(changed))
-        .when(timeline(entry, changed));
+        .withGroupAndNode(group, changed.to())
+        .withWhy(because(changed))
+        .withTimeline(timeline(entry, changed));
   }
 
   private static String way(ClusterEvent.OwnerChanged changed) {
@@ -196,7 +196,7 @@ final class GroupAlerts {
               "The stop was requested.",
               new SuggestedCommand("explain " + group, "shows what would start it"))
           .withAddresses(List.of())
-          .about(group, null);
+          .withGroupAndNode(group, null);
     }
     List<String> reasons =
         stopped.reasons().isEmpty() ? List.of("no node may run it") : stopped.reasons();
@@ -209,8 +209,8 @@ final class GroupAlerts {
             """,
             new SuggestedCommand("explain " + group, "shows what would start it"),
             new SuggestedCommand("cleanup " + group, "after the fix: clears its failures"))
-        .about(group, null)
-        .because(bulleted(reasons));
+        .withGroupAndNode(group, null)
+        .withWhy(bulleted(reasons));
   }
 
   static AlertContent incomplete(ClusterEvent.GroupPartiallyActive incomplete) {
@@ -231,9 +231,9 @@ final class GroupAlerts {
                 new SuggestedCommand("explain " + group, "shows what keeps it off each node"),
                 new SuggestedCommand("cleanup " + group, "after the fix: clears its failures"));
     return content
-        .orShorter("it runs only in part" + why)
-        .about(group, incomplete.node())
-        .because(bulleted(incomplete.reasons()));
+        .withShorterSubjects("it runs only in part" + why)
+        .withGroupAndNode(group, incomplete.node())
+        .withWhy(bulleted(incomplete.reasons()));
   }
 
   static List<String> bulleted(List<String> lines) {

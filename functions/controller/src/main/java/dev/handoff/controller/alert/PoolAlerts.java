@@ -44,8 +44,8 @@ Handoff does not report it as ready, so Auto Scaling will terminate it and keep 
 the image and the user data of the launch template.\
 """,
                       STATUS)
-                  .because(List.of(String.valueOf(changed.detail())));
+                  .withWhy(List.of(String.valueOf(changed.detail())));
         };
-    return content == null ? null : content.about(null, changed.node());
+    return content == null ? null : content.withGroupAndNode(null, changed.node());
   }
 }

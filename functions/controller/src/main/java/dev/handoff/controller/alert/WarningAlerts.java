@@ -24,9 +24,9 @@ final class WarningAlerts {
             .map(command -> new SuggestedCommand(warning.fill(command.line()), command.does()))
             .toArray(SuggestedCommand[]::new);
     return AlertContent.of(warning.severity(), subject + lasted, definition.advice(), next)
-        .orShorter(subject)
-        .about(warning.group(), warning.node())
-        .because(warning.detail().isEmpty() ? List.of() : List.of(warning.detail()));
+        .withShorterSubjects(subject)
+        .withGroupAndNode(warning.group(), warning.node())
+        .withWhy(warning.detail().isEmpty() ? List.of() : List.of(warning.detail()));
   }
 
   static AlertContent cleared(ClusterEvent.WarningCleared cleared) {
@@ -37,6 +37,6 @@ final class WarningAlerts {
             warning.fill(definition.endSubject()),
             definition.endAdvice(),
             new SuggestedCommand("status", "shows the present state"))
-        .about(warning.group(), warning.node());
+        .withGroupAndNode(warning.group(), warning.node());
   }
 }

@@ -110,7 +110,7 @@ public final class ChangedDefinitions {
         Objects.requireNonNullElseGet(
             assignment.phase().handoverUnderWay(),
             () -> new Handover(assignment.owner(), new Cause.NewAddress(), now, Duration.ZERO));
-    return assignment.in(new Phase.Moving(handover, null, true));
+    return assignment.withPhase(new Phase.Moving(handover, null, true));
   }
 
   /** Returns the record without the pending changes that all reachable nodes have taken up. */
@@ -141,7 +141,8 @@ public final class ChangedDefinitions {
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((_, node) -> {
       Map<String, Failures> failures = new TreeMap<>(node.failures());
-      failures.replaceAll((service, known) -> services.contains(service) ? known.forgive() : known);
+      failures.replaceAll(
+          (service, known) -> services.contains(service) ? known.withAllForgiven() : known);
       return node.withFailures(failures);
     });
     List<String> groups =

@@ -46,7 +46,7 @@ public final class SpecEffects {
         PlacementPreview.of(evidence)
             .with(
                 ChangedDefinitions.withoutFormerFailures(
-                    next.withSpec(next.spec().with(this::asItRunsNow))));
+                    next.withSpec(next.spec().withEachGroup(this::asItRunsNow))));
     for (GroupSpec group : before.spec().groups()) {
       if (next.spec().group(group.name()).isEmpty() && !before.maintenance()) {
         dropped(group, group.without(group.resources().stream().map(Resource::name).toList()));

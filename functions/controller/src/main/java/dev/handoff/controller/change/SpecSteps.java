@@ -40,7 +40,7 @@ public final class SpecSteps {
   public ClusterRecord begin(ClusterSpec spec, @Nullable String by) {
     return DropBeforeAdd.awaited(record, spec).isEmpty()
         ? take(spec, by)
-        : take(FirstStep.of(record.spec(), spec), by).wanting(spec.declared());
+        : take(FirstStep.of(record.spec(), spec), by).withWanted(spec.withoutMembers());
   }
 
   /** Returns the record after the second step; empty: there is none, or it is not due yet. */
@@ -64,9 +64,9 @@ public final class SpecSteps {
     ClusterRecord next =
         record
             .withSpec(spec, record.specNumber() + 1)
-            .wanting(null)
+            .withWanted(null)
             .withEachGroup(group -> PendingProbes.afterApply(record, group))
-            .firstStartSince(now)
+            .withFirstStartSince(now)
             .withNodes(unconfirmed(spec))
             .withMembers(members(spec))
             .withTrials(NewDefinitions.afterApply(record, spec, now, by))
@@ -101,7 +101,7 @@ public final class SpecSteps {
               .node(name)
               .map(NodeSpec::instance)
               .equals(next.node(name).map(NodeSpec::instance));
-      return node.withFormerPlans(sameMachine ? plans : plans.onAnotherMachine());
+      return node.withFormerPlans(sameMachine ? plans : plans.withUnknownPlan());
     });
     return kept;
   }

@@ -55,7 +55,7 @@ record Adoption(
     if (!doubts.isEmpty()) {
       Phase waiting = new Phase.Stopped(doubts);
       return Optional.of(
-          new Step.RequeueAfter(assignment.in(waiting), record.spec().beat().interval()));
+          new Step.RequeueAfter(assignment.withPhase(waiting), record.spec().beat().interval()));
     }
     return able.stream()
         .filter(beat -> !group.controlledServices().isEmpty() || addressesAt(beat.node()) > 0)
@@ -71,7 +71,7 @@ record Adoption(
     Handover first = new Handover(null, new Cause.FirstStart(), now, Duration.ZERO);
     Assignment next =
         assignment
-            .handedTo(owner.node(), owner.boot(), new Phase.Moving(first, null, true))
+            .withNextEpoch(owner.node(), owner.boot(), new Phase.Moving(first, null, true))
             .withInactive(choice.node() == null ? List.of() : choice.inactive())
             .withAwaitingProbes(notRunning(owner));
     return new Step.Advance(

@@ -142,7 +142,7 @@ public final class Fallbacks {
           assignment.withFallback(null), new ClusterEvent.FallbackEnded(group.name(), null));
     }
     if (reason.isPresent() || !ownerServes()) {
-      return toGateways(fallback.healthySince(null));
+      return toGateways(fallback.withHealthySince(null));
     }
     // A wrong clock may have written the time.
     Instant since =
@@ -150,7 +150,7 @@ public final class Fallbacks {
     // A gateway that does not have the routes serves nobody, so the owner need not prove itself.
     return fallback.state() != State.ARRIVED || mayLeaveGateways(since)
         ? giveBack(fallback)
-        : toGateways(fallback.healthySince(since));
+        : toGateways(fallback.withHealthySince(since));
   }
 
   /** Returns why no node may have the routes; empty: one may. */
@@ -241,7 +241,7 @@ public final class Fallbacks {
             .toList();
     if (places.size() == routes.size()
         && places.stream().allMatch(Place.AtFallback.class::isInstance)) {
-      return new Step.NoChange(assignment.withFallback(fallback.in(State.ARRIVED)));
+      return new Step.NoChange(assignment.withFallback(fallback.withState(State.ARRIVED)));
     }
     if (fallback.state() == State.ARRIVED) {
       return places.stream()
@@ -253,15 +253,15 @@ public final class Fallbacks {
         Moved.refusals(
             snapshot.record(), group.name(), List.copyOf(routes), null, snapshot.results());
     if (fallback.state() == State.MOVING && !refusals.isEmpty()) {
-      return new Step.Hold(assignment.withFallback(fallback.in(State.REFUSED)), refusals);
+      return new Step.Hold(assignment.withFallback(fallback.withState(State.REFUSED)), refusals);
     }
     Instant bound = now.plus(snapshot.lateBound());
     if (!now.isBefore(fallback.nextCallAt()) && !isAnyNodeInDoubt()) {
-      return new Step.FallBack(assignment.withFallback(fallback.nextCallAt(bound)));
+      return new Step.FallBack(assignment.withFallback(fallback.withNextCallAt(bound)));
     }
     Assignment waiting =
         assignment.withFallback(
-            fallback.nextCallAt(Collections.min(List.of(bound, fallback.nextCallAt()))));
+            fallback.withNextCallAt(Collections.min(List.of(bound, fallback.nextCallAt()))));
     return fallback.state() == State.REFUSED
         ? new Step.NoChange(waiting)
         : new Step.RequeueAfter(waiting, Handovers.POLL_INTERVAL);
@@ -284,8 +284,8 @@ public final class Fallbacks {
         assignment
             .withFallback(null)
             .withMoves(moves)
-            .late(late.isAfter(now) ? late : null)
-            .in(new Phase.Moving(back, null, true)),
+            .withCallsMayLandUntil(late.isAfter(now) ? late : null)
+            .withPhase(new Phase.Moving(back, null, true)),
         new ClusterEvent.FallbackEnded(group.name(), assignment.owner()));
   }
 }

@@ -52,7 +52,7 @@ final class FirstStart {
     BeatSpec beat = record.spec().beat();
     if (!missing.isEmpty()) {
       return Optional.of(
-          new Step.RequeueAfter(assignment.in(new Phase.Stopped(missing)), beat.interval()));
+          new Step.RequeueAfter(assignment.withPhase(new Phase.Stopped(missing)), beat.interval()));
     }
     return group.managed() && (choice.node() != null || !assignment.holders().isEmpty())
         ? new Adoption(record, group, verdicts, snapshot.places()).step(choice, now)

@@ -168,7 +168,9 @@ public final class GroupSteps {
         return;
       }
       Map<String, Long> forgiven = record.node(node).forgiven(group);
-      orders.of(group.name()).ifPresent(order -> stored.put(node, order.forgiving(forgiven)));
+      orders
+          .of(group.name())
+          .ifPresent(order -> stored.put(node, order.withMoreForgiven(forgiven)));
     });
     return stored;
   }

@@ -51,7 +51,7 @@ record PlannedMoves(
       if (choice == null || !isPlanned(placed, group, choice, verdicts)) {
         continue;
       }
-      choices.put(name, choice.asPlanned());
+      choices.put(name, choice.withPlanned(true));
       String to = choice.node();
       // 'standby a' has failed at its dry run, so the operator reboots b first. The mark must not
       // expire while b is away, or the standby would stop the only node that serves.

@@ -57,7 +57,8 @@ public final class Standings {
         boolean ready = beat != null && Proof.isReady(new Eligibility(record, group, beat));
         // A wrong clock may have written the time.
         standings.put(
-            group.name(), before.readySince(ready ? Collections.min(List.of(since, now)) : null));
+            group.name(),
+            before.withReadySince(ready ? Collections.min(List.of(since, now)) : null));
       }
       return node.withStandings(standings);
     });
@@ -91,7 +92,7 @@ public final class Standings {
     Cause cause = served.cause();
     boolean isOnTrial =
         group.outside() != null && !cause.isUnplanned() && !cause.movesOnlyAddresses();
-    Standing standing = owner.standing(group.name()).cameFrom(isOnTrial ? served.from() : null);
+    Standing standing = owner.standing(group.name()).withCameFrom(isOnTrial ? served.from() : null);
     return record.withNode(served.to(), owner.withStanding(group.name(), standing));
   }
 
@@ -108,7 +109,7 @@ public final class Standings {
       return record;
     }
     NodeRecord known = record.node(node);
-    Standing paused = known.standing(group).setBack(now, record.spec().limits().window());
+    Standing paused = known.standing(group).withSetback(now, record.spec().limits().window());
     return FailedMoves.withdrawn(
         record.withNode(node, known.withStanding(group, paused)), group, node);
   }

@@ -88,7 +88,7 @@ public final class DeletionSteps {
       Map<String, LivenessVerdict> verdicts,
       Deletion deletion) {
     Instant now = snapshot.now();
-    ClusterRecord record = NodeStatusUpdate.apply(read.held(null), verdicts, now);
+    ClusterRecord record = NodeStatusUpdate.apply(read.withHold(null), verdicts, now);
     Map<String, PlacementDecision> choices = new TreeMap<>();
 
     for (GroupSpec group : record.spec().groups()) {
@@ -132,7 +132,10 @@ public final class DeletionSteps {
       return with(decision, decision.next(), new DeletionStep.Await(wait));
     }
     ClusterRecord marked =
-        decision.next().deletion(deletion.late(snapshot.now().plus(snapshot.lateBound())));
+        decision
+            .next()
+            .withDeletion(
+                deletion.withCallsMayLandUntil(snapshot.now().plus(snapshot.lateBound())));
     List<String> groups = managed(marked.spec()).map(GroupSpec::name).toList();
     return with(decision, marked, new DeletionStep.Release(groups));
   }
@@ -168,7 +171,10 @@ public final class DeletionSteps {
     Map<String, Moved> results = snapshot.releases();
     boolean definite = results.values().stream().noneMatch(Moved.Unknown.class::isInstance);
     Instant late = definite ? null : deletion.callsMayLandUntil();
-    ClusterRecord next = decision.next().deletion(deletion.late(late).stuck(objections.toString()));
+    ClusterRecord next =
+        decision
+            .next()
+            .withDeletion(deletion.withCallsMayLandUntil(late).withStuck(objections.toString()));
     if (deletion.stuck() == null) {
       for (ClusterEvent objection : objections) {
         next = next.withEvent(snapshot.now(), objection);
@@ -195,7 +201,7 @@ public final class DeletionSteps {
       }
     }
     ClusterRecord last =
-        next.deletion(deletion.finished())
+        next.withDeletion(deletion.withDone())
             .withEvent(
                 now,
                 new ClusterEvent.ClusterDestroyed(deletion.policy(), addresses, deletion.by()));

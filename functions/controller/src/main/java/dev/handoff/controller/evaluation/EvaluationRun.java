@@ -146,7 +146,7 @@ public final class EvaluationRun {
       knownVersion = found.version();
       return null;
     }
-    ClusterRecord next = decision.next().delivered(relay.delivered());
+    ClusterRecord next = decision.next().withoutDelivered(relay.delivered());
     if (rounds == MAX_ROUNDS - 1 && decision.progressed()) {
       next = Warnings.looped(next, decision.steps().toString(), ports.time().now());
     }
@@ -156,9 +156,10 @@ public final class EvaluationRun {
     boolean worthIt = changed && (trigger == Trigger.SCHEDULE || !next.equalsIgnoringBeats(record));
     if (worthIt) {
       if (locatedAll && !decision.steps().isEmpty()) {
-        next = next.addressesCheckedAt(ports.time().now());
+        next = next.withAddressesCheckedAt(ports.time().now());
       }
-      next = next.writtenBy(EvaluationRun.class.getPackage().getImplementationVersion());
+      next =
+          next.withControllerVersion(EvaluationRun.class.getPackage().getImplementationVersion());
       switch (ports.store().commit(cluster, version, next)) {
         case Commit.Committed committed -> version = committed.version();
         case Commit.Conflict _ -> {
@@ -274,7 +275,7 @@ public final class EvaluationRun {
 
   private ClusterRecord heldAsBehind(ClusterRecord record) {
     Hold hold = new Hold.RecordBehind();
-    return record.held(hold).withEvent(ports.time().now(), new ClusterEvent.Held(null, hold));
+    return record.withHold(hold).withEvent(ports.time().now(), new ClusterEvent.Held(null, hold));
   }
 
   private boolean isNewest(long version) {

@@ -111,7 +111,7 @@ public final class Operator {
       return new Reply.Refused("the spec is for cluster " + spec.cluster());
     }
     ClusterRecord first =
-        Operations.create(spec, entryAfter(last), ports.time().now(), by).appliedFrom(text);
+        Operations.create(spec, entryAfter(last), ports.time().now(), by).withSpecText(text);
     Commit commit = ports.store().commit(cluster, 0, first);
     return commit instanceof Commit.Conflict
         ? null
@@ -134,7 +134,7 @@ public final class Operator {
     }
     if (record.isBehind()) {
       try {
-        record = record.numberedFrom(entryAfter(ports.journal().newest(cluster, 1)));
+        record = record.withNumbersFrom(entryAfter(ports.journal().newest(cluster, 1)));
       } catch (CloudUnavailableException e) {
         return new Reply.Unavailable(String.valueOf(e.getMessage()));
       }

@@ -67,7 +67,7 @@ public final class OutboxFlush {
       ClusterRecord next =
           stored
               .record()
-              .held(hold)
+              .withHold(hold)
               .withEvent(ports.time().now(), new ClusterEvent.Held(null, hold));
       if (!overtaken
           && ports.store().commit(cluster, stored.version(), next)
@@ -146,7 +146,7 @@ public final class OutboxFlush {
   /** Returns null if this evaluation may not send. The first one to commit delivers the outbox. */
   private Reading.@Nullable Found claim(Reading.Found found) {
     Instant now = ports.time().now();
-    ClusterRecord claimed = found.record().outboxClaimedAt(now);
+    ClusterRecord claimed = found.record().withOutboxClaimedAt(now);
     return switch (ports.store().commit(cluster, found.version(), claimed)) {
       case Commit.Committed(long version) -> {
         ownClaim = now;
@@ -171,9 +171,9 @@ public final class OutboxFlush {
     for (int attempt = 0; attempt <= MAX_RELEASE_CONFLICTS; attempt++) {
       ClusterRecord record = stored.record();
       ClusterRecord cleared =
-          (isClaimedByAnother(record) ? record : record.outboxClaimedAt(null))
-              .delivered(relay.delivered())
-              .refused(relay.refused());
+          (isClaimedByAnother(record) ? record : record.withOutboxClaimedAt(null))
+              .withoutDelivered(relay.delivered())
+              .withRefusedEntries(relay.refused());
       if (cleared.equals(record)) {
         return stored;
       }

@@ -69,12 +69,12 @@ final class AddressCheck {
               .filter(open -> c.now().isAfter(open.since().plus(LASTING)))
               .isPresent();
       Instant again = lasts ? c.now().plus(SLOW_RETRY_DELAY) : soon;
-      Assignment next = answered(c, now).in(refused.retryingAt(again));
+      Assignment next = answered(c, now).withPhase(refused.withRetryAt(again));
       return Optional.of(
           phase.refusal() == null ? new Step.Hold(next, refusals) : new Step.NoChange(next));
     }
     if (Moved.areThrottled(addresses, c.results())) {
-      return Optional.of(new Step.NoChange(answered(c, now).in(phase.retryingAt(soon))));
+      return Optional.of(new Step.NoChange(answered(c, now).withPhase(phase.withRetryAt(soon))));
     }
     // An accepted call gets all the time that it may need. Any other is repeated soon.
     boolean accepted =
@@ -85,10 +85,11 @@ final class AddressCheck {
         accepted
             ? late
             : Collections.min(List.of(soon, Objects.requireNonNullElse(phase.retryAt(), soon)));
-    Phase.Moving next = accepted ? phase.acceptedUntil(retryAt) : phase.retryingAt(retryAt);
+    Phase.Moving next =
+        accepted ? phase.withCallsAcceptedUntil(retryAt) : phase.withRetryAt(retryAt);
     return Optional.of(
         c.now().isBefore(retryAt)
-            ? new Step.RequeueAfter(now.in(next), Handovers.POLL_INTERVAL)
+            ? new Step.RequeueAfter(now.withPhase(next), Handovers.POLL_INTERVAL)
             : Handovers.move(c, now, next));
   }
 
@@ -117,7 +118,7 @@ final class AddressCheck {
             .anyMatch(a -> c.results().get(a.name()) instanceof Moved.Unknown)) {
       return now;
     }
-    return now.late(c.now().isBefore(earlier) ? earlier : null);
+    return now.withCallsMayLandUntil(c.now().isBefore(earlier) ? earlier : null);
   }
 
   /** Moves back the addresses that point elsewhere, while the owner keeps running the services. */

@@ -96,9 +96,9 @@ final class AddressesFirst {
       return c.waitFor(to, now);
     }
     Cause cause = c.placement().cause();
-    var handover = HandoverStart.handover(c, now, now.owner(), cause).sendingAddressesTo(to);
+    var handover = HandoverStart.handover(c, now, now.owner(), cause).withAddressesTo(to);
     return new Step.Advance(
-        now.in(new Phase.Moving(handover, null, true)),
+        now.withPhase(new Phase.Moving(handover, null, true)),
         new ClusterEvent.HandoverBegun(c.group().name(), now.owner(), to, now.epoch() + 1, cause));
   }
 
@@ -125,7 +125,8 @@ final class AddressesFirst {
             : givenUp ? "the cloud did not confirm it in time" : "it is no longer the best node";
     Cause cause = new Cause.CalledOff(to, why);
     return new Step.Advance(
-        now.in(new Phase.Moving(new Handover(to, cause, c.now(), Duration.ZERO), null, true)),
+        now.withPhase(
+            new Phase.Moving(new Handover(to, cause, c.now(), Duration.ZERO), null, true)),
         new ClusterEvent.HandoverBegun(c.group().name(), to, now.owner(), now.epoch(), cause));
   }
 }

@@ -122,6 +122,7 @@ public record HandoverContext(
   Step hold(Assignment assignment, Hold hold) {
     return hold.equals(assignment.hold())
         ? new Step.NoChange(assignment)
-        : new Step.Hold(assignment.held(hold), List.of(new ClusterEvent.Held(group.name(), hold)));
+        : new Step.Hold(
+            assignment.withHold(hold), List.of(new ClusterEvent.Held(group.name(), hold)));
   }
 }

@@ -171,10 +171,10 @@ final class HandoverStart {
     Handover handover = handover(c, now, from(c, now, former), cause);
     boolean announced = ahead != null && ahead.cause().equals(cause);
     if (ahead != null) {
-      handover = (announced ? ahead : handover).arrivedAt(c.now());
+      handover = (announced ? ahead : handover).withArrival(c.now());
     }
     Assignment next =
-        now.handedTo(
+        now.withNextEpoch(
                 to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, now, handover))
             .withMoves(moves)
             .withAwaitingProbes(awaitingProbes(c, now))
@@ -193,7 +193,7 @@ final class HandoverStart {
             && isOnlyHolder(now, to)
             && now.ordersStart(to, Objects.requireNonNull(next.ownerBoot()));
     if ((runsThere || keepsOrder) && first == null && !(cause instanceof Cause.Follows)) {
-      return new Step.Advance(next.in(new Phase.Moving(handover, null, true)), begun);
+      return new Step.Advance(next.withPhase(new Phase.Moving(handover, null, true)), begun);
     }
     if (Sequencing.concernsOthers(c.cluster(), c.group().name(), handover)) {
       return new Step.Advance(next, begun);
@@ -207,7 +207,7 @@ final class HandoverStart {
   static Handover handover(HandoverContext c, Assignment now, @Nullable String from, Cause cause) {
     Duration detect = detectionTime(c, now).plus(timeToNotice(c, cause));
     Handover fresh = new Handover(from, cause, c.now(), detect);
-    return c.placement().planned() ? fresh.dueAt(c.moveDeadline(now)) : fresh;
+    return c.placement().planned() ? fresh.withDeadline(c.moveDeadline(now)) : fresh;
   }
 
   private static boolean isOnlyHolder(Assignment now, String node) {

@@ -91,7 +91,7 @@ public final class Handovers {
       for (String node : now.otherHolders()) {
         Order order = c.orders().get(node);
         if (c.report(node).isPresent() && (order == null || order.epoch() < now.epoch())) {
-          return now.in(HandoverStart.releasing(c, now, handover));
+          return now.withPhase(HandoverStart.releasing(c, now, handover));
         }
       }
     }
@@ -110,11 +110,11 @@ public final class Handovers {
     if (!Holders.inState(c, now, Clearance.STOPPING).isEmpty()) {
       return new Step.WaitForNode(now);
     }
-    Assignment next = now.held(null);
+    Assignment next = now.withHold(null);
     if (next.owner() == null) {
       List<String> reasons = c.placement().reasons();
       return new Step.Advance(
-          next.in(new Phase.Stopped(reasons)),
+          next.withPhase(new Phase.Stopped(reasons)),
           new ClusterEvent.GroupStopped(c.group().name(), now.epoch(), handover.cause(), reasons));
     }
     String first = c.placement().awaits();
@@ -126,12 +126,12 @@ public final class Handovers {
       return awaitRevocation(next);
     }
     if (first != null) {
-      return new Step.Advance(next.in(new Phase.Waiting(handover, first)));
+      return new Step.Advance(next.withPhase(new Phase.Waiting(handover, first)));
     }
     // The cloud's time begins now, however long the stop has taken.
-    Handover timed = handover.due() == null ? handover : handover.dueAt(c.moveDeadline(now));
+    Handover timed = handover.due() == null ? handover : handover.withDeadline(c.moveDeadline(now));
     Phase.Moving moving = new Phase.Moving(timed, null, overlap, handover.arrived());
-    next = next.in(moving);
+    next = next.withPhase(moving);
     return handover.arrived() != null || next.addresses(c.group()).isEmpty()
         ? start(c, next, moving)
         : move(c, next, moving);
@@ -143,29 +143,30 @@ public final class Handovers {
    * harmless.
    */
   static Step move(HandoverContext c, Assignment now, Phase.Moving phase) {
-    String to = now.in(phase).destination();
+    String to = now.withPhase(phase).destination();
     if (!c.verdict(to).canTakeGroups() || mayHaveStoppedUnheard(c, to)) {
-      return c.waitFor(to, now.in(phase));
+      return c.waitFor(to, now.withPhase(phase));
     }
     Instant bound = c.now().plus(c.lateBound());
     Instant due = phase.retryAt() == null ? now.callsMayLandUntil() : phase.retryAt();
     if (due == null || !c.now().isBefore(due)) {
-      if (AddressCheck.awaitsRead(c, now.in(phase))) {
-        return new Step.NoChange(now.in(phase));
+      if (AddressCheck.awaitsRead(c, now.withPhase(phase))) {
+        return new Step.NoChange(now.withPhase(phase));
       }
       // All nodes are silent, and this function's clock is behind, so their last beats look fresh.
       if (!c.hasNewBeat()) {
-        return new Step.RequeueAfter(now.in(phase), c.cluster().beat().interval());
+        return new Step.RequeueAfter(now.withPhase(phase), c.cluster().beat().interval());
       }
       // If this evaluation has stored no result by then, another one takes it for dead.
       Instant abandoned = c.now().plus(c.lateBound().dividedBy(2));
-      return new Step.Move(now.in(phase.retryingAt(abandoned)).late(bound), List.of());
+      return new Step.Move(
+          now.withPhase(phase.withRetryAt(abandoned)).withCallsMayLandUntil(bound), List.of());
     }
     Instant until = due.isAfter(bound) ? bound : due; // A wrong clock may have written the time.
     Assignment waiting =
         phase.retryAt() == null
-            ? now.in(phase).late(until)
-            : now.in(until.equals(due) ? phase : phase.retryingAt(until));
+            ? now.withPhase(phase).withCallsMayLandUntil(until)
+            : now.withPhase(until.equals(due) ? phase : phase.withRetryAt(until));
     return new Step.RequeueAfter(waiting, Duration.between(c.now(), until));
   }
 
@@ -217,13 +218,13 @@ public final class Handovers {
   private static Step waiting(HandoverContext c, Assignment now, Phase.Waiting phase) {
     return phase.first().equals(c.placement().awaits()) && now.otherHolders().isEmpty()
         ? new Step.WaitForNode(now)
-        : new Step.Advance(now.in(HandoverStart.releasing(c, now, phase.handover())));
+        : new Step.Advance(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
   }
 
   private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
     if (!phase.ordersStart() && !Holders.inState(c, now, Clearance.UNCLEAN).isEmpty()) {
       // A holder that counted as stopped is back.
-      return new Step.Advance(now.in(HandoverStart.releasing(c, now, phase.handover())));
+      return new Step.Advance(now.withPhase(HandoverStart.releasing(c, now, phase.handover())));
     }
     return AddressCheck.pending(c, now, phase)
         .orElseGet(() -> start(c, AddressCheck.answered(c, now), phase));
@@ -233,10 +234,11 @@ public final class Handovers {
   private static Step start(HandoverContext c, Assignment now, Phase.Moving moving) {
     Instant moved = Objects.requireNonNullElse(moving.moved(), c.now());
     if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {
-      return awaitRevocation(now.in(new Phase.Moving(moving.handover(), null, false, moved)));
+      return awaitRevocation(
+          now.withPhase(new Phase.Moving(moving.handover(), null, false, moved)));
     }
     var phase = new Phase.Starting(moving.handover(), moved, c.startDeadline(now));
-    return isServing(c, now) ? started(c, now, phase) : new Step.Advance(now.in(phase));
+    return isServing(c, now) ? started(c, now, phase) : new Step.Advance(now.withPhase(phase));
   }
 
   private static Step starting(HandoverContext c, Assignment now, Phase.Starting phase) {
@@ -254,7 +256,7 @@ public final class Handovers {
     }
     // The owner's time runs only once its order is stored.
     Instant deadline = sent ? phase.deadline() : c.startDeadline(now);
-    Assignment next = now.in(new Phase.Starting(phase.handover(), phase.moved(), deadline));
+    Assignment next = now.withPhase(new Phase.Starting(phase.handover(), phase.moved(), deadline));
     return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.WaitForNode(next));
   }
 
@@ -291,7 +293,7 @@ public final class Handovers {
 
   private static Step started(HandoverContext c, Assignment now, Phase.Starting phase) {
     if (!RequiredResources.servesWithout(c.group(), now.inactive())) {
-      return settle(c, now.held(null)); // OwnerChanged would say that the group is served.
+      return settle(c, now.withHold(null)); // OwnerChanged would say that the group is served.
     }
     Handover handover = phase.handover();
     ClusterEvent changed =
@@ -305,20 +307,20 @@ public final class Handovers {
             handover.detect(),
             Duration.between(handover.begun(), phase.moved()),
             Duration.between(handover.begun(), c.now()));
-    return settle(c, now.held(null)).after(List.of(changed));
+    return settle(c, now.withHold(null)).after(List.of(changed));
   }
 
   /** Brings the group to rest, and reports it if only a part runs. */
   private static Step settle(HandoverContext c, Assignment now) {
     List<String> off = now.inactive();
     if (off.isEmpty()) {
-      return new Step.Advance(now.in(new Phase.Settled()));
+      return new Step.Advance(now.withPhase(new Phase.Settled()));
     }
     GroupSpec group = c.group();
     boolean bySpec = RequiredResources.areStoppedBySpec(group, off);
     List<String> blocked = RequiredResources.leftRunning(group, off);
     return new Step.Advance(
-        now.in(new Phase.PartiallyActive(c.placement().reasons())),
+        now.withPhase(new Phase.PartiallyActive(c.placement().reasons())),
         new ClusterEvent.GroupPartiallyActive(
             group.name(),
             Objects.requireNonNull(now.owner()),
@@ -332,10 +334,13 @@ public final class Handovers {
 
   private static Step active(HandoverContext c, Assignment now) {
     if (now.hold() instanceof Hold.MoveLimitReached limit && !c.now().isBefore(limit.until())) {
-      return new Step.Advance(now.held(null), new ClusterEvent.HoldEnded(c.group().name(), limit));
+      return new Step.Advance(
+          now.withHold(null), new ClusterEvent.HoldEnded(c.group().name(), limit));
     }
     Assignment next =
-        now.inactive().isEmpty() ? now : now.in(new Phase.PartiallyActive(c.placement().reasons()));
+        now.inactive().isEmpty()
+            ? now
+            : now.withPhase(new Phase.PartiallyActive(c.placement().reasons()));
     return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.NoChange(next));
   }
 }

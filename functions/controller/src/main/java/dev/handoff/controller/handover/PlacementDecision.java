@@ -1,6 +1,7 @@
 package dev.handoff.controller.handover;
 
 import dev.handoff.events.Cause;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param planned whether this takes the group from an owner that serves, and to which it returns if
  *     the addresses do not move
  */
+@RecordBuilder
 public record PlacementDecision(
     @Nullable String node,
     List<String> inactive,
@@ -23,24 +25,15 @@ public record PlacementDecision(
     List<String> reasons,
     @Nullable String awaits,
     @Nullable String follows,
-    boolean planned) {
+    boolean planned)
+    implements PlacementDecisionBuilder.With {
   /** Creates the placement of a group that no other one affects. */
   public PlacementDecision(
       @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
     this(node, inactive, cause, reasons, null, null, false);
   }
 
-  PlacementDecision after(@Nullable String awaited, @Nullable String followed) {
-    return new PlacementDecision(node, inactive, cause, reasons, awaited, followed, planned);
-  }
-
-  /** Returns a copy with a more exact cause. */
-  public PlacementDecision because(Cause exact) {
-    return new PlacementDecision(node, inactive, exact, reasons, awaits, follows, planned);
-  }
-
-  /** Returns a copy that is a planned move. */
-  public PlacementDecision asPlanned() {
-    return new PlacementDecision(node, inactive, cause, reasons, awaits, follows, true);
+  PlacementDecision withOrdering(@Nullable String awaited, @Nullable String followed) {
+    return withAwaits(awaited).withFollows(followed);
   }
 }

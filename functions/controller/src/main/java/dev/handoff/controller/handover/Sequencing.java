@@ -130,7 +130,7 @@ public final class Sequencing {
         follows = first;
       }
     }
-    return choice.after(awaits, follows);
+    return choice.withOrdering(awaits, follows);
   }
 
   private static boolean isAwaited(

@@ -56,7 +56,7 @@ public final class NodeStatusUpdate {
         (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
     ClusterRecord next = record.withNodes(nodes).withConstraints(update.constraints);
     if (isUnseen(record) && !isUnseen(next)) {
-      next = next.firstStartSince(now); // The first start's wait begins now.
+      next = next.withFirstStartSince(now); // The first start's wait begins now.
     }
     for (ClusterEvent event : update.events) {
       next = isExpected(record, event) ? next : next.withEvent(now, event);
@@ -117,7 +117,7 @@ public final class NodeStatusUpdate {
         }
         Beat last = silent.beat();
         yield last == null
-            ? known.present(Presence.SILENT).withLastBeat(malformed(known, silent.instead()))
+            ? known.withPresence(Presence.SILENT).withLastBeat(malformed(known, silent.instead()))
             : heard(known, last, Presence.SILENT);
       }
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> known;
@@ -150,7 +150,7 @@ public final class NodeStatusUpdate {
         Isolated.after(newBoot ? null : known.isolated(), beat, record.timingOf(beat.node()));
     NodeRecord next =
         known
-            .present(presence)
+            .withPresence(presence)
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
             .withIsolated(isolated);
@@ -186,9 +186,10 @@ public final class NodeStatusUpdate {
       // In maintenance operators stop services by hand. That does not count as a failure.
       Failures reported =
           record.maintenance()
-              ? before.disregarding(report.failures())
-              : before.reporting(report.failures(), report.detail(), now);
-      Failures after = reported.withOnFailAction(report.aftermath()).passing(report.passes(), now);
+              ? before.withForgivenCounter(report.failures())
+              : before.withCounter(report.failures(), report.detail(), now);
+      Failures after =
+          reported.withOnFailAction(report.aftermath()).withPassing(report.passes(), now);
       // A service that is retried goes on failing. Beyond the threshold that is no news.
       boolean banned = meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
       if (after.count() > before.count() && !banned) {
@@ -258,6 +259,6 @@ public final class NodeStatusUpdate {
    * At exactly the timeout failures still count, as in Pacemaker; those that block never expire.
    */
   private Failures expire(Failures failures, @Nullable Instant end) {
-    return end != null && now.isAfter(end) ? failures.forgive() : failures;
+    return end != null && now.isAfter(end) ? failures.withAllForgiven() : failures;
   }
 }

@@ -57,8 +57,8 @@ public final class Admission {
           "the spec has %d bytes as JSON, at most %d; split the cluster into smaller ones"
               .formatted(bytes, MAX_SPEC_BYTES));
     }
-    return rules(spec.declared())
-        .or(() -> dryRun(spec.declared(), now))
+    return rules(spec.withoutMembers())
+        .or(() -> dryRun(spec.withoutMembers(), now))
         .map(why -> "the spec is refused: " + PlainText.line(why, MAX_OBJECTION_LENGTH));
   }
 

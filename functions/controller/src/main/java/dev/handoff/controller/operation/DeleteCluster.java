@@ -49,7 +49,7 @@ final class DeleteCluster {
       }
     }
     ClusterRecord deleting =
-        next.deletion(Deletion.of(policy, request.by()))
+        next.withDeletion(Deletion.of(policy, request.by()))
             .withEvent(
                 request.now(), new ClusterEvent.OperatorActed(request.command(), request.by()));
     return new Granted(
@@ -108,6 +108,6 @@ final class DeleteCluster {
         record.constraints().stream()
             .filter(constraint -> !moved || constraint.kind().isFailure())
             .toList();
-    return record.withConstraints(left).deletion(null);
+    return record.withConstraints(left).withDeletion(null);
   }
 }

@@ -94,7 +94,15 @@ public final class Operations {
     // The id only has to differ from those of the cluster's former records.
     long id = ChronoUnit.MICROS.between(Instant.EPOCH, now) + nextEntry;
     return new ClusterRecord(
-            wanted.declared(), Map.of(), Map.of(), List.of(), false, null, now, nextEntry, outbox)
+            wanted.withoutMembers(),
+            Map.of(),
+            Map.of(),
+            List.of(),
+            false,
+            null,
+            now,
+            nextEntry,
+            outbox)
         .withIncarnation(Long.toString(id, Character.MAX_RADIX))
         .withTrials(NewDefinitions.afterApply(null, wanted, now, by))
         .withEvent(now, ClusterEvent.SpecApplied.creation(by));
@@ -135,9 +143,9 @@ public final class Operations {
   private OperationResult withText(OperationResult result, @Nullable String text) {
     return switch (result) {
       case Granted(ClusterRecord next, String message) ->
-          new Granted(next.appliedFrom(text), message);
+          new Granted(next.withSpecText(text), message);
       case Unchanged(String message) when text != null && !record.isAppliedFrom(text) ->
-          new Granted(record.appliedFrom(text), message);
+          new Granted(record.withSpecText(text), message);
       case Unchanged _, Refused _ -> result;
     };
   }
@@ -287,7 +295,7 @@ public final class Operations {
   private static Map<String, Failures> forgiven(
       Map<String, Failures> failures, Set<String> resources) {
     Map<String, Failures> next = new TreeMap<>(failures);
-    next.replaceAll((name, f) -> resources.contains(name) ? f.forgive() : f);
+    next.replaceAll((name, f) -> resources.contains(name) ? f.withAllForgiven() : f);
     return next;
   }
 

@@ -127,7 +127,7 @@ final class Request {
   ClusterRecord resetMoveLimit(ClusterRecord record, String group) {
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.computeIfPresent(
-        group, (name, assignment) -> assignment.withMoves(List.of()).held(null));
+        group, (name, assignment) -> assignment.withMoves(List.of()).withHold(null));
     ClusterRecord touched = record.withGroups(groups);
     return record.group(group).hold() instanceof Hold.MoveLimitReached parked
         ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, parked))

@@ -69,11 +69,11 @@ public final class NodeOrders {
    * owner it omits the services that await other nodes' probes.
    */
   public static ClusterSpec seenBy(ClusterRecord record, String node, String boot) {
-    ClusterSpec spec = record.maintenance() ? record.spec().unmanaged() : record.spec();
+    ClusterSpec spec = record.maintenance() ? record.spec().withoutManagement() : record.spec();
     if (record.groups().values().stream().allMatch(now -> now.awaitingProbes().isEmpty())) {
       return spec;
     }
-    return spec.with(group -> {
+    return spec.withEachGroup(group -> {
       Assignment now = record.group(group.name());
       return now.ordersStart(node, boot) ? group.without(now.awaitingProbes()) : group;
     });

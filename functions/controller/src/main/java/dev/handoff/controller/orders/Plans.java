@@ -35,7 +35,7 @@ public final class Plans {
             spec.probes(),
             spec.options(),
             watched(spec.nodes(), node, key));
-    return content.versioned(Digest.of(Json.write(content)));
+    return content.withVersion(Digest.of(Json.write(content)));
   }
 
   private static List<Peer> watched(

@@ -114,28 +114,28 @@ public final class Membership {
   private void advance(String node, PoolMember before) {
     PoolMember member =
         switch (findings.states().getOrDefault(node, Pools.State.UNKNOWN)) {
-          case EXISTS -> before.unlistedSince(null);
+          case EXISTS -> before.withUnlistedSince(null);
           case UNLISTED ->
-              before.unlistedSince(Objects.requireNonNullElse(before.unlistedSince(), now));
+              before.withUnlistedSince(Objects.requireNonNullElse(before.unlistedSince(), now));
           case TERMINATED, UNKNOWN -> before;
         };
     Hook hook = findings.completed().get(node);
     Readiness.Lack lack = findings.lacks().get(node);
     boolean terminated = isTerminated(node, member);
-    member = member.repeatUntil(repeatUntil(node, member));
+    member = member.withRepeatUntil(repeatUntil(node, member));
     if (lack != null) {
       boolean up = lack.kind() == Readiness.Lack.Kind.UNPROVEN;
-      member = member.upSince(up ? Objects.requireNonNullElse(member.upSince(), now) : null);
+      member = member.withUpSince(up ? Objects.requireNonNullElse(member.upSince(), now) : null);
     }
     if (hook == Hook.LAUNCH && member.awaitsLaunchHook()) {
       // The pool now counts on this member, so placement must accept it too. An owner's failures
       // still count towards a failover.
       record = record.isInTransit(node) ? Readiness.withoutFirstFailures(record, node) : record;
-      member = member.in(Stage.READY).upSince(null);
+      member = member.withStage(Stage.READY).withUpSince(null);
       report(member, node, Change.READY, null);
     } else if (member.stage() == Stage.JOINING
         && (terminated || (lack != null && isUnfit(member, lack)))) {
-      member = member.in(Stage.UNFIT);
+      member = member.withStage(Stage.UNFIT);
       report(
           member,
           node,
@@ -144,7 +144,7 @@ public final class Membership {
               ? "it was terminated before it was ready"
               : PlainText.line(lack.detail(), 400));
     }
-    record = record.withMember(node, hook == Hook.TERMINATE ? member.asReleased() : member);
+    record = record.withMember(node, hook == Hook.TERMINATE ? member.withReleased(true) : member);
     if (terminated) {
       remove(node, member);
     }
@@ -194,7 +194,7 @@ public final class Membership {
     record =
         record
             .withNodes(known)
-            .withMember(node, member.gone(now))
+            .withMember(node, member.withRemoval(now))
             .withConstraints(record.constraints().stream().filter(c -> !c.isOn(node)).toList());
   }
 
@@ -228,8 +228,8 @@ public final class Membership {
           .ifPresent(node -> {
             record =
                 record
-                    .withMember(old, gone.paired(null))
-                    .withMember(node, member(node).paired(old));
+                    .withMember(old, gone.withPairing(null))
+                    .withMember(node, member(node).withPairing(old));
             report(gone, node, Change.REPLACES, old);
           });
     }

@@ -113,7 +113,7 @@ public final class Readiness {
   static ClusterRecord withoutFirstFailures(ClusterRecord record, String node) {
     Map<String, Failures> failures = new TreeMap<>(record.node(node).failures());
     failures.replaceAll(
-        (service, known) -> isRetried(record, service, known) ? known.forgive() : known);
+        (service, known) -> isRetried(record, service, known) ? known.withAllForgiven() : known);
     ClusterRecord forgiven =
         record.withConstraints(
             record.constraints().stream().filter(mark -> !mark.isFailedStartOn(node)).toList());

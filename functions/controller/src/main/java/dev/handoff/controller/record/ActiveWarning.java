@@ -42,7 +42,7 @@ public record ActiveWarning(
     return Boolean.TRUE.equals(announced);
   }
 
-  public ActiveWarning asAnnounced() {
+  public ActiveWarning withAnnouncement() {
     return new ActiveWarning(warning, since, raised, occurrences, true);
   }
 

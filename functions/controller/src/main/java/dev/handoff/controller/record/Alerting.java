@@ -2,6 +2,7 @@ package dev.handoff.controller.record;
 
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param warnings the conditions that wait for a person
  * @param latestApply the latest change of the spec; null: none since the cluster was created
  */
+@RecordBuilder
 public record Alerting(
     long nextEntry,
     List<JournalEntry> outbox,
     @Nullable Instant claimedAt,
     List<Incident> incidents,
     List<ActiveWarning> warnings,
-    @Nullable LatestApply latestApply) {
+    @Nullable LatestApply latestApply)
+    implements AlertingBuilder.With {
 
   public Alerting {
     outbox = List.copyOf(outbox);
@@ -32,16 +35,7 @@ public record Alerting(
     warnings = List.copyOf(warnings);
   }
 
-  Alerting withOutbox(List<JournalEntry> entries, @Nullable Instant claim) {
-    return new Alerting(nextEntry, entries, claim, incidents, warnings, latestApply);
-  }
-
-  Alerting withWarnings(List<ActiveWarning> next) {
-    return new Alerting(nextEntry, outbox, claimedAt, incidents, next, latestApply);
-  }
-
-  Alerting numberedFrom(long entry) {
-    long next = Math.max(entry, nextEntry);
-    return new Alerting(next, outbox, claimedAt, incidents, warnings, latestApply);
+  Alerting withNumbersFrom(long entry) {
+    return withNextEntry(Math.max(entry, nextEntry));
   }
 }

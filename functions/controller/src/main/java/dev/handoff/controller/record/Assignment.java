@@ -5,6 +5,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.SortedCopy;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *     phase that orders it to start, so a holder is always committed before its order is sent
  * @param fallback null: no route of the group belongs to a NAT gateway
  */
+@RecordBuilder
 public record Assignment(
     long epoch,
     @Nullable String owner,
@@ -41,7 +43,8 @@ public record Assignment(
     List<String> inactive,
     List<String> awaitingProbes,
     Map<String, Holder> holders,
-    @Nullable Fallback fallback) {
+    @Nullable Fallback fallback)
+    implements AssignmentBuilder.With {
 
   public static final Assignment NONE =
       new Assignment(0, null, null, new Phase.Stopped(List.of()), null, List.of(), null);
@@ -73,7 +76,7 @@ public record Assignment(
   }
 
   /** Returns the assignment to a new owner, under the next epoch. */
-  public Assignment handedTo(@Nullable String node, @Nullable String boot, Phase first) {
+  public Assignment withNextEpoch(@Nullable String node, @Nullable String boot, Phase first) {
 
     return new Assignment(
         epoch + 1,
@@ -86,7 +89,7 @@ public record Assignment(
         List.of(),
         awaitingProbes,
         holders,
-        fallback == null ? null : fallback.healthySince(null));
+        fallback == null ? null : fallback.withHealthySince(null));
   }
 
   /** Whether the group has had no handover yet. All nodes leave it as it is until the first. */
@@ -159,82 +162,8 @@ public record Assignment(
     return addresses;
   }
 
-  public Assignment in(Phase next) {
-    return with(next, callsMayLandUntil, moves, hold);
-  }
-
-  public Assignment late(@Nullable Instant until) {
-    return with(phase, until, moves, hold);
-  }
-
-  public Assignment withMoves(List<Instant> recent) {
-    return with(phase, callsMayLandUntil, recent, hold);
-  }
-
-  public Assignment held(@Nullable Hold reason) {
-    return with(phase, callsMayLandUntil, moves, reason);
-  }
-
-  public Assignment withFallback(@Nullable Fallback next) {
-    return new Assignment(
-        epoch,
-        owner,
-        ownerBoot,
-        phase,
-        callsMayLandUntil,
-        moves,
-        hold,
-        inactive,
-        awaitingProbes,
-        holders,
-        next);
-  }
-
   /** Whether routes are on their way to their gateways, and the cloud has not refused that. */
   public boolean isFallingBack() {
     return fallback != null && fallback.state() == Fallback.State.MOVING;
-  }
-
-  public Assignment withInactive(List<String> resources) {
-    return with(resources, awaitingProbes, holders);
-  }
-
-  public Assignment withAwaitingProbes(List<String> services) {
-    return with(inactive, services, holders);
-  }
-
-  public Assignment withHolders(Map<String, Holder> nodes) {
-    return with(inactive, awaitingProbes, nodes);
-  }
-
-  private Assignment with(
-      Phase next, @Nullable Instant late, List<Instant> recent, @Nullable Hold reason) {
-    return new Assignment(
-        epoch,
-        owner,
-        ownerBoot,
-        next,
-        late,
-        recent,
-        reason,
-        inactive,
-        awaitingProbes,
-        holders,
-        fallback);
-  }
-
-  private Assignment with(List<String> off, List<String> probes, Map<String, Holder> nodes) {
-    return new Assignment(
-        epoch,
-        owner,
-        ownerBoot,
-        phase,
-        callsMayLandUntil,
-        moves,
-        hold,
-        off,
-        probes,
-        nodes,
-        fallback);
   }
 }

@@ -15,6 +15,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.SortedCopy;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  *     services; otherwise null
  * @param deletion the request to delete the cluster; null: none
  */
+@RecordBuilder
 public record ClusterRecord(
     ClusterSpec spec,
     @Nullable String textDigest,
@@ -73,7 +74,8 @@ public record ClusterRecord(
     @Nullable ClusterSpec wanted,
     @Nullable Deletion deletion,
     Alerting alerting,
-    Sightings sightings) {
+    Sightings sightings)
+    implements ClusterRecordBuilder.With {
 
   /** Creates the record of a cluster that is not being deleted. */
   public ClusterRecord(
@@ -180,14 +182,6 @@ public record ClusterRecord(
     return withNodes(next);
   }
 
-  public ClusterRecord withNodes(Map<String, NodeRecord> next) {
-    return copyWith(draft -> draft.nodes = next);
-  }
-
-  public ClusterRecord withGroups(Map<String, Assignment> next) {
-    return copyWith(draft -> draft.groups = next);
-  }
-
   /** Returns the record with an assignment for each group of the spec, and for no other. */
   public ClusterRecord withEachGroup(Function<GroupSpec, Assignment> assignment) {
     Map<String, Assignment> next = new TreeMap<>();
@@ -195,25 +189,14 @@ public record ClusterRecord(
     return withGroups(next);
   }
 
-  public ClusterRecord withConstraints(List<OperatorConstraint> next) {
-    return copyWith(draft -> draft.constraints = next);
-  }
-
-  public ClusterRecord withSpec(ClusterSpec next) {
-    return copyWith(draft -> draft.spec = next);
-  }
-
   /** Returns a copy with a spec that each node has to confirm, under this number. */
   public ClusterRecord withSpec(ClusterSpec next, long number) {
-    return copyWith(draft -> {
-      draft.spec = next;
-      draft.specNumber = number;
-    });
+    return withSpec(next).withSpecNumber(number);
   }
 
   /** Returns a copy whose spec was applied from this text; null: from none. */
-  public ClusterRecord appliedFrom(@Nullable String text) {
-    return copyWith(draft -> draft.textDigest = text == null ? null : Digest.of(text));
+  public ClusterRecord withSpecText(@Nullable String text) {
+    return withTextDigest(text == null ? null : Digest.of(text));
   }
 
   /**
@@ -222,10 +205,6 @@ public record ClusterRecord(
    */
   public boolean isAppliedFrom(String text) {
     return Digest.of(text).equals(textDigest);
-  }
-
-  public ClusterRecord withMembers(Map<String, PoolMember> next) {
-    return copyWith(draft -> draft.members = next);
   }
 
   public ClusterRecord withMember(String name, PoolMember member) {
@@ -247,14 +226,6 @@ public record ClusterRecord(
         && (member.awaitsLaunchHook() || member.isLeaving())
         && groups.values().stream()
             .noneMatch(g -> node.equals(g.owner()) || g.holders().containsKey(node));
-  }
-
-  public ClusterRecord withPending(PendingChanges next) {
-    return copyWith(draft -> draft.pending = next);
-  }
-
-  public ClusterRecord wanting(@Nullable ClusterSpec next) {
-    return copyWith(draft -> draft.wanted = next);
   }
 
   /** Returns the spec that was applied last, even if only its first step is in force. */
@@ -279,49 +250,24 @@ public record ClusterRecord(
   }
 
   public ClusterRecord withMaintenance(boolean on, @Nullable Instant until) {
-    return copyWith(draft -> {
-      draft.maintenance = on;
-      draft.maintenanceUntil = until;
-    });
+    return withMaintenance(on).withMaintenanceUntil(until);
   }
 
   public ClusterRecord withWarnings(List<ActiveWarning> next) {
-    return with(alerting.withWarnings(next));
-  }
-
-  public ClusterRecord withTrials(Trials next) {
-    return copyWith(draft -> draft.trials = next);
-  }
-
-  public ClusterRecord withPeers(List<LinkPeer> next) {
-    return copyWith(draft -> draft.peers = next);
-  }
-
-  public ClusterRecord withIncarnation(String id) {
-    return copyWith(draft -> draft.incarnation = id);
+    return withAlerting(alerting.withWarnings(next));
   }
 
   /** Returns a copy whose next journal entry has at least this number. */
-  public ClusterRecord numberedFrom(long entry) {
-    return with(alerting.numberedFrom(entry));
+  public ClusterRecord withNumbersFrom(long entry) {
+    return withAlerting(alerting.withNumbersFrom(entry));
   }
 
-  private ClusterRecord with(Alerting next) {
-    return copyWith(draft -> draft.alerting = next);
+  public ClusterRecord withAddressesCheckedAt(@Nullable Instant at) {
+    return withSightings(sightings.withAddressesCheckedAt(at));
   }
 
-  private ClusterRecord with(Sightings next) {
-    return copyWith(draft -> draft.sightings = next);
-  }
-
-  public ClusterRecord addressesCheckedAt(@Nullable Instant at) {
-    return with(
-        new Sightings(
-            at, sightings.publicIps(), sightings.deniedCalls(), sightings.controllerVersion()));
-  }
-
-  public ClusterRecord outboxClaimedAt(@Nullable Instant at) {
-    return with(alerting.withOutbox(outbox(), at));
+  public ClusterRecord withOutboxClaimedAt(@Nullable Instant at) {
+    return withAlerting(alerting.withClaimedAt(at));
   }
 
   /** Returns an address as people know it: its IP address or route, or else its id. */
@@ -341,21 +287,11 @@ public record ClusterRecord(
     Map<String, String> known = new TreeMap<>(sightings.publicIps());
     known.putAll(shown);
     known.keySet().retainAll(spec.addresses().map(Address::displayName).toList());
-    return with(
-        new Sightings(
-            sightings.addressesCheckedAt(),
-            known,
-            sightings.deniedCalls(),
-            sightings.controllerVersion()));
+    return withSightings(sightings.withPublicIps(known));
   }
 
   public ClusterRecord withDeniedCalls(List<DeniedCall> next) {
-    return with(
-        new Sightings(
-            sightings.addressesCheckedAt(),
-            sightings.publicIps(),
-            next,
-            sightings.controllerVersion()));
+    return withSightings(sightings.withDeniedCalls(next));
   }
 
   /** Returns the denied calls that a failover of a group from its owner to this node needs. */
@@ -367,29 +303,8 @@ public record ClusterRecord(
   }
 
   /** Notes the version of the function, so that status can compare the beacons with it. */
-  public ClusterRecord writtenBy(@Nullable String version) {
-    return with(
-        new Sightings(
-            sightings.addressesCheckedAt(),
-            sightings.publicIps(),
-            sightings.deniedCalls(),
-            version));
-  }
-
-  public ClusterRecord held(@Nullable Hold reason) {
-    return copyWith(draft -> draft.hold = reason);
-  }
-
-  public ClusterRecord firstStartSince(Instant since) {
-    return copyWith(draft -> draft.firstStartSince = since);
-  }
-
-  public ClusterRecord graceSince(Instant since) {
-    return copyWith(draft -> draft.graceSince = since);
-  }
-
-  public ClusterRecord deletion(@Nullable Deletion intent) {
-    return copyWith(draft -> draft.deletion = intent);
+  public ClusterRecord withControllerVersion(@Nullable String version) {
+    return withSightings(sightings.withControllerVersion(version));
   }
 
   /** Returns a copy with a new journal entry, to be committed with the change that it reports. */
@@ -399,7 +314,7 @@ public record ClusterRecord(
     List<JournalEntry> longer = new ArrayList<>(outbox());
     longer.add(assigned.entry());
     LatestApply apply = LatestApply.of(now, event);
-    return with(
+    return withAlerting(
         new Alerting(
             entry.number() + 1,
             longer,
@@ -420,26 +335,26 @@ public record ClusterRecord(
   }
 
   /** Returns a copy without the entries that have reached the journal and the notifier. */
-  public ClusterRecord delivered(Set<String> ids) {
+  public ClusterRecord withoutDelivered(Set<String> ids) {
     if (ids.isEmpty()) {
       return this;
     }
     List<JournalEntry> left = outbox().stream().filter(entry -> !ids.contains(entry.id())).toList();
-    return with(alerting.withOutbox(left, alerting.claimedAt()));
+    return withAlerting(alerting.withOutbox(left));
   }
 
   /** Returns a copy in which these entries of the outbox are marked as refused by the topic. */
-  public ClusterRecord refused(Set<String> ids) {
+  public ClusterRecord withRefusedEntries(Set<String> ids) {
     List<JournalEntry> marked =
         outbox().stream()
-            .map(entry -> ids.contains(entry.id()) ? entry.asRefused() : entry)
+            .map(entry -> ids.contains(entry.id()) ? entry.withRefusal() : entry)
             .toList();
-    return with(alerting.withOutbox(marked, alerting.claimedAt()));
+    return withAlerting(alerting.withOutbox(marked));
   }
 
   /** Whether the records are equal apart from newer beats and what is reported. */
   public boolean hasSameDecisionsAs(ClusterRecord earlier) {
-    return with(earlier.alerting).equalsIgnoringBeats(earlier);
+    return withAlerting(earlier.alerting).equalsIgnoringBeats(earlier);
   }
 
   /** Whether a group has never started, and a node's beacon has yet to report. */
@@ -491,83 +406,8 @@ public record ClusterRecord(
   public boolean equalsIgnoringBeats(ClusterRecord other) {
     Map<String, NodeRecord> alike = new TreeMap<>();
     nodes.forEach((name, node) -> alike.put(name, node.withLastBeat(other.node(name).lastBeat())));
-    return withNodes(alike).addressesCheckedAt(other.sightings.addressesCheckedAt()).equals(other);
-  }
-
-  private ClusterRecord copyWith(Consumer<Draft> change) {
-    Draft draft = new Draft(this);
-    change.accept(draft);
-    return draft.record();
-  }
-
-  /** A mutable copy of a record. */
-  private static final class Draft {
-    private ClusterSpec spec;
-    private @Nullable String textDigest;
-    private String incarnation;
-    private long specNumber;
-    private Map<String, NodeRecord> nodes;
-    private Map<String, Assignment> groups;
-    private Map<String, PoolMember> members;
-    private List<LinkPeer> peers;
-    private List<OperatorConstraint> constraints;
-    private boolean maintenance;
-    private @Nullable Instant maintenanceUntil;
-    private @Nullable Hold hold;
-    private @Nullable Instant graceSince;
-    private @Nullable Instant firstStartSince;
-    private PendingChanges pending;
-    private Trials trials;
-    private @Nullable ClusterSpec wanted;
-    private @Nullable Deletion deletion;
-    private Alerting alerting;
-    private Sightings sightings;
-
-    Draft(ClusterRecord from) {
-      spec = from.spec;
-      textDigest = from.textDigest;
-      incarnation = from.incarnation;
-      specNumber = from.specNumber;
-      nodes = from.nodes;
-      groups = from.groups;
-      members = from.members;
-      peers = from.peers;
-      constraints = from.constraints;
-      maintenance = from.maintenance;
-      maintenanceUntil = from.maintenanceUntil;
-      hold = from.hold;
-      graceSince = from.graceSince;
-      firstStartSince = from.firstStartSince;
-      pending = from.pending;
-      trials = from.trials;
-      wanted = from.wanted;
-      deletion = from.deletion;
-      alerting = from.alerting;
-      sightings = from.sightings;
-    }
-
-    ClusterRecord record() {
-      return new ClusterRecord(
-          spec,
-          textDigest,
-          incarnation,
-          specNumber,
-          nodes,
-          groups,
-          members,
-          peers,
-          constraints,
-          maintenance,
-          maintenanceUntil,
-          hold,
-          graceSince,
-          firstStartSince,
-          pending,
-          trials,
-          wanted,
-          deletion,
-          alerting,
-          sightings);
-    }
+    return withNodes(alike)
+        .withAddressesCheckedAt(other.sightings.addressesCheckedAt())
+        .equals(other);
   }
 }

@@ -27,15 +27,15 @@ public record Deletion(
     return new Deletion(policy, by, null, null, false);
   }
 
-  public Deletion late(@Nullable Instant until) {
+  public Deletion withCallsMayLandUntil(@Nullable Instant until) {
     return new Deletion(policy, by, until, stuck, done);
   }
 
-  public Deletion stuck(@Nullable String objection) {
+  public Deletion withStuck(@Nullable String objection) {
     return new Deletion(policy, by, callsMayLandUntil, objection, done);
   }
 
-  public Deletion finished() {
+  public Deletion withDone() {
     return new Deletion(policy, by, callsMayLandUntil, stuck, true);
   }
 }

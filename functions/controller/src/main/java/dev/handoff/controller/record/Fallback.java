@@ -19,15 +19,15 @@ public record Fallback(State state, Instant nextCallAt, @Nullable Instant health
     ARRIVED
   }
 
-  public Fallback in(State next) {
+  public Fallback withState(State next) {
     return new Fallback(next, nextCallAt, healthySince);
   }
 
-  public Fallback nextCallAt(Instant time) {
+  public Fallback withNextCallAt(Instant time) {
     return new Fallback(state, time, healthySince);
   }
 
-  public Fallback healthySince(@Nullable Instant time) {
+  public Fallback withHealthySince(@Nullable Instant time) {
     return new Fallback(state, nextCallAt, time);
   }
 }

@@ -79,7 +79,7 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   }
 
   /** Returns a copy for a node that is another machine from now on. */
-  public FormerPlans onAnotherMachine() {
+  public FormerPlans withUnknownPlan() {
     return new FormerPlans(beat, stopTime, risksAnd(List.of(Risk.UNKNOWN_PLAN)));
   }
 

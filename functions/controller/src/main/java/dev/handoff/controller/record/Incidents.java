@@ -99,7 +99,7 @@ public final class Incidents {
     while (left.size() > MAX_INCIDENTS) {
       left.removeFirst();
     }
-    return new Assigned(entry.of(incident), left);
+    return new Assigned(entry.withIncident(incident), left);
   }
 
   /** Returns the entry's incident, updated by the entry; empty: it has none. */
@@ -112,7 +112,7 @@ public final class Incidents {
       if (part.role() != Role.ENDS) {
         return Optional.of(before);
       }
-      Incident ended = before.ended(entry.at());
+      Incident ended = before.withEnd(entry.at());
       all.replaceAll(incident -> incident.about().equals(part.about()) ? ended : incident);
       return Optional.of(ended);
     }

@@ -8,6 +8,7 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.SortedCopy;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolated null: its last beat reports no isolation
  * @param standings what this boot has shown for each group, by the name of the group
  */
+@RecordBuilder
 public record NodeRecord(
     Presence presence,
     boolean standby,
@@ -39,7 +41,8 @@ public record NodeRecord(
     Map<String, String> probes,
     @Nullable FormerPlans formerPlans,
     @Nullable Isolated isolated,
-    Map<String, Standing> standings) {
+    Map<String, Standing> standings)
+    implements NodeRecordBuilder.With {
 
   /** A beat is assumed to be at most two reboots late. */
   public static final int MAX_ENDED_BOOTS = 2;
@@ -51,6 +54,10 @@ public record NodeRecord(
     failures = SortedCopy.of(failures);
     endedBoots = List.copyOf(endedBoots);
     probes = SortedCopy.of(probes);
+    if (standings.containsValue(Standing.NONE)) {
+      standings = new TreeMap<>(standings);
+      standings.values().removeIf(Standing.NONE::equals);
+    }
     standings = SortedCopy.of(standings);
   }
 
@@ -84,26 +91,13 @@ public record NodeRecord(
     return lastBeat != null && lastBeat.isOf(beat.boot(), beat.sequence());
   }
 
-  public NodeRecord present(Presence now) {
-    return new NodeRecord(
-        now, standby, lastBeat, failures, endedBoots, probes, formerPlans, isolated, standings);
-  }
-
   /**
    * Returns a copy with a newer beat. If its boot differs, the previous boot has ended. Its own
    * boot no longer counts as ended.
    */
+  @Override
   public NodeRecord withLastBeat(@Nullable LastBeat newest) {
-    return new NodeRecord(
-        presence,
-        standby,
-        newest,
-        failures,
-        endedBy(newest),
-        probes,
-        formerPlans,
-        isolated,
-        standings);
+    return with().lastBeat(newest).endedBoots(endedBy(newest)).build();
   }
 
   private List<String> endedBy(@Nullable LastBeat newest) {
@@ -127,31 +121,7 @@ public record NodeRecord(
             .distinct()
             .limit(MAX_ENDED_BOOTS)
             .toList();
-    return new NodeRecord(
-        presence, standby, lastBeat, failures, ended, probes, formerPlans, isolated, standings);
-  }
-
-  public NodeRecord withProbes(Map<String, String> values) {
-    return new NodeRecord(
-        presence,
-        standby,
-        lastBeat,
-        failures,
-        endedBoots,
-        values,
-        formerPlans,
-        isolated,
-        standings);
-  }
-
-  public NodeRecord withFormerPlans(@Nullable FormerPlans plans) {
-    return new NodeRecord(
-        presence, standby, lastBeat, failures, endedBoots, probes, plans, isolated, standings);
-  }
-
-  public NodeRecord withIsolated(@Nullable Isolated newer) {
-    return new NodeRecord(
-        presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, newer, standings);
+    return withEndedBoots(ended);
   }
 
   /**
@@ -166,17 +136,10 @@ public record NodeRecord(
     return standings.getOrDefault(group, Standing.NONE);
   }
 
-  public NodeRecord withStandings(Map<String, Standing> all) {
-    Map<String, Standing> kept = new TreeMap<>(all);
-    kept.values().removeIf(Standing.NONE::equals);
-    return new NodeRecord(
-        presence, standby, lastBeat, failures, endedBoots, probes, formerPlans, isolated, kept);
-  }
-
   /** Returns a copy with only what outlasts a reboot. */
   public NodeRecord withStandingsOfNewBoot() {
     Map<String, Standing> all = new TreeMap<>(standings);
-    all.replaceAll((_, standing) -> standing.ofNewBoot());
+    all.replaceAll((_, standing) -> standing.withNewBoot());
     return withStandings(all);
   }
 
@@ -188,17 +151,7 @@ public record NodeRecord(
 
   /** Returns a copy in which no failed move of the group delays the next one. */
   public NodeRecord withoutSetbacks(String group) {
-    return withStanding(group, standing(group).forgiven());
-  }
-
-  public NodeRecord withStandby(boolean wanted) {
-    return new NodeRecord(
-        presence, wanted, lastBeat, failures, endedBoots, probes, formerPlans, isolated, standings);
-  }
-
-  public NodeRecord withFailures(Map<String, Failures> newer) {
-    return new NodeRecord(
-        presence, standby, lastBeat, newer, endedBoots, probes, formerPlans, isolated, standings);
+    return withStanding(group, standing(group).withoutSetbacks());
   }
 
   /**
@@ -267,7 +220,7 @@ public record NodeRecord(
     }
 
     /** Applies the counter of a beat, with the node's description of the failure. */
-    public Failures reporting(long counter, @Nullable String description, Instant now) {
+    public Failures withCounter(long counter, @Nullable String description, Instant now) {
       if (counter == reported) {
         return this;
       }
@@ -282,7 +235,7 @@ public record NodeRecord(
     }
 
     /** Applies the counter of a beat, but forgives the new failures because they were expected. */
-    public Failures disregarding(long counter) {
+    public Failures withForgivenCounter(long counter) {
       return counter >= reported
           ? new Failures(
               counter,
@@ -309,7 +262,7 @@ public record NodeRecord(
     }
 
     /** Applies whether a beat shows that the service runs and passes its monitors. */
-    public Failures passing(boolean passes, Instant now) {
+    public Failures withPassing(boolean passes, Instant now) {
       Instant since = passes && count() > 0 ? Objects.requireNonNullElse(passingSince, now) : null;
       return new Failures(reported, forgiven, last, detail, aftermath, since);
     }
@@ -329,7 +282,7 @@ public record NodeRecord(
     }
 
     /** Resets the fail-count. The detail stays, because the node repeats it for a moment. */
-    public Failures forgive() {
+    public Failures withAllForgiven() {
       return new Failures(reported, reported, null, detail, null, null);
     }
   }

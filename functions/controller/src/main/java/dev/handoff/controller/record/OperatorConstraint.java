@@ -103,7 +103,7 @@ public record OperatorConstraint(
     return node.equals(otherNode);
   }
 
-  public OperatorConstraint as(Kind other) {
+  public OperatorConstraint withKind(Kind other) {
     return new OperatorConstraint(group, node, other, until);
   }
 

@@ -72,12 +72,12 @@ public sealed interface Phase {
     }
 
     /** Returns a copy whose calls may be repeated from this time on. */
-    public Moving retryingAt(Instant time) {
+    public Moving withRetryAt(Instant time) {
       return new Moving(handover, refusal, overlap, moved, time, false);
     }
 
     /** Returns a copy whose calls the cloud has accepted. They may take until this time. */
-    public Moving acceptedUntil(Instant time) {
+    public Moving withCallsAcceptedUntil(Instant time) {
       return new Moving(handover, refusal, overlap, moved, time, true);
     }
   }
@@ -126,12 +126,12 @@ public sealed interface Phase {
     }
 
     /** Returns a copy whose addresses go ahead to this node. */
-    public Handover sendingAddressesTo(String node) {
+    public Handover withAddressesTo(String node) {
       return new Handover(from, cause, begun, detect, node, null, due);
     }
 
     /** Returns a copy whose addresses have reached the owner. */
-    public Handover arrivedAt(Instant time) {
+    public Handover withArrival(Instant time) {
       return new Handover(from, cause, begun, detect, null, time, null);
     }
 
@@ -139,7 +139,7 @@ public sealed interface Phase {
      * Returns a planned move whose addresses have to arrive by this time. A node that shuts down
      * cannot take them back, so its moves get no such time.
      */
-    public Handover dueAt(Instant time) {
+    public Handover withDeadline(Instant time) {
       return cause instanceof Cause.NodeLeft
           ? this
           : new Handover(from, cause, begun, detect, addressesTo, arrived, time);

@@ -1,6 +1,7 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Notice;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     speaks against it; null: more does
  * @param unlistedSince since when the cloud denies knowing the instance; null: it does not
  */
+@RecordBuilder
 public record PoolMember(
     String pool,
     Stage stage,
@@ -35,7 +37,8 @@ public record PoolMember(
     boolean released,
     @Nullable Instant repeatUntil,
     @Nullable Instant upSince,
-    @Nullable Instant unlistedSince) {
+    @Nullable Instant unlistedSince)
+    implements PoolMemberBuilder.With {
 
   /** How far a member is. */
   public enum Stage {
@@ -66,80 +69,19 @@ public record PoolMember(
     return notice != null && notice.isFinal();
   }
 
-  public PoolMember in(Stage next) {
-    return new PoolMember(
-        pool,
-        next,
-        since,
-        unpaired,
-        predecessor,
-        notice,
-        released,
-        repeatUntil,
-        upSince,
-        unlistedSince);
-  }
-
   /** Returns the member after its removal. One that never served leaves no place to fill. */
-  public PoolMember gone(Instant now) {
+  public PoolMember withRemoval(Instant now) {
     return new PoolMember(
         pool, Stage.GONE, now, stage == Stage.READY, null, null, false, null, null, null);
   }
 
-  public PoolMember paired(@Nullable String replaced) {
-    return new PoolMember(
-        pool, stage, since, false, replaced, notice, released, repeatUntil, upSince, unlistedSince);
+  public PoolMember withPairing(@Nullable String replaced) {
+    return withUnpaired(false).withPredecessor(replaced);
   }
 
+  /** Returns a copy with another notice, for which no hook has been completed. */
+  @Override
   public PoolMember withNotice(@Nullable Notice next) {
-    return new PoolMember(
-        pool,
-        stage,
-        since,
-        unpaired,
-        predecessor,
-        next,
-        false,
-        repeatUntil,
-        upSince,
-        unlistedSince);
-  }
-
-  public PoolMember asReleased() {
-    return new PoolMember(
-        pool,
-        stage,
-        since,
-        unpaired,
-        predecessor,
-        notice,
-        true,
-        repeatUntil,
-        upSince,
-        unlistedSince);
-  }
-
-  public PoolMember unlistedSince(@Nullable Instant time) {
-    return new PoolMember(
-        pool, stage, since, unpaired, predecessor, notice, released, repeatUntil, upSince, time);
-  }
-
-  public PoolMember repeatUntil(@Nullable Instant time) {
-    return new PoolMember(
-        pool, stage, since, unpaired, predecessor, notice, released, time, upSince, unlistedSince);
-  }
-
-  public PoolMember upSince(@Nullable Instant time) {
-    return new PoolMember(
-        pool,
-        stage,
-        since,
-        unpaired,
-        predecessor,
-        notice,
-        released,
-        repeatUntil,
-        time,
-        unlistedSince);
+    return with().notice(next).released(false).build();
   }
 }

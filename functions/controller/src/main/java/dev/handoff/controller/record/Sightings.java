@@ -1,6 +1,7 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.spec.SortedCopy;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param deniedCalls the calls of a failover that the cloud denied in the last dry runs
  * @param controllerVersion of the function that last committed a decision; null if it is unknown
  */
+@RecordBuilder
 public record Sightings(
     @Nullable Instant addressesCheckedAt,
     Map<String, String> publicIps,
     List<DeniedCall> deniedCalls,
-    @Nullable String controllerVersion) {
+    @Nullable String controllerVersion)
+    implements SightingsBuilder.With {
 
   static final Sightings NONE = new Sightings(null, Map.of(), List.of(), null);
 

@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -18,58 +19,46 @@ import org.jspecify.annotations.Nullable;
  * @param cameFrom the node from which a planned move has brought the group, until the check passes
  *     here; otherwise null
  */
+@RecordBuilder
 public record Standing(
     @Nullable Instant readySince,
     int setbacks,
     @Nullable Instant pausedUntil,
     @Nullable String reachedBy,
     @Nullable Instant unreachedSince,
-    @Nullable String cameFrom) {
+    @Nullable String cameFrom)
+    implements StandingBuilder.With {
 
   public static final Standing NONE = new Standing(null, 0, null, null, null, null);
 
   /** With the default window of an hour, the longest pause is 32 hours. */
   private static final int MAX_DOUBLINGS = 5;
 
-  public Standing readySince(@Nullable Instant since) {
-    return new Standing(since, setbacks, pausedUntil, reachedBy, unreachedSince, cameFrom);
-  }
-
   public boolean isPaused(Instant now) {
     return pausedUntil != null && now.isBefore(pausedUntil);
   }
 
   /** Returns a copy with one more setback, whose pause is twice that of the one before. */
-  public Standing setBack(Instant now, Duration firstPause) {
+  public Standing withSetback(Instant now, Duration firstPause) {
     Duration pause = firstPause.multipliedBy(1L << Math.min(setbacks, MAX_DOUBLINGS));
-    return isPaused(now)
-        ? this
-        : new Standing(
-            readySince, setbacks + 1, now.plus(pause), reachedBy, unreachedSince, cameFrom);
+    return isPaused(now) ? this : withSetbacks(setbacks + 1).withPausedUntil(now.plus(pause));
   }
 
   /** Returns a copy without setbacks. */
-  public Standing forgiven() {
-    return new Standing(readySince, 0, null, reachedBy, unreachedSince, cameFrom);
+  public Standing withoutSetbacks() {
+    return withSetbacks(0).withPausedUntil(null);
   }
 
   /**
    * Returns what outlasts a reboot. The only node on which the check has passed reboots, and its
    * successor drops clients. If the pass were forgotten, nobody would be told.
    */
-  public Standing ofNewBoot() {
-    return new Standing(null, 0, null, reachedBy, null, null);
+  public Standing withNewBoot() {
+    return NONE.withReachedBy(reachedBy);
   }
 
-  public Standing reachedBy(String check) {
-    return new Standing(readySince, setbacks, pausedUntil, check, null, null);
-  }
-
-  public Standing unreachedSince(@Nullable Instant since) {
-    return new Standing(readySince, setbacks, pausedUntil, reachedBy, since, cameFrom);
-  }
-
-  public Standing cameFrom(@Nullable String node) {
-    return new Standing(readySince, setbacks, pausedUntil, reachedBy, unreachedSince, node);
+  /** Returns a copy in which this check from outside has just passed. */
+  public Standing withPassOf(String check) {
+    return withReachedBy(check).withUnreachedSince(null).withCameFrom(null);
   }
 }

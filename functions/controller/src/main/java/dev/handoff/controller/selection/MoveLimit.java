@@ -40,7 +40,7 @@ public final class MoveLimit {
       Instant until = moves.get(moves.size() - limits.maxMoves()).plus(limits.window());
       Hold hold = new Hold.MoveLimitReached(limits.maxMoves(), until);
       Map<String, Assignment> groups = new TreeMap<>(next.groups());
-      groups.put(group, present.held(hold));
+      groups.put(group, present.withHold(hold));
       ClusterRecord parked = next.withGroups(groups);
       PlacementDecision then = TargetSelection.choose(parked, verdicts, now).get(group);
       if (now.isBefore(until)

@@ -122,7 +122,7 @@ public final class Moves {
     List<OperatorConstraint> left = new ArrayList<>(record.constraints());
     left.remove(unsatisfiable);
     if (unsatisfiable.kind() == Kind.MOVE) {
-      left.add(unsatisfiable.as(Kind.PREFER));
+      left.add(unsatisfiable.withKind(Kind.PREFER));
     }
     return record.withConstraints(left);
   }
@@ -156,7 +156,7 @@ public final class Moves {
       return constraint;
     }
     return switch (constraint.kind()) {
-      case MOVE -> constraint.isOn(owner) ? constraint.as(Kind.PREFER) : constraint;
+      case MOVE -> constraint.isOn(owner) ? constraint.withKind(Kind.PREFER) : constraint;
       case AWAY ->
           constraint.isOn(owner)
               ? constraint

@@ -33,9 +33,9 @@ record NodeService(
             .orElse(ServiceStatus.served(node()));
     if (beat.leaving()) {
       return reported.state() == ServiceStatus.State.NOT_SERVED
-          ? ServiceStatus.notServed(node(), node() + " has shut down").from(beat.sent())
+          ? ServiceStatus.notServed(node(), node() + " has shut down").withSince(beat.sent())
           : ServiceStatus.unknown(node(), "the beacon of " + node() + " has shut down")
-              .from(beat.sent());
+              .withSince(beat.sent());
     }
     if (beat.saysCutOff() && isolates() && has(Progress.STANDBY) && isOrderedToRun()) {
       return ServiceStatus.notServed(
@@ -49,7 +49,7 @@ record NodeService(
               node(),
               "%s cannot reach the store; %s hears it, and it reports no failed group"
                   .formatted(node(), witness))
-          .from(beat.sent());
+          .withSince(beat.sent());
     }
     BeatAge age = BeatAge.of(beat, record.node(node()), record.timingOf(node()), now);
     Duration silence = age.reported().minus(beat.quietDelay(record.timingOf(node())));
@@ -110,7 +110,7 @@ record NodeService(
     if (isolates()
         && (isLinked() ? peers.isReleased(node()) : age.certain().compareTo(stopped) >= 0)) {
       return ServiceStatus.notServed(node(), silence + rule + " it has stopped serving")
-          .from(isLinked() ? null : heard.plus(stopped));
+          .withSince(isLinked() ? null : heard.plus(stopped));
     }
     String stops =
         isLinked()
@@ -122,7 +122,7 @@ record NodeService(
             && !record.node(node()).hasSeen(beat);
     return ServiceStatus.unknown(
             node(), silence + (doubtful ? ", or its clock is behind" : outlook))
-        .from(heard);
+        .withSince(heard);
   }
 
   private ServiceStatus service(Service service) {
@@ -135,11 +135,11 @@ record NodeService(
       case UNKNOWN ->
           unknown(
               report.neverPassed() == null ? "cannot be checked on" : "is unproven on", service);
-      case STARTING -> unknown("is starting on", service).as(Outage.TRANSIENT);
-      case STOPPING -> unknown("is stopping on", service).as(Outage.TRANSIENT);
+      case STARTING -> unknown("is starting on", service).withOutage(Outage.TRANSIENT);
+      case STOPPING -> unknown("is stopping on", service).withOutage(Outage.TRANSIENT);
       case STOPPED ->
           mayHaveStarted(service, report)
-              ? unknown("is about to start on", service).as(Outage.TRANSIENT)
+              ? unknown("is about to start on", service).withOutage(Outage.TRANSIENT)
               : ServiceStatus.notServed(node(), service.name() + " is stopped on " + node());
       case FAILED -> failed(service, report);
     };

@@ -87,7 +87,7 @@ public record Reachability(
       Standing standing = known.standing(group.name());
       boolean fails = node.name().equals(assignment().owner()) && failure().isPresent();
       if (fails != (standing.unreachedSince() != null)) {
-        Standing noted = standing.unreachedSince(fails ? now : null);
+        Standing noted = standing.withUnreachedSince(fails ? now : null);
         next = next.withNode(node.name(), known.withStanding(group.name(), noted));
       }
     }
@@ -105,7 +105,7 @@ public record Reachability(
     }
     if (passes()) {
       NodeRecord node = record.node(owner);
-      Standing reached = node.standing(group.name()).reachedBy(check.id());
+      Standing reached = node.standing(group.name()).withPassOf(check.id());
       return withoutMark(owner::equals).withNode(owner, node.withStanding(group.name(), reached));
     }
     boolean blamed =

@@ -47,11 +47,11 @@ public record ServiceStatus(
     return new ServiceStatus(State.UNKNOWN, node, null, reason, Outage.LASTING);
   }
 
-  public ServiceStatus as(Outage kind) {
+  public ServiceStatus withOutage(Outage kind) {
     return new ServiceStatus(state, node, since, reason, kind);
   }
 
-  ServiceStatus from(@Nullable Instant start) {
+  ServiceStatus withSince(@Nullable Instant start) {
     return new ServiceStatus(state, node, start, reason, outage);
   }
 

@@ -135,22 +135,22 @@ public final class Serving {
     }
     Optional<String> unfinished = record.awaitsSecondStep(group.name());
     if (unfinished.isPresent() && status.isServed()) {
-      status = ServiceStatus.unknown(status.node(), unfinished.get()).as(Outage.TRANSIENT);
+      status = ServiceStatus.unknown(status.node(), unfinished.get()).withOutage(Outage.TRANSIENT);
     }
     if (status.since() == null) {
-      status = status.from(since(group, status));
+      status = status.withSince(since(group, status));
     }
     if (status.isServed()) {
       return status;
     }
     if (RequiredResources.isStoppedBySpec(group)
         || (record.spec().stopsAll() && group.isManaged())) {
-      return status.as(Outage.INTENDED);
+      return status.withOutage(Outage.INTENDED);
     }
     if (record.group(group.name()).isNew() && awaitsElection(group)) {
       return ServiceStatus.notServed(null, "it starts when exactly one node is the primary");
     }
-    return isProgressing(group) ? status.as(Outage.TRANSIENT) : status;
+    return isProgressing(group) ? status.withOutage(Outage.TRANSIENT) : status;
   }
 
   private Optional<ServiceStatus> withoutPrimary(GroupSpec group, String node) {
@@ -182,7 +182,7 @@ public final class Serving {
         : new Reachability(record, group, Liveness.judge(evidence()), now)
             .finding()
             .map(how ->
-                ServiceStatus.notServed(owner, "its outside-check fails: " + how).from(since));
+                ServiceStatus.notServed(owner, "its outside-check fails: " + how).withSince(since));
   }
 
   private Evidence evidence() {

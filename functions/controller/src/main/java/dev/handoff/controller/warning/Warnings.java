@@ -81,7 +81,7 @@ public final class Warnings {
         new Patience(record.withWarnings(List.copyOf(tracked.values())), verdicts, now);
     tracked.replaceAll((_, active) ->
         active.raised() == null && patience.isAnnounced(active.warning())
-            ? active.asAnnounced()
+            ? active.withAnnouncement()
             : active);
     for (ActiveWarning active : tracked.values()) {
       if (kept.size() >= MAX_ACTIVE

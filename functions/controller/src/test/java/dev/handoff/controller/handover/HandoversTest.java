@@ -53,16 +53,17 @@ class HandoversTest {
   void onceEveryCallIsAnsweredNoneCanLandLate() {
     scenario.mine = true;
     scenario.results.put("eip", new Moved.Accepted(EIP));
-    scenario.record(now -> now.late(NOON.plusSeconds(60)));
+    scenario.record(now -> now.withCallsMayLandUntil(NOON.plusSeconds(60)));
 
-    assertEquals(new Step.NoChange(scenario.assignment.late(null)), scenario.advance());
+    assertEquals(
+        new Step.NoChange(scenario.assignment.withCallsMayLandUntil(null)), scenario.advance());
   }
 
   @Test
   void pendingCallMarkPreventsDuplicateCallsDuringTheMove() {
     scenario.mine = true;
     scenario.results.put("eip", new Moved.Accepted(EIP));
-    scenario.in(MOVING).record(now -> now.late(NOON.plusSeconds(60)));
+    scenario.in(MOVING).record(now -> now.withCallsMayLandUntil(NOON.plusSeconds(60)));
 
     Step.RequeueAfter step = assertInstanceOf(Step.RequeueAfter.class, scenario.advance());
 
@@ -191,7 +192,7 @@ class HandoversTest {
 
   @Test
   void aMoveWaitsUntilNoEarlierCallCanLand() {
-    scenario.in(MOVING).record(now -> now.late(NOON.plusSeconds(30)));
+    scenario.in(MOVING).record(now -> now.withCallsMayLandUntil(NOON.plusSeconds(30)));
 
     assertEquals(
         new Step.RequeueAfter(scenario.assignment, Duration.ofSeconds(30)), scenario.advance());
@@ -199,9 +200,9 @@ class HandoversTest {
 
   @Test
   void wrongClockCannotDelayAMoveBeyondTheLateBound() {
-    scenario.in(MOVING).record(now -> now.late(NOON.plusSeconds(3600)));
+    scenario.in(MOVING).record(now -> now.withCallsMayLandUntil(NOON.plusSeconds(3600)));
 
-    Assignment bounded = scenario.assignment.late(NOON.plus(LATE_BOUND));
+    Assignment bounded = scenario.assignment.withCallsMayLandUntil(NOON.plus(LATE_BOUND));
     assertEquals(new Step.RequeueAfter(bounded, LATE_BOUND), scenario.advance());
   }
 
@@ -209,14 +210,14 @@ class HandoversTest {
   void cloudRefusalIsAlertedOnce() {
     scenario.mine = true;
     scenario.results.put("eip", new Moved.Refused(EIP, "not yours"));
-    scenario.in(MOVING).record(now -> now.late(NOON.plusSeconds(10)));
+    scenario.in(MOVING).record(now -> now.withCallsMayLandUntil(NOON.plusSeconds(10)));
 
     Step first = scenario.advance();
     assertEquals(
         List.of(new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "node-a", "not yours")),
         first.events());
 
-    scenario.assignment = first.next().late(NOON.plusSeconds(10));
+    scenario.assignment = first.next().withCallsMayLandUntil(NOON.plusSeconds(10));
     assertEquals(new Step.NoChange(first.next()), scenario.advance());
   }
 
@@ -275,7 +276,7 @@ class HandoversTest {
     scenario.prints("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
 
     Phase later = new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusSeconds(5 + 2 + 2));
-    assertEquals(new Step.WaitForNode(scenario.assignment.in(later)), scenario.advance());
+    assertEquals(new Step.WaitForNode(scenario.assignment.withPhase(later)), scenario.advance());
   }
 
   @Test
@@ -290,16 +291,17 @@ class HandoversTest {
   @Test
   void parkingEndsWithItsWindow() {
     Hold parked = new Hold.MoveLimitReached(3, NOON);
-    scenario.record(now -> now.held(parked));
+    scenario.record(now -> now.withHold(parked));
 
     assertEquals(
-        new Step.Advance(scenario.assignment.held(null), new ClusterEvent.HoldEnded("web", parked)),
+        new Step.Advance(
+            scenario.assignment.withHold(null), new ClusterEvent.HoldEnded("web", parked)),
         scenario.advance());
   }
 
   @Test
   void parkingDoesNotEndEarly() {
-    scenario.record(now -> now.held(new Hold.MoveLimitReached(3, NOON.plusMillis(1))));
+    scenario.record(now -> now.withHold(new Hold.MoveLimitReached(3, NOON.plusMillis(1))));
 
     assertEquals(new Step.NoChange(scenario.assignment), scenario.advance());
   }

@@ -174,7 +174,7 @@ final class Scene {
   }
 
   Scene in(Phase phase) {
-    return record(now -> now.in(phase));
+    return record(now -> now.withPhase(phase));
   }
 
   /** The group was given to that node's first boot. */

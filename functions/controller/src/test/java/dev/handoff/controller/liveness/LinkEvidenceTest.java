@@ -50,7 +50,7 @@ class LinkEvidenceTest {
   private Peer ofB = about(State.LOST, 7);
   private Peer ofC = about(State.LOST, 7);
   private Set<String> silentInTheStore = Set.of();
-  private Assignment assignment = Assignment.NONE.handedTo("a", "boot", new Phase.Settled());
+  private Assignment assignment = Assignment.NONE.withNextEpoch("a", "boot", new Phase.Settled());
   private Order order = new Order("web", 1, Role.ACTIVE, Map.of());
 
   @Test
@@ -131,17 +131,17 @@ class LinkEvidenceTest {
     failsafe();
     var handover = new Phase.Handover(null, new Cause.FirstStart(), Instant.EPOCH, Duration.ZERO);
     Phase moving = new Phase.Moving(handover, null, true);
-    assignment = assignment.in(moving);
+    assignment = assignment.withPhase(moving);
     assertTrue(judge().canTakeGroups());
 
-    assignment = assignment.handedTo("a", "boot", moving);
+    assignment = assignment.withNextEpoch("a", "boot", moving);
     assertTrue(judge().isOffline());
   }
 
   @Test
   void forgivenFailureDoesNotEndFailsafe() {
     failsafe();
-    order = order.forgiving(Map.of("httpd", 1L));
+    order = order.withMoreForgiven(Map.of("httpd", 1L));
     assertTrue(judge().canTakeGroups());
   }
 

@@ -37,7 +37,8 @@ class NodeOrdersTest {
 
   @Test
   void anUnmanagedGroupIsLeftAsItIs() {
-    assertEquals(Role.LEAVE, reported(Samples.spec("c", 2).unmanaged(), "n2", "boot-1", SETTLED));
+    assertEquals(
+        Role.LEAVE, reported(Samples.spec("c", 2).withoutManagement(), "n2", "boot-1", SETTLED));
   }
 
   @Test

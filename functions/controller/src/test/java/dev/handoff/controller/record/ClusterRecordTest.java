@@ -24,7 +24,7 @@ class ClusterRecordTest {
   void deliveredEntryLeavesTheOutbox() {
     JournalEntry entry = reported.outbox().getLast();
 
-    assertEquals(before.outbox(), reported.delivered(Set.of(entry.id())).outbox());
+    assertEquals(before.outbox(), reported.withoutDelivered(Set.of(entry.id())).outbox());
   }
 
   @Test
@@ -35,14 +35,15 @@ class ClusterRecordTest {
 
     String delivered = reported.outbox().getLast().id();
 
-    assertEquals(restored, restored.delivered(Set.of(delivered)));
+    assertEquals(restored, restored.withoutDelivered(Set.of(delivered)));
   }
 
   @Test
   void deliveryDoesNotChangeTheDecisions() {
     List<JournalEntry> outbox = reported.outbox();
 
-    assertTrue(reported.delivered(Set.of(outbox.getLast().id())).hasSameDecisionsAs(reported));
+    assertTrue(
+        reported.withoutDelivered(Set.of(outbox.getLast().id())).hasSameDecisionsAs(reported));
   }
 
   @Test

@@ -13,30 +13,31 @@ class FailuresTest {
 
   @Test
   void aRepeatedBeatCountsOnce() {
-    Failures once = Failures.NONE.reporting(1, null, NOON);
+    Failures once = Failures.NONE.withCounter(1, null, NOON);
 
-    assertEquals(once, once.reporting(1, null, NOON.plusSeconds(60)));
+    assertEquals(once, once.withCounter(1, null, NOON.plusSeconds(60)));
     assertEquals(1, once.count());
   }
 
   @Test
   void forgivenFailuresDoNotCountAgain() {
-    Failures cleaned = Failures.NONE.reporting(3, null, NOON).forgive();
+    Failures cleaned = Failures.NONE.withCounter(3, null, NOON).withAllForgiven();
 
     assertEquals(0, cleaned.count());
-    assertEquals(1, cleaned.reporting(4, null, NOON).count());
+    assertEquals(1, cleaned.withCounter(4, null, NOON).count());
   }
 
   @Test
   void aRebootedNodeStartsFromZero() {
-    Failures afterBoot = Failures.NONE.reporting(3, null, NOON).forgive().reporting(1, null, NOON);
+    Failures afterBoot =
+        Failures.NONE.withCounter(3, null, NOON).withAllForgiven().withCounter(1, null, NOON);
 
     assertEquals(1, afterBoot.count());
   }
 
   @Test
   void aFailedStartCountsAsInfinity() {
-    Failures failed = Failures.NONE.reporting(ResourceReport.FATAL + 2, null, NOON);
+    Failures failed = Failures.NONE.withCounter(ResourceReport.FATAL + 2, null, NOON);
 
     assertEquals(1_000_000, failed.count());
   }

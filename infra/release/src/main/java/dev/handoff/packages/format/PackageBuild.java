@@ -23,7 +23,7 @@ public record PackageBuild(String projectVersion, Instant time, boolean portable
   }
 
   /** Returns the same build for packages that use the distribution's Java. */
-  public PackageBuild asPortable() {
+  public PackageBuild withSystemJava() {
     return new PackageBuild(projectVersion, time, true);
   }
 

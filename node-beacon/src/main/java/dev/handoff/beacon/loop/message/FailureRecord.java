@@ -50,27 +50,27 @@ public record FailureRecord(
   }
 
   /** Notes a failure of an added service that has never run. */
-  public FailureRecord trialFailed(String detail) {
+  public FailureRecord withFailedTrial(String detail) {
     return new FailureRecord(failures, failedStarts, hold, failuresAtHold, detail, true);
   }
 
   /** Returns the record of a service whose failures count from now on. */
-  public FailureRecord afterTrial() {
+  public FailureRecord withoutTrial() {
     return new FailureRecord(failures, failedStarts, hold, failuresAtHold, last);
   }
 
   /** Adds a failure that causes a restart. */
-  public FailureRecord failed(String detail) {
+  public FailureRecord withFailure(String detail) {
     return new FailureRecord(failures + 1, failedStarts, hold, failuresAtHold, detail);
   }
 
   /** Adds a failed start with this weight. */
-  public FailureRecord startFailed(long weight, String detail) {
+  public FailureRecord withFailedStart(long weight, String detail) {
     return new FailureRecord(failures + weight, failedStarts + 1, hold, failuresAtHold, detail);
   }
 
   /** Adds a failure that causes {@code stop}, {@code block} or {@code standby}. */
-  public FailureRecord held(OnFail by, String detail) {
+  public FailureRecord withHold(OnFail by, String detail) {
     return new FailureRecord(failures + 1, failedStarts, by, failures + 1, detail);
   }
 

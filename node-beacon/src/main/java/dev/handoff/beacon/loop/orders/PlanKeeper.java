@@ -86,7 +86,7 @@ public final class PlanKeeper {
   /** Forgets the version that the orders named. Returns the released plan, unless it is held. */
   public @Nullable Plan release() {
     wanted = null;
-    Plan released = held == null ? null : held.released();
+    Plan released = held == null ? null : held.withoutControl();
     return released == null || released.equals(held) ? null : released;
   }
 

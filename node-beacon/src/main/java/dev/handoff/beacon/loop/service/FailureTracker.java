@@ -113,7 +113,7 @@ public final class FailureTracker {
     added = plan.unproven(service).added();
     if (!added) {
       passedTrial = false;
-      record = record.afterTrial();
+      record = record.withoutTrial();
     }
     for (GroupSpec group : plan.groups()) {
       if (group.resource(service).isPresent()) {
@@ -143,7 +143,7 @@ public final class FailureTracker {
 
   void passedTrial() {
     passedTrial = true;
-    record = record.afterTrial();
+    record = record.withoutTrial();
   }
 
   /** Whether the fail-count has reached the migration-threshold. */
@@ -185,7 +185,8 @@ public final class FailureTracker {
 
   void startFailed(String detail, long nowNanos) {
     boolean wasAtThreshold = isAtThreshold();
-    record = isOnTrial() ? record.trialFailed(detail) : record.startFailed(failedStart, detail);
+    record =
+        isOnTrial() ? record.withFailedTrial(detail) : record.withFailedStart(failedStart, detail);
     backOff(detail, wasAtThreshold, 0, nowNanos);
   }
 
@@ -225,13 +226,13 @@ public final class FailureTracker {
     }
     boolean wasAtThreshold = isAtThreshold();
     if (isOnTrial() && onFail != OnFail.IGNORE) {
-      record = record.trialFailed(detail);
+      record = record.withFailedTrial(detail);
       backOff(detail, wasAtThreshold, ranForNanos, nowNanos);
       return true;
     }
     switch (onFail) {
-      case RESTART -> record = record.failed(detail);
-      case STOP, STANDBY, BLOCK -> record = record.held(onFail, detail);
+      case RESTART -> record = record.withFailure(detail);
+      case STOP, STANDBY, BLOCK -> record = record.withHold(onFail, detail);
       case IGNORE -> {
         return false;
       }
@@ -249,9 +250,9 @@ public final class FailureTracker {
    */
   void externalFailed(String detail) {
     if (isOnTrial()) {
-      record = record.trialFailed(detail);
+      record = record.withFailedTrial(detail);
     } else if (!isOut || (managed && count() == 0)) {
-      record = record.failed(detail);
+      record = record.withFailure(detail);
     }
     isOut = true;
   }

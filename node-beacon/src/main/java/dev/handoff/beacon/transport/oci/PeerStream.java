@@ -87,7 +87,7 @@ final class PeerStream {
       this(null, 0, -1, null, 0);
     }
 
-    Position at(CachedSignatureGet other, long nowNanos) {
+    Position withCursor(CachedSignatureGet other, long nowNanos) {
       return new Position(other, nowNanos, offset, beat, searched);
     }
 
@@ -96,7 +96,7 @@ final class PeerStream {
     }
 
     /** Nothing was found that far back. */
-    Position searchedFurther() {
+    Position withWiderSearch() {
       boolean last = searched >= DOUBLINGS;
       return new Position(last ? request : null, since, offset, beat, searched + 1);
     }
@@ -160,13 +160,13 @@ final class PeerStream {
       if (request == null) {
         request = cursor(now);
         fresh = true;
-        now = now.at(request, nanos.getAsLong());
+        now = now.withCursor(request, nanos.getAsLong());
       }
       Response answer;
       try {
         answer = call.sendCached(request, Map.of());
       } catch (HttpCall.TooLargeException _) {
-        return now.at(cursor("LATEST", null, null), nanos.getAsLong());
+        return now.withCursor(cursor("LATEST", null, null), nanos.getAsLong());
       }
       if (mayBeExpired(answer) && !fresh) {
         now = now.withoutCursor();
@@ -175,13 +175,13 @@ final class PeerStream {
       JsonArray messages = JsonParser.parseString(checked(answer)).getAsJsonArray();
       now = advance(now, messages, answer.header("opc-next-cursor"));
       if (messages.size() < MAX_MESSAGES) {
-        now = now.isSearched() ? now : now.searchedFurther();
+        now = now.isSearched() ? now : now.withWiderSearch();
         if (now.isSearched()) {
           return now;
         }
       } else if (old && from.offset >= 0 && i == 0) {
         // A healthy link suspends these reads for days. Skip the backlog of that time.
-        now = now.at(cursorBefore(BACKLOG_LOOKBACK), nanos.getAsLong());
+        now = now.withCursor(cursorBefore(BACKLOG_LOOKBACK), nanos.getAsLong());
       }
       keep(now);
     }
@@ -250,7 +250,7 @@ final class PeerStream {
     long nowNanos = nanos.getAsLong();
     boolean stays =
         messages.size() < READ_AGAIN && nowNanos - before.since < CURSOR_REFRESH_INTERVAL.toNanos();
-    return stays || next == null ? after : after.at(request(next), nowNanos);
+    return stays || next == null ? after : after.withCursor(request(next), nowNanos);
   }
 
   private @Nullable PeerBeat beat(String value) {

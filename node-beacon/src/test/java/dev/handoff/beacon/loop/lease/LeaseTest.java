@@ -34,7 +34,11 @@ class LeaseTest {
   private static final Plan PLAN = plan("1", 11, Isolation.Action.STOP);
   private static final Plan REBOOTING = plan("1", 11, Isolation.Action.REBOOT);
   private static final Plan MAINTENANCE =
-      Plans.of("2", PLAN.beat(), PLAN.isolation(), List.of(PLAN.groups().getFirst().unmanaged()));
+      Plans.of(
+          "2",
+          PLAN.beat(),
+          PLAN.isolation(),
+          List.of(PLAN.groups().getFirst().withoutManagement()));
 
   @Test
   void namesAServiceBeforeItStarts() {

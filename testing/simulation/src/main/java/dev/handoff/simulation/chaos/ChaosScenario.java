@@ -50,22 +50,22 @@ public record ChaosScenario(
   }
 
   /** Returns a copy with other clusters. */
-  ChaosScenario of(List<ClusterSpec> others) {
+  ChaosScenario withSpecs(List<ClusterSpec> others) {
     return new ChaosScenario(seed, provider, others, faults, safetyNanos, lost, repaired, model);
   }
 
   /** Returns a copy with other permanently lost nodes. */
-  ChaosScenario losing(Set<String> others) {
+  ChaosScenario withLost(Set<String> others) {
     return new ChaosScenario(seed, provider, specs, faults, safetyNanos, others, repaired, model);
   }
 
   /** Returns a copy with another length of the safety phase. */
-  ChaosScenario lasting(long nanos) {
+  ChaosScenario withSafetyNanos(long nanos) {
     return new ChaosScenario(seed, provider, specs, faults, nanos, lost, repaired, model);
   }
 
   /** Returns a copy with or without an operator who cleans up. */
-  ChaosScenario repairing(boolean byOperator) {
+  ChaosScenario withRepaired(boolean byOperator) {
     return new ChaosScenario(seed, provider, specs, faults, safetyNanos, lost, byOperator, model);
   }
 }

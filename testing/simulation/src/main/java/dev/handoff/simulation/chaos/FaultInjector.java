@@ -92,7 +92,7 @@ final class FaultInjector {
       return;
     }
     if (waiting.phases() > 1) {
-      aimed.put(cluster, waiting.afterPhases(waiting.phases() - 1));
+      aimed.put(cluster, waiting.withPhases(waiting.phases() - 1));
     } else {
       aimed.remove(cluster);
       // The function that commits has not yet had the store's reply, nor acted on it.
@@ -105,8 +105,8 @@ final class FaultInjector {
     long nowNanos = cloud.queue().nowNanos();
     Fault fault =
         planned
-            .at(nowNanos)
-            .lasting(Math.min(planned.lastingNanos(), scenario.safetyNanos() - nowNanos));
+            .withStart(nowNanos)
+            .withDuration(Math.min(planned.lastingNanos(), scenario.safetyNanos() - nowNanos));
     if (fault.node() >= 0) {
       return fault;
     }
@@ -114,7 +114,7 @@ final class FaultInjector {
     String owner = row == null ? null : row.record().group(spec.groups().getFirst().name()).owner();
     int index = spec.nodes().stream().map(NodeSpec::name).toList().indexOf(String.valueOf(owner));
     int after = fault.node() == Fault.BACKUP ? 1 : 0;
-    return fault.on(fault.cluster(), (Math.max(0, index) + after) % spec.nodes().size());
+    return fault.withTarget(fault.cluster(), (Math.max(0, index) + after) % spec.nodes().size());
   }
 
   /** Ends all faults now. */

@@ -123,9 +123,9 @@ final class FaultPlan {
     long atNanos = from.toNanos();
     for (FaultKind kind : lastingKinds(spec)) {
       long nanos = Bounds.outage(spec).toNanos() + beatNanos * random.between(20, 40);
-      faults.add(fault(kind, atNanos).lasting(nanos).on(0, Fault.OWNER));
+      faults.add(fault(kind, atNanos).withDuration(nanos).withTarget(0, Fault.OWNER));
       if (random.chance(REFUSED)) {
-        faults.add(fault(random.pick(REFUSALS), atNanos).lasting(nanos));
+        faults.add(fault(random.pick(REFUSALS), atNanos).withDuration(nanos));
       }
       atNanos += nanos + beatNanos * random.between(20, 40);
     }
@@ -133,7 +133,8 @@ final class FaultPlan {
       long nanos = Bounds.outage(spec).plus(Bounds.SLOW_CLOUD).toNanos() + 20 * beatNanos;
       FaultKind cloud = random.pick(List.of(FaultKind.CLOUD_SLOW, FaultKind.CLOUD_DOWN));
       faults.add(new Fault(cloud, atNanos, nanos, 0, 0, 1, random.next()));
-      faults.add(fault(FaultKind.NODE_CRASH, atNanos).lasting(nanos).on(0, Fault.OWNER));
+      faults.add(
+          fault(FaultKind.NODE_CRASH, atNanos).withDuration(nanos).withTarget(0, Fault.OWNER));
       atNanos += nanos + beatNanos * random.between(20, 40);
     }
     return Duration.ofNanos(atNanos);
@@ -170,7 +171,7 @@ final class FaultPlan {
     while (atNanos < endNanos) {
       Fault fault = fault(random.pick(kinds), atNanos);
       if (random.chance(AIMED)) {
-        faults.add(fault.afterPhases(1 + random.below(PHASES)));
+        faults.add(fault.withPhases(1 + random.below(PHASES)));
       } else {
         faults.add(fault);
         addCompanions(fault, kinds);
@@ -182,7 +183,7 @@ final class FaultPlan {
   /** In some scenarios, blocks the port between the nodes from the start until all faults end. */
   void blockPortAtTimes() {
     if (isChecked() && random.chance(BLOCKED)) {
-      faults.add(fault(FaultKind.PORT_BLOCKED, 0).lasting(endNanos).on(0, 0));
+      faults.add(fault(FaultKind.PORT_BLOCKED, 0).withDuration(endNanos).withTarget(0, 0));
     }
   }
 
@@ -243,7 +244,7 @@ final class FaultPlan {
     for (FaultKind kind : kinds) {
       long atNanos = cut.atNanos() + random.between(0, timeoutNanos);
       if (DELAYING_A_STOP.contains(kind) && atNanos < endNanos && random.chance(0.25)) {
-        faults.add(fault(kind, atNanos).on(cut.cluster(), cut.node()));
+        faults.add(fault(kind, atNanos).withTarget(cut.cluster(), cut.node()));
       }
     }
   }

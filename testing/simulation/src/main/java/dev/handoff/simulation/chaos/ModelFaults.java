@@ -125,7 +125,9 @@ final class ModelFaults {
   static ChaosScenario under(FaultModel model, ChaosScenario drawn, SeededRandom random) {
     ClusterSpec spec = drawn.specs().getFirst();
     if (model != FaultModel.ISOLATED && random.chance(EXTERNAL)) {
-      spec = spec.with(g -> g.with(g.resources().stream().map(ModelFaults::external).toList()));
+      spec =
+          spec.withEachGroup(
+              g -> g.with(g.resources().stream().map(ModelFaults::external).toList()));
     }
     ModelFaults faults = new ModelFaults(drawn, spec, random);
     return switch (model) {
@@ -140,7 +142,8 @@ final class ModelFaults {
   }
 
   private ChaosScenario scenario(FaultModel model, Stream<Fault> faults) {
-    List<Fault> later = faults.map(fault -> fault.at(fault.atNanos() + SETTLED.toNanos())).toList();
+    List<Fault> later =
+        faults.map(fault -> fault.withStart(fault.atNanos() + SETTLED.toNanos())).toList();
     long endNanos =
         later.stream().mapToLong(Fault::untilNanos).reduce(SETTLED.toNanos(), Math::max);
     return new ChaosScenario(
@@ -173,7 +176,7 @@ final class ModelFaults {
     return honest()
         .filter(fault -> fault.kind().isGlobal() || fault.kind().isNodeFault())
         .filter(fault -> !OF_SEVERAL_NODES.contains(fault.kind()))
-        .map(fault -> fault.on(0, Fault.BACKUP).afterPhases(0));
+        .map(fault -> fault.withTarget(0, Fault.BACKUP).withPhases(0));
   }
 
   private Stream<Fault> single() {

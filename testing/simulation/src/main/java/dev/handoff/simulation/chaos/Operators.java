@@ -195,7 +195,7 @@ final class Operators {
   private static ClusterSpec withNodes(ClusterSpec spec, UnaryOperator<NodeSpec> change) {
     return copy(
         spec,
-        spec.declared().nodes().stream().map(change).toList(),
+        spec.withoutMembers().nodes().stream().map(change).toList(),
         spec.groups(),
         spec.constraints());
   }

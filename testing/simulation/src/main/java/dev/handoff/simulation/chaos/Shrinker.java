@@ -49,8 +49,8 @@ final class Shrinker {
     faults();
     clusters();
     end();
-    tryScene(best.losing(Set.of()));
-    tryScene(best.repairing(false));
+    tryScene(best.withLost(Set.of()));
+    tryScene(best.withRepaired(false));
     shorten();
     faults();
     end();
@@ -61,7 +61,7 @@ final class Shrinker {
     long lastNanos =
         best.faults().stream().mapToLong(Fault::untilNanos).max().orElse(0) + SETTLING_NANOS;
     if (lastNanos < best.safetyNanos()) {
-      tryScene(best.lasting(lastNanos));
+      tryScene(best.withSafetyNanos(lastNanos));
     }
   }
 
@@ -93,7 +93,7 @@ final class Shrinker {
       int last = best.specs().size() - 1;
       List<ClusterSpec> fewer = best.specs().subList(0, last);
       List<Fault> others = best.faults().stream().filter(f -> f.cluster() != last).toList();
-      if (!tryScene(best.of(fewer).with(others))) {
+      if (!tryScene(best.withSpecs(fewer).with(others))) {
         return;
       }
     }
@@ -104,7 +104,7 @@ final class Shrinker {
       int index = i;
       boolean shorter = true;
       while (shorter && best.faults().get(i).lastingNanos() > MIN_FAULT_DURATION_NANOS) {
-        shorter = tryScene(changed(index, f -> f.lasting(f.lastingNanos() / 2)));
+        shorter = tryScene(changed(index, f -> f.withDuration(f.lastingNanos() / 2)));
       }
     }
   }

@@ -273,7 +273,7 @@ final class Simulation {
 
   private boolean isInForce(ClusterSpec spec) {
     Intent intent = history.truth(spec.cluster()).intent();
-    return intent != null && intent.spec().declared().equals(spec.declared());
+    return intent != null && intent.spec().withoutMembers().equals(spec.withoutMembers());
   }
 
   /** A paused function may carry out a command minutes after it was given. */

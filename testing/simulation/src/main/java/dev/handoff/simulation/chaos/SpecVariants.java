@@ -245,7 +245,7 @@ final class SpecVariants {
         spec.symmetric(),
         nodes,
         groups.stream()
-            .map(group -> Specs.canBeChecked(group, beat) ? group : group.checkedBy(null))
+            .map(group -> Specs.canBeChecked(group, beat) ? group : group.withOutside(null))
             .toList(),
         constraints,
         probes,

@@ -105,14 +105,14 @@ final class Specs {
       ClusterSpec spec, SettingsKind settings, SeededRandom random) {
     boolean init = settings == SettingsKind.INIT;
     Duration interval = Collections.max(List.of(OutsideCheck.INTERVAL, spec.beat().interval()));
-    return spec.with(group -> {
+    return spec.withEachGroup(group -> {
       OutsideCheck.OnFail onFail =
           !init && random.chance(0.7) ? OutsideCheck.OnFail.MOVE : OutsideCheck.OnFail.ALERT;
       var check =
           new OutsideCheck(
               new Monitor.Check.Tcp("127.0.0.1", 80), interval, OutsideCheck.TIMEOUT, onFail);
       return canBeChecked(group, spec.beat()) && (init || random.chance(0.5))
-          ? group.checkedBy(check)
+          ? group.withOutside(check)
           : group;
     });
   }

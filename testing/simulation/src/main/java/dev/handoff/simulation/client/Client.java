@@ -131,7 +131,8 @@ public final class Client {
       blame.serverLeaves(); // A quick shutdown begins and ends between two requests.
     } else if (fact instanceof Fact.Stored) {
       Intent intent = truth.intent();
-      boolean inForce = intent != null && intent.spec().declared().equals(spec.declared());
+      boolean inForce =
+          intent != null && intent.spec().withoutMembers().equals(spec.withoutMembers());
       if (!inForce || !specInForce || fact instanceof Fact.Restored) {
         blame.specChanged();
       }

@@ -45,23 +45,23 @@ public record Fault(
   }
 
   /** Returns a copy with another duration. */
-  public Fault lasting(long nanos) {
+  public Fault withDuration(long nanos) {
     return new Fault(kind, atNanos, nanos, cluster, node, strength, choice, phases);
   }
 
   /** Returns a copy that affects another node. */
-  public Fault on(int otherCluster, int otherNode) {
+  public Fault withTarget(int otherCluster, int otherNode) {
     return new Fault(
         kind, atNanos, lastingNanos, otherCluster, otherNode, strength, choice, phases);
   }
 
   /** Returns a copy that waits for so many changes of a phase. */
-  public Fault afterPhases(int count) {
+  public Fault withPhases(int count) {
     return new Fault(kind, atNanos, lastingNanos, cluster, node, strength, choice, count);
   }
 
   /** Returns a copy that begins at this time, and waits for nothing. */
-  public Fault at(long nanos) {
+  public Fault withStart(long nanos) {
     return new Fault(kind, nanos, lastingNanos, cluster, node, strength, choice);
   }
 

@@ -35,7 +35,7 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
       if (event instanceof ClusterEvent.SpecApplied applied
           && applied.created() != null
           && truth.commandOf(commit.view()) instanceof OperatorCommand.Apply(ClusterSpec spec, _)) {
-        ledger = new Ledger(new Intent(spec.declared()), new Announced(), null, 0);
+        ledger = new Ledger(new Intent(spec.withoutMembers()), new Announced(), null, 0);
       } else if (ledger != null) {
         Intent intent = ledger.intentAfter(event, commit.view(), truth);
         ledger =

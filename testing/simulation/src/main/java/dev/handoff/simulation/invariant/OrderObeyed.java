@@ -74,7 +74,7 @@ final class OrderObeyed implements Invariant {
     if (before == null
         || after == null
         || !(stored instanceof Fact.Committed commit)
-        || !before.spec().declared().equals(after.spec().declared())) {
+        || !before.spec().withoutMembers().equals(after.spec().withoutMembers())) {
       handovers.clear();
       orders.clear();
       return;

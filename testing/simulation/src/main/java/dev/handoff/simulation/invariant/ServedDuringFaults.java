@@ -83,7 +83,7 @@ final class ServedDuringFaults implements Invariant {
 
   private void check(Fact.Unanswered request, GroundTruth truth, Violations violations) {
     Intent intent = Objects.requireNonNull(truth.intent());
-    if (!intent.spec().declared().equals(truth.spec().declared())) {
+    if (!intent.spec().withoutMembers().equals(truth.spec().withoutMembers())) {
       waits.remove(request.address());
       otherSpecNanos = violations.nowNanos();
       return;

@@ -52,7 +52,7 @@ final class ServedOrReported implements Invariant {
 
   private void check(GroundTruth truth, Violations violations) {
     Intent intent = truth.intent();
-    if (intent == null || !intent.spec().declared().equals(truth.spec().declared())) {
+    if (intent == null || !intent.spec().withoutMembers().equals(truth.spec().withoutMembers())) {
       return;
     }
     List<NodeSpec> nodes = intent.spec().nodes();

@@ -464,7 +464,7 @@ public final class Machine {
   private void save(Plan plan) {
     savedPlan = diskFaults > 0 ? null : plan;
     planInMemory = plan;
-    if (plan.equals(plan.released())) {
+    if (plan.equals(plan.withoutControl())) {
       keep(plan);
     }
   }

@@ -61,7 +61,7 @@ class PromisesTest {
   void nothingHealsIfBothNodesStayLost() {
     ChaosScenario scenario = first(FaultModel.PASSING_FAULTS).with(List.of());
 
-    assertTrue(isBroken(scenario.losing(Set.of("cluster1/node-a", "cluster1/node-b"))));
+    assertTrue(isBroken(scenario.withLost(Set.of("cluster1/node-a", "cluster1/node-b"))));
   }
 
   private static Fault of(FaultKind kind, int node) {
@@ -69,7 +69,7 @@ class PromisesTest {
   }
 
   private static boolean isBroken(FaultModel model, Fault... faults) {
-    return isBroken(first(model).with(List.of(faults)).lasting(7 * MINUTE));
+    return isBroken(first(model).with(List.of(faults)).withSafetyNanos(7 * MINUTE));
   }
 
   private static boolean isBroken(ChaosScenario scenario) {

@@ -50,7 +50,7 @@ class ScenarioGeneratorTest {
             .findFirst()
             .orElseThrow();
     long minute = Duration.ofMinutes(1).toNanos();
-    Fault aimed = new Fault(FaultKind.CLOUD_SLOW, minute, minute, 0, 0, 1, 0).afterPhases(1);
+    Fault aimed = new Fault(FaultKind.CLOUD_SLOW, minute, minute, 0, 0, 1, 0).withPhases(1);
     Fault crash = new Fault(FaultKind.NODE_CRASH, 2 * minute, minute, 0, Fault.OWNER, 1, 0);
     ChaosScenario scenario =
         new ChaosScenario(

@@ -127,7 +127,7 @@ final class AwsCloud implements LabCloud {
     }
     String topic = sns.createTopic(t -> t.name(AwsApiServer.topicName(spec))).topicArn();
     notes.add("alerts: " + topic);
-    return provided.alerting(topic);
+    return provided.withTopic(topic);
   }
 
   @Override

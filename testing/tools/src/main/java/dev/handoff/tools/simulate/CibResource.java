@@ -24,7 +24,7 @@ record CibResource(
   }
 
   /** Returns a copy with the name of a clone instance. */
-  CibResource named(String name) {
+  CibResource withName(String name) {
     return new CibResource(name, primitive, settings, maintenance);
   }
 

@@ -57,7 +57,7 @@ record CloneInstances(
       if (activeOn.isEmpty()
           && CloneIndex.withoutNumber(entry.required("id")).equals(resource.id())) {
         Member.Observed seen =
-            observations.member(resource.named(entry.required("id")), List.of(node)).observed();
+            observations.member(resource.withName(entry.required("id")), List.of(node)).observed();
         activeOn = seen.activeOn();
         failures.addAll(seen.failures());
       }

@@ -55,7 +55,7 @@ final class Observations {
       throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Member> members = new ArrayList<>();
     for (CibResource resource : root.members()) {
-      members.add(member(resource.named(resource.id() + suffix), nodes.candidates()));
+      members.add(member(resource.withName(resource.id() + suffix), nodes.candidates()));
     }
     return new Unit(root.id() + suffix, root.priority(), members, root.group());
   }

@@ -57,7 +57,7 @@ final class Resources {
 
   private EffectiveMeta declare(Entry entry, Settings inherited)
       throws MalformedConfigurationException {
-    EffectiveMeta meta = new EffectiveMeta("", inherited.orElse(defaults)).of(entry);
+    EffectiveMeta meta = new EffectiveMeta("", inherited.orElse(defaults)).withChild(entry);
     if (metas.put(entry.id(), meta) != null) {
       throw new MalformedConfigurationException(
           entry.line(), 0, "two resources are called " + entry.id());
