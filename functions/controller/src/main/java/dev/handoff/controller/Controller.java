@@ -102,7 +102,10 @@ public final class Controller {
         : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
   }
 
-  /** What this round has read belongs to the former spec, so the next round places the groups. */
+  /**
+   * Returns a decision that only asks for another round. What this round has read belongs to the
+   * former spec, so the next one places the groups.
+   */
   private static Decision inAnotherRound(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
     Map<String, Step> steps = new TreeMap<>();
@@ -189,7 +192,10 @@ public final class Controller {
         : record.withHold(hold).withEvent(now, new ClusterEvent.Held(null, hold));
   }
 
-  /** After a hold every node gets a grace period: the fault may have been the controller's. */
+  /**
+   * Returns the record without its hold. Every node gets a grace period, because the fault may have
+   * been the controller's.
+   */
   private static ClusterRecord leaveHold(ClusterRecord record, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     record.nodes().forEach((name, node) -> nodes.put(name, withGracePeriod(node, now)));

@@ -95,7 +95,10 @@ public final class Alerts {
     return name == null ? record.spec().groups() : record.spec().groupsOf(name);
   }
 
-  /** An outage that has met an obstacle, or has lasted until a page, is not called a failover. */
+  /**
+   * Returns whether a mail calls an outage "down" instead of "failing over". An outage that has met
+   * an obstacle, or has lasted until a page, is not called a failover.
+   */
   private static boolean isStuck(JournalEntry entry, AlertContent content) {
     return content.severity() == Severity.CRITICAL
         || entry.details() instanceof ClusterEvent.AddressMoveRefused

@@ -64,7 +64,8 @@ public final class NewDefinitions {
         }
       }
     }
-    // What the spec still has takes no room, because it is known by having no trial.
+    // Only the passes of dropped definitions are stored. One that the spec still has is known to
+    // have passed because it has no trial.
     for (Service service : services(spec).toList()) {
       passed.remove(digest(service));
       IntStream.range(0, service.monitors().size())
@@ -102,7 +103,10 @@ public final class NewDefinitions {
         : group.owner() != null && group.phase().handoverUnderWay() == null;
   }
 
-  /** A service's own check is no text of the spec, and needs no proof. */
+  /**
+   * Returns the indexes of the monitors that have not passed yet. A service's own check is no text
+   * of the spec, and needs no proof.
+   */
   private static List<Integer> unprovenMonitors(Service service, Set<String> passed) {
     List<Monitor> monitors = service.monitors();
     return IntStream.range(0, monitors.size())
@@ -130,8 +134,9 @@ public final class NewDefinitions {
   }
 
   /**
-   * A check has passed for a service of the same name, or for the same program. The same check on
-   * another service may have been copied there by mistake.
+   * Returns the digests under which a monitor's pass is remembered. A check has passed for a
+   * service of the same name, or for the same program. The same check on another service may have
+   * been copied there by mistake.
    */
   private static List<String> digests(Service service, int monitor) {
     String check = Json.write(service.monitors().get(monitor).check());

@@ -80,8 +80,9 @@ public final class SpecEffects {
   }
 
   /**
-   * A service is to run everywhere from now on. The standbys have yet to start it, so they would
-   * look unfit, and the preview would miss a move that follows seconds later.
+   * Returns the group with each service that is exclusive so far still exclusive. For example, a
+   * service is to run everywhere from now on. The standbys have yet to start it, so they would look
+   * unfit, and the preview would miss a move that follows seconds later.
    */
   private GroupSpec asItRunsNow(GroupSpec group) {
     List<Service> exclusive =
@@ -263,7 +264,9 @@ public final class SpecEffects {
   }
 
   /**
-   * A service that was unmanaged, or came after such a one, need not run. Only the beats show it.
+   * Returns whether a service is stopped on all nodes because the former spec did not manage its
+   * group in full. A service that was unmanaged, or came after such a one, need not run. Only the
+   * beats show it.
    */
   private boolean wasLeftStopped(GroupSpec group, String service) {
     GroupSpec old = before.spec().group(group.name()).orElse(group);

@@ -73,8 +73,9 @@ public final class Fallbacks {
   }
 
   /**
-   * A gateway already serves the routes that a spec has just added, to a new group or to one that
-   * runs. They stay there until a node has proved itself, as at every later return.
+   * Returns the record in which new routes that point to their gateways are left there. For
+   * example, a gateway already serves the routes that a spec has just added, to a new group or to
+   * one that runs. They stay there until a node has proved itself, as at every later return.
    */
   public static ClusterRecord withRoutesAtGateways(Snapshot snapshot, ClusterRecord record) {
     return record.withEachGroup(group -> {

@@ -127,7 +127,10 @@ final class FirstStart {
         .anyMatch(probe -> !beat.attributes().containsKey(probe.name()));
   }
 
-  /** A failed service is not awaited: it may never start. */
+  /**
+   * Returns whether a node has yet to start a service that runs everywhere. A failed service is not
+   * awaited: it may never start.
+   */
   private static boolean isStillStarting(ClusterRecord record, Beat beat) {
     return record.spec().groups().stream()
         .filter(GroupSpec::managed)

@@ -96,7 +96,10 @@ record PlannedMoves(
     return new PlannedMoves(record, choices, waits);
   }
 
-  /** A wrong clock may have written a time that is further away. */
+  /**
+   * Returns whether an earlier call for the group may still take effect. A wrong clock may have
+   * written a time that is further away.
+   */
   private static boolean mayStillLand(Assignment now, Snapshot snapshot) {
     Instant until = now.callsMayLandUntil();
     return until != null

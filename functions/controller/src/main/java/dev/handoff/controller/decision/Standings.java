@@ -96,7 +96,10 @@ public final class Standings {
     return record.withNode(served.to(), owner.withStanding(group.name(), standing));
   }
 
-  /** A service that runs everywhere needs no pause: the node shows by running it that it can. */
+  /**
+   * Returns whether an exclusive service has failed at its start. A service that runs everywhere
+   * needs no pause: the node shows by running it that it can.
+   */
   private static boolean isFailedStart(
       Cause.ServiceFailed failed, GroupSpec group, Assignment before) {
     return (failed.failCount() >= ResourceReport.FATAL || before.phase() instanceof Phase.Starting)

@@ -109,7 +109,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         .findFirst();
   }
 
-  /** An added service that has never run must not keep an operator from moving the group. */
+  /**
+   * Returns whether a target has to show that it can run a service. An added service that has never
+   * run must not keep an operator from moving the group.
+   */
   private boolean isNeeded(String service) {
     return group.requires(service) && !record.trials().isAdded(service);
   }
@@ -162,7 +165,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     };
   }
 
-  /** The beat does not name the monitor that fails. But any other one would have been counted. */
+  /**
+   * Returns whether a service fails only a monitor with {@code on-fail: ignore}. The beat does not
+   * name the monitor that fails. But any other one would have been counted.
+   */
   private boolean isFailureIgnored(Service service) {
     long ignoring = service.monitors().stream().filter(m -> m.onFail() == OnFail.IGNORE).count();
     return ignoring > 0
@@ -171,7 +177,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
             || beat.group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent());
   }
 
-  /** A node that has just got a new start order may serve before its contact has proved steady. */
+  /**
+   * Returns whether self-fencing keeps the group down on this node. A node that has just got a new
+   * start order may serve before its contact has proved steady.
+   */
   private boolean isStoppedByIsolation() {
     return record.node(node()).staysIsolated()
         && !group.controlledServices().isEmpty()
@@ -211,8 +220,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * A spec that the owner cannot read must not stop what it serves under its former plan. The same
-   * holds for a node that already runs a group which has no owner yet.
+   * Returns whether the node can serve the group without reading a new plan. A spec that the owner
+   * cannot read must not stop what it serves under its former plan. The same holds for a node that
+   * already runs a group which has no owner yet.
    */
   private boolean needsNoStartOrder() {
     Assignment now = assignment();
@@ -231,8 +241,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * A beacon that restarts without the plan has no start order, and leaves a crashed service down.
-   * An isolated one only waits for its order to be confirmed.
+   * Returns whether the beacon would restart a failed service of the group. A beacon that restarts
+   * without the plan has no start order, and leaves a crashed service down. An isolated one only
+   * waits for its order to be confirmed.
    */
   private boolean restartsWhatFails() {
     return beat.beacon().isIsolated()

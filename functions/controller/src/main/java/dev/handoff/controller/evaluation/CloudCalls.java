@@ -239,9 +239,10 @@ final class CloudCalls {
   }
 
   /**
-   * A peer falsely reports a node as lost, and this function is paused after its read. The beat
-   * that it has read then looks overdue, although the node has long replaced it. So the beat is
-   * read again before each call, and the power stays on unless that read confirms the decision.
+   * Returns whether a fresh read of its beat confirms that a node is to be powered off. For
+   * example, a peer falsely reports a node as lost, and this function is paused after its read. The
+   * beat that it has read then looks overdue, although the node has long replaced it. So the beat
+   * is read again before each call, and the power stays on unless that read confirms the decision.
    */
   private boolean isStillToBeFenced(
       ClusterRecord record, String node, @Nullable LivenessVerdict verdict) {

@@ -196,8 +196,8 @@ public final class Operator {
   }
 
   /**
-   * In maintenance all orders are to leave the groups alone. A node without any plan manages
-   * nothing.
+   * Returns whether a node may still start or stop services. In maintenance all orders are to leave
+   * the groups alone. A node without any plan manages nothing.
    */
   private static boolean mayManage(NodeReading reading) {
     return !(reading instanceof NodeReading.Heard(Beat beat, Orders orders)
@@ -208,7 +208,8 @@ public final class Operator {
   }
 
   /**
-   * A new record continues the journal. With the same numbers, its alerts would look like repeats.
+   * Returns the number of a new record's first journal entry. A new record continues the journal.
+   * With the same numbers, its alerts would look like repeats.
    */
   private static long entryAfter(List<JournalEntry> newest) {
     return newest.isEmpty() ? 1 : newest.getLast().number() + 1;

@@ -135,7 +135,10 @@ public final class OutboxFlush {
     return release(claimed);
   }
 
-  /** A claim from far in the future was written by a wrong clock, and must not silence alerts. */
+  /**
+   * Returns whether another evaluation is sending the alerts now. A claim from far in the future
+   * was written by a wrong clock, and must not silence alerts.
+   */
   private boolean isClaimedByAnother(ClusterRecord record) {
     Instant claim = record.alerting().claimedAt();
     return claim != null

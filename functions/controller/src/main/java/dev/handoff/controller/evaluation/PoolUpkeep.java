@@ -152,7 +152,10 @@ final class PoolUpkeep {
         .isPresent();
   }
 
-  /** A launch template cannot turn the source/destination check off, which drops routed traffic. */
+  /**
+   * Lets an instance forward packets if the spec has a route, and returns whether that has worked.
+   * A launch template cannot turn the source/destination check off, which drops routed traffic.
+   */
   private boolean isPrepared(Instance instance) {
     if (!instance.forwards()
         && spec.addresses().anyMatch(Address.Route.class::isInstance)

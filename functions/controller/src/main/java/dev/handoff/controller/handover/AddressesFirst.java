@@ -59,7 +59,10 @@ final class AddressesFirst {
     };
   }
 
-  /** A group without an exclusive service has nothing to stop, so its owner changes at once. */
+  /**
+   * Returns whether clients gain if the addresses go ahead. A group without an exclusive service
+   * has nothing to stop, so its owner changes at once.
+   */
   private static boolean gainsByIt(HandoverContext c, Assignment now) {
     return !c.group().controlledServices().isEmpty()
         && !c.group().hasExclusiveProgram()

@@ -24,7 +24,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the next step of one group depends on, beside the group's assignment.
+ * The input of {@link Handovers#advance} for one group, apart from its assignment: what this
+ * evaluation has read from the store and the cloud, and what its own calls have returned.
  *
  * @param hasNewBeat whether this evaluation has read a beat that the record had not seen
  * @param orders the group's stored order for the present boot of each node, with all failures that

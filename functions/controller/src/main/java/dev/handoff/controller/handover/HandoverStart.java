@@ -73,9 +73,10 @@ final class HandoverStart {
   }
 
   /**
-   * The owner has lost the store, has stopped the group, and is back before it was replaced. It
-   * cannot know that, so it would wait a whole {@code beat.timeout} for a decision that may be on
-   * its way. A new epoch is that decision, and lets it start at once.
+   * Returns whether the owner waits for a new epoch after self-fencing. For example, the owner has
+   * lost the store, has stopped the group, and is back before it was replaced. It cannot know that,
+   * so it would wait a whole {@code beat.timeout} for a decision that may be on its way. A new
+   * epoch is that decision, and lets it start at once.
    */
   private static boolean isBackFromIsolation(HandoverContext c, Assignment now) {
     return now.phase() instanceof Phase.Settled
@@ -89,8 +90,9 @@ final class HandoverStart {
   }
 
   /**
-   * The owner has lost only the store, and no other node can take over. If its order were revoked,
-   * it would stop as soon as it is back, only to be started again.
+   * Returns whether an unreachable owner keeps its start order. For example, the owner has lost
+   * only the store, and no other node can take over. If its order were revoked, it would stop as
+   * soon as it is back, only to be started again.
    */
   private static boolean mayServeUnheard(HandoverContext c, Assignment now) {
     boolean isSilent =
@@ -221,7 +223,10 @@ final class HandoverStart {
         .isPresent();
   }
 
-  /** An owner's plan may still omit a new service. A former owner must probe it like any node. */
+  /**
+   * Returns the services that the next owner may not start yet. An owner's plan may still omit a
+   * new service. A former owner must probe it like any node.
+   */
   private static List<String> awaitingProbes(HandoverContext c, Assignment now) {
     Optional<Beat> former =
         c.verdict(now.owner())

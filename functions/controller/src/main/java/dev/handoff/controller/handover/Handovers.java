@@ -171,7 +171,8 @@ public final class Handovers {
   }
 
   /**
-   * The owner has lost the store, and keeps its group because no other node may take it. But it
+   * Returns whether only its peers hear a node, and none of them knows that it serves. For example,
+   * the owner has lost the store, and keeps its group because no other node may take it. But it
    * claims no failsafe mode, so its last beat is outdated, and it may have stopped its services.
    */
   private static boolean mayHaveStoppedUnheard(HandoverContext c, @Nullable String node) {
@@ -200,7 +201,10 @@ public final class Handovers {
     };
   }
 
-  /** A reachable node is powered off only when its time to stop is over. */
+  /**
+   * Returns whether a power-off has been unconfirmed for too long. A reachable node is powered off
+   * only when its time to stop is over.
+   */
   private static boolean isFenceOverdue(
       HandoverContext c, Assignment now, String node, Handover handover) {
     Instant asked =

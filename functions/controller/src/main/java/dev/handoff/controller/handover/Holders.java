@@ -122,7 +122,9 @@ public final class Holders {
   }
 
   /**
-   * A cluster is created again with other names, and the node still runs a service of the former.
+   * Returns whether a node may run a group's program as a service that the spec lacks. For example,
+   * a cluster is created again with other names, and the node still runs a service of the former
+   * one.
    */
   private static boolean mayRunItUnderAnotherName(
       ClusterRecord record, GroupSpec group, Beat beat) {
@@ -194,8 +196,9 @@ public final class Holders {
   }
 
   /**
-   * A node whose reads of the store are refused never reports a later epoch. But it starts nothing
-   * before it has stored another beat, and it reads its orders after that.
+   * Returns whether a node reports that it has stopped the group, and that it stays cut off. A node
+   * whose reads of the store are refused never reports a later epoch. But it starts nothing before
+   * it has stored another beat, and it reads its orders after that.
    */
   private static boolean staysCutOff(HandoverContext c, String node) {
     return c.record().node(node).staysIsolated()
@@ -205,7 +208,10 @@ public final class Holders {
             .isPresent();
   }
 
-  /** No beat is on its way for longer. The deadline has begun when the order was stored. */
+  /**
+   * Returns whether the node's standby order was stored at least a beat timeout ago. No beat is on
+   * its way for longer. The deadline has begun when the order was stored.
+   */
   private static boolean hasHadItsOrderForATimeout(
       HandoverContext c, Assignment assignment, String node) {
     return !(assignment.phase() instanceof Phase.Releasing releasing)

@@ -172,8 +172,9 @@ public final class Sequencing {
   }
 
   /**
-   * An adopted owner reports "active" without the services that await a probe. That beat is still
-   * the newest when the wait ends.
+   * Returns whether a report shows one of the needed services as stopped, or not at all. For
+   * example, an adopted owner reports "active" without the services that await a probe. That beat
+   * is still the newest when the wait ends.
    */
   private static boolean showsStopped(Holders.ReportedState report, List<String> needed) {
     return report.group().controlledServices().stream()
@@ -201,7 +202,10 @@ public final class Sequencing {
         };
   }
 
-  /** A group that only starts, or gains resources where it is, stops nothing. */
+  /**
+   * Returns whether a handover stops something. A group that only starts, or gains resources where
+   * it is, stops nothing.
+   */
   private static boolean interrupts(Handover handover) {
     return handover.from() != null
         || !(handover.cause() instanceof Cause.FirstStart
@@ -209,7 +213,8 @@ public final class Sequencing {
   }
 
   /**
-   * A node restarts a failed service by itself. The groups after it learn of that from its beat.
+   * Returns whether this round's beats report a new failure of a needed service. A node restarts a
+   * failed service by itself. The groups after it learn of that from its beat.
    */
   private static boolean hasJustFailed(Edge edge, ClusterRecord read, ClusterRecord record) {
     String owner = record.group(edge.first().name()).owner();

@@ -47,7 +47,8 @@ public record Evidence(
   }
 
   /**
-   * A node still follows the cluster's former record, and reports standby under epoch 7. That must
+   * Returns the beat with zero in place of each epoch that this record has not issued. For example,
+   * a node still follows the cluster's former record, and reports standby under epoch 7. That must
    * not pass for the acknowledgement of this record's epoch 2.
    */
   private static Beat withIssuedEpochs(ClusterRecord record, Beat beat) {

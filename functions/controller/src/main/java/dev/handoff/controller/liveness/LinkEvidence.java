@@ -145,7 +145,10 @@ final class LinkEvidence {
         .isEmpty();
   }
 
-  /** During a handover the stored orders may lag behind the record, so the beat must show it. */
+  /**
+   * Returns whether a node has got its order to run a group. During a handover the stored orders
+   * may lag behind the record, so the beat must show it.
+   */
   private boolean hasItsStartOrder(Beat beat, String group) {
     Assignment assignment = record.group(group);
     return assignment.ordersStart(beat.node(), beat.boot())
@@ -164,8 +167,9 @@ final class LinkEvidence {
   }
 
   /**
-   * A node that loses a link writes a beat at once. So it is lost if every live peer has lost it,
-   * and its beat is still the one that it last announced, which shows these links up.
+   * Returns whether the link shows that a node is lost. A node that loses a link writes a beat at
+   * once. So it is lost if every live peer has lost it, and its beat is still the one that it last
+   * announced, which shows these links up.
    */
   private boolean isLostByAll(Beat beat, LinkReport own) {
     var lost =
@@ -184,9 +188,10 @@ final class LinkEvidence {
   }
 
   /**
-   * A node needs the promises of all its peers, so the release by one of them ends its lease. The
-   * release names a beat, and stays true however old it is. A node that joined later does not
-   * count: the lost node does not need its promise.
+   * Returns whether a peer has reported that the lease of a lost node is over. A node needs the
+   * promises of all its peers, so the release by one of them ends its lease. The release names a
+   * beat, and stays true however old it is. A node that joined later does not count: the lost node
+   * does not need its promise.
    */
   private boolean isReleased(String node, @Nullable LinkReport own, LivenessVerdict.Silent silent) {
     Beat beat = silent.beat();

@@ -83,10 +83,11 @@ public final class Liveness {
   }
 
   /**
-   * A malformed beat proves nothing: the beacon may run another version. But a live beacon
-   * overwrites it every interval. If the same text is still there after a whole timeout, the node
-   * is lost. Should it be alive after all, it knows that no beat was accepted for as long. Beats
-   * that look stale but keep arriving for a whole timeout are not stale.
+   * Returns the verdict on a node whose stored beat is malformed. A malformed beat proves nothing:
+   * the beacon may run another version. But a live beacon overwrites it every interval. If the same
+   * text is still there after a whole timeout, the node is lost. Should it be alive after all, it
+   * knows that no beat was accepted for as long. Beats that look stale but keep arriving for a
+   * whole timeout are not stale.
    */
   private static LivenessVerdict judgeMalformed(
       Evidence evidence, String node, NodeReading.Malformed malformed) {
@@ -286,8 +287,9 @@ public final class Liveness {
   }
 
   /**
-   * After a hold every node gets a whole timeout to report again. A start time more than a timeout
-   * in the future was written by a wrong clock, and is ignored.
+   * Returns whether a hold has ended less than a timeout ago. After a hold every node gets a whole
+   * timeout to report again. A start time more than a timeout in the future was written by a wrong
+   * clock, and is ignored.
    */
   static boolean inGraceWindow(Evidence evidence, BeatSpec spec) {
     Instant fresh = evidence.record().graceSince();

@@ -64,7 +64,10 @@ public final class NodeStatusUpdate {
     return record.members().isEmpty() ? next : withNotices(next, verdicts, now);
   }
 
-  /** A member that comes or goes may fail and vanish. If it never gets ready, one alert says so. */
+  /**
+   * Returns whether an event is left out of the journal. A member that comes or goes may fail and
+   * vanish. If it never gets ready, one alert says so.
+   */
   private static boolean isExpected(ClusterRecord record, ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.NodeSilent h -> record.isInTransit(h.node());
@@ -166,7 +169,10 @@ public final class NodeStatusUpdate {
         : next;
   }
 
-  /** After a hold a node counts as present at once, but its incident ends only with a new beat. */
+  /**
+   * Returns whether a beat is new, and its node has an open incident. After a hold a node counts as
+   * present at once, but its incident ends only with a new beat.
+   */
   private boolean endsOpenIncident(@Nullable LastBeat before, Beat beat) {
     return before != null
         && !before.isOf(beat.boot(), beat.sequence())

@@ -69,7 +69,10 @@ public record Primaries(
     return Optional.of(nodes().contains(node) ? "it is not the only primary" : whyNoPrimary(node));
   }
 
-  /** A group that is being adopted has no owner yet, but a node may run it. */
+  /**
+   * Returns whether the group is on a node, or on its way there. A group that is being adopted has
+   * no owner yet, but a node may run it.
+   */
   private boolean isThere(String node) {
     Assignment now = record.group(group.name());
     return now.isNew() ? now.holders().containsKey(node) : node.equals(now.destination());

@@ -268,7 +268,10 @@ final class MoveAndBan {
         .findFirst();
   }
 
-  /** A fulfilled move is a preference. If the group was forced away since, it moves again. */
+  /**
+   * Returns whether a stored constraint already does what a command asks for. A fulfilled move is a
+   * preference. If the group was forced away since, it moves again.
+   */
   private static boolean isSame(Kind there, Kind wanted) {
     return there == wanted || (there == Kind.MOVE && wanted == Kind.PREFER);
   }

@@ -352,7 +352,10 @@ public final class Operations {
     return group.isManaged() && handover != null && !handover.cause().movesOnlyAddresses();
   }
 
-  /** A handover that is stuck must not keep an operator from the maintenance that would fix it. */
+  /**
+   * Returns whether a group's handover is neither stuck nor overdue. A handover that is stuck must
+   * not keep an operator from the maintenance that would fix it.
+   */
   private boolean isLikelyToFinish(GroupSpec group) {
     Assignment now = record.group(group.name());
     Instant begun = Objects.requireNonNull(now.phase().handoverUnderWay()).begun();

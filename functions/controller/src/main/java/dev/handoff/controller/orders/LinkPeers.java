@@ -59,8 +59,9 @@ public final class LinkPeers {
   }
 
   /**
-   * A node that returns stays lost for its peers while it holds a group that it does not own. It
-   * may be able to write but not to read, and promises would let it serve under its old orders.
+   * Returns the last beat of a node that its peers are to treat as lost; null: they are not. A node
+   * that returns stays lost for its peers while it holds a group that it does not own. It may be
+   * able to write but not to read, and promises would let it serve under its old orders.
    */
   private static @Nullable BeatId lost(ClusterRecord record, LinkPeer before) {
     NodeRecord known = record.node(before.node());

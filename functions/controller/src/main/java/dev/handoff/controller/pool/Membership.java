@@ -150,7 +150,10 @@ public final class Membership {
     }
   }
 
-  /** A member whose service came up late gets its minute without an alert. */
+  /**
+   * Returns whether a member has lacked something for so long that an alert is due. A member whose
+   * service came up late gets its minute without an alert.
+   */
   private boolean isUnfit(PoolMember member, Readiness.Lack lack) {
     return switch (lack.kind()) {
       case LASTING -> true;

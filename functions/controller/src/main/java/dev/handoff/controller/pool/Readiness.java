@@ -66,7 +66,10 @@ public final class Readiness {
         .allMatch(group -> hasLeft(group, node));
   }
 
-  /** If the new owner does not start, the group comes back. So the node waits for that start. */
+  /**
+   * Returns whether a group has no more need of a node. If the new owner does not start, the group
+   * comes back. So the node waits for that start.
+   */
   private static boolean hasLeft(Assignment group, String node) {
     Fallback fallback = group.fallback();
     Phase.Handover handover = group.phase().handoverUnderWay();
@@ -130,7 +133,10 @@ public final class Readiness {
                 each -> each.name().equals(service) && each.runs() == Service.Runs.EVERYWHERE);
   }
 
-  /** The beacon tries again, so the first failed start is no reason for an alert yet. */
+  /**
+   * Returns whether a service has failed on a node, but not at two starts. The beacon tries again,
+   * so the first failed start is no reason for an alert yet.
+   */
   private boolean hasFailedOnce(String node) {
     return record.node(node).failures().entrySet().stream()
         .anyMatch(known ->

@@ -391,8 +391,9 @@ public record ClusterRecord(
   }
 
   /**
-   * The cloud refuses every node, and they take turns. Each turn is a new handover, and would start
-   * the backoff of the reminders again. So the later turns are left to the schedule.
+   * Returns whether the cloud refuses a handover that is not the first of its incident. For
+   * example, the cloud refuses every node, and they take turns. Each turn is a new handover, and
+   * would start the backoff of the reminders again. So the later turns are left to the schedule.
    */
   private boolean isRefusedAgain(String name) {
     return group(name).phase() instanceof Phase.Moving moving

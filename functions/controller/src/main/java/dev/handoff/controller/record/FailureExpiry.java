@@ -71,7 +71,10 @@ public final class FailureExpiry {
             List.of(turn, moves.get(moves.size() - limits.maxMoves()).plus(limits.window())));
   }
 
-  /** An external service has one failure for a whole outage, so that lasts until it passes. */
+  /**
+   * Returns whether an external service is down on a node where it should run. An external service
+   * has one failure for a whole outage, so that lasts until it passes.
+   */
   private static boolean isOutNow(
       ClusterRecord record,
       GroupSpec group,

@@ -188,8 +188,10 @@ public final class Incidents {
   }
 
   /**
-   * A group is parked, or its addresses go ahead of a planned move. It serves all the while, and
-   * then its owner dies. The incident goes on, but the duration of the failover begins only now.
+   * Lets a group's open incident begin anew at a handover, if the group was served until then. For
+   * example, a group is parked, or its addresses go ahead of a planned move. It serves all the
+   * while, and then its owner dies. The incident goes on, but the duration of the failover begins
+   * only now.
    */
   private static void restartIfServed(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {

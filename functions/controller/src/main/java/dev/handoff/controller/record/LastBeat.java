@@ -18,11 +18,12 @@ public record LastBeat(String boot, long sequence, Instant since) {
     return new LastBeat(mark(text), 0, since);
   }
 
-  /** Whether the beat was malformed. */
+  /** Returns whether the stored text was no valid beat. Its digest then stands in for the boot. */
   public boolean isMalformed() {
     return boot.startsWith(MALFORMED);
   }
 
+  /** Returns whether this entry stands for this malformed text. */
   public boolean isMalformed(String text) {
     return isOf(mark(text), 0);
   }
@@ -31,6 +32,7 @@ public record LastBeat(String boot, long sequence, Instant since) {
     return MALFORMED + "%d %08x".formatted(text.length(), text.hashCode());
   }
 
+  /** Returns whether this entry stands for the beat with this boot and sequence. */
   public boolean isOf(String otherBoot, long otherSequence) {
     return boot.equals(otherBoot) && sequence == otherSequence;
   }

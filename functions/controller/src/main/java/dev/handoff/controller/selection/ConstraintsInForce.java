@@ -35,7 +35,10 @@ record ConstraintsInForce(
     return all;
   }
 
-  /** Only a failure on the node that keeps a group sends that group away. */
+  /**
+   * Returns whether placement ignores a constraint, because the group is kept on its node. Only a
+   * failure on the node that keeps a group sends that group away.
+   */
   private boolean isOverlooked(OperatorConstraint constraint) {
     return constraint.node().equals(kept.get(constraint.group()))
         && switch (constraint.kind()) {
@@ -44,7 +47,10 @@ record ConstraintsInForce(
         };
   }
 
-  /** A spec adds a probe and a rule "not defined". Judged at once, it would ban every node. */
+  /**
+   * Returns whether a rule tests a probe that the nodes have yet to report. For example, a spec
+   * adds a probe and a rule "not defined". Judged at once, it would ban every node.
+   */
   private boolean awaitsProbe(Constraint constraint) {
     return constraint instanceof Constraint.ByRule by
         && AttributeCondition.in(by.rule())
@@ -75,7 +81,10 @@ record ConstraintsInForce(
     };
   }
 
-  /** An unreadable attribute must not count as undefined. */
+  /**
+   * Returns a rule that holds for no node whose beat is unreadable. An unreadable attribute must
+   * not count as undefined.
+   */
   private Rule ofReadableNodes(Rule rule) {
     List<Rule> all = new ArrayList<>(List.of(rule));
     for (NodeSpec node : record.spec().nodes()) {

@@ -160,7 +160,10 @@ final class LastResort {
     return overlooking(record, group, node -> passes(record, group, node, now));
   }
 
-  /** A stopped service passes nothing, whatever its {@code standby-check} says. */
+  /**
+   * Returns whether all services that have failed too often on a node pass there now. A stopped
+   * service passes nothing, whatever its {@code standby-check} says.
+   */
   private static boolean passes(ClusterRecord record, GroupSpec group, String node, Instant now) {
     List<Service> failed = givenUp(record, group, node).toList();
     return !failed.isEmpty()

@@ -154,8 +154,9 @@ public final class PlacementInput {
   }
 
   /**
-   * A running handover is redirected only by a ban or a node loss, not by a better node. A group
-   * also stays if its owner is unreadable, or if it is parked.
+   * Returns what, if anything, holds a group on its owner. A running handover is redirected only by
+   * a ban or a node loss, not by a better node. A group also stays if its owner is unreadable, or
+   * if it is parked.
    */
   private Stay stay(GroupSpec group, Assignment assignment) {
     if (assignment.phase().handoverUnderWay() != null && !assignment.isMovingAhead()) {
@@ -250,8 +251,8 @@ public final class PlacementInput {
   }
 
   /**
-   * After a reboot nothing runs, whatever the record says. A parked group still must not move: it
-   * restarts on the same node.
+   * Returns the nodes on which placement takes a resource to run. After a reboot nothing runs,
+   * whatever the record says. A parked group still must not move: it restarts on the same node.
    */
   private List<String> activeOn(GroupSpec group, Assignment assignment, Resource resource) {
     String owner = assignment.owner();

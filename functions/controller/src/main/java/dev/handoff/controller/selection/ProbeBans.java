@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  */
 record ProbeBans(ClusterSpec spec, GroupSpec group) {
 
-  /** After a restart of its beacon, placement judges a node by values that its beat lacks. */
+  /**
+   * Returns whether one of these rules holds for a node, or may hold. After a restart of its
+   * beacon, placement judges a node by values that its beat lacks.
+   */
   boolean mayExclude(Beat beat) {
     return beat.beacon().measuring() || excludes(beat);
   }
@@ -83,7 +86,10 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
         && testsOnlyProbes(by.rule());
   }
 
-  /** A date, or an attribute that the spec gives a node, expresses what the operator wants. */
+  /**
+   * Returns whether a rule tests nothing but probes. A date, or an attribute that the spec gives a
+   * node, expresses what the operator wants.
+   */
   private boolean testsOnlyProbes(Rule rule) {
     return switch (rule) {
       case Rule.All all -> all.rules().stream().allMatch(this::testsOnlyProbes);

@@ -157,7 +157,10 @@ record NodeService(
         : ServiceStatus.notServed(node(), service.name() + " has failed on " + node());
   }
 
-  /** A service that is due to start can answer before the next beat says so. */
+  /**
+   * Returns whether the node may have started a service since this beat. A service that is due to
+   * start can answer before the next beat says so.
+   */
   private boolean mayHaveStarted(Service service, ResourceReport report) {
     boolean finished =
         beat.group(group.name()).filter(g -> g.epoch() >= assignment().epoch()).isPresent()

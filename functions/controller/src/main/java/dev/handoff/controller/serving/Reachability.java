@@ -73,7 +73,10 @@ public record Reachability(
                     && beat.outside(group, owner).filter(r -> !r.passes()).isPresent());
   }
 
-  /** By then an owner that has died is known to be silent, and its failover says more. */
+  /**
+   * Returns whether the check has failed for a beat timeout. By then an owner that has died is
+   * known to be silent, and its failover says more.
+   */
   private static boolean hasLasted(
       ClusterRecord record, GroupSpec group, String owner, Instant now) {
     Instant since = record.node(owner).standing(group.name()).unreachedSince();
@@ -133,9 +136,10 @@ public record Reachability(
   }
 
   /**
-   * A planned move has taken the group to a node whose firewall drops clients. It goes back, unless
-   * it was sent away from the former owner for a reason that still holds. A drain is no obstacle
-   * for placement, which would rather use a draining node than none.
+   * Returns whether a group may go back to the node from which a planned move brought it. For
+   * example, a planned move has taken the group to a node whose firewall drops clients. It goes
+   * back, unless it was sent away from the former owner for a reason that still holds. A drain is
+   * no obstacle for placement, which would rather use a draining node than none.
    */
   private boolean mayReturnFrom(String owner) {
     String former = record.node(owner).standing(group.name()).cameFrom();
@@ -158,7 +162,10 @@ public record Reachability(
     return record.spec().nodes().stream().anyMatch(node -> hasPassed(record, group, node.name()));
   }
 
-  /** One node that gets through is enough. The others may have a fault of their own. */
+  /**
+   * Returns whether the check passes on the owner. One node that gets through is enough. The others
+   * may have a fault of their own.
+   */
   private boolean passes() {
     return reports().values().stream().anyMatch(OutsideReport::passes);
   }
@@ -178,7 +185,10 @@ public record Reachability(
         .findFirst();
   }
 
-  /** A failure that the owner knows of is handled, and alerted, as a failure of its service. */
+  /**
+   * Returns whether the owner knows of no failure. A failure that the owner knows of is handled,
+   * and alerted, as a failure of its service.
+   */
   private boolean ownerReportsHealthy() {
     return !record.maintenance()
         && verdicts.get(assignment().owner()) instanceof LivenessVerdict.Alive alive

@@ -186,9 +186,9 @@ public final class Conditions {
   }
 
   /**
-   * Placement has left a group on a node that is unreachable, or where it has failed too often. The
-   * latter lasts until the service is stable, so that one which crashes after each start is
-   * reported only once.
+   * Adds the conditions of a group that has no better node. Placement has left a group on a node
+   * that is unreachable, or where it has failed too often. The latter lasts until the service is
+   * stable, so that one which crashes after each start is reported only once.
    */
   private void ofLastNode(GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
     Assignment assignment = record.group(group.name());
@@ -228,7 +228,8 @@ public final class Conditions {
   }
 
   /**
-   * A fail-count expires, and the group moves to a node that has not failed yet. The warning must
+   * Keeps {@code fails-everywhere} among the conditions until its service is stable. For example, a
+   * fail-count expires, and the group moves to a node that has not failed yet. The warning must
    * last until the service has really run there for a while.
    */
   private void untilRecovered(GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
@@ -262,8 +263,9 @@ public final class Conditions {
   }
 
   /**
-   * A proxy fails after 45 s under load, and its restarts wait longer and longer. Its last failure
-   * is then more than a minute old, although it has never run for a minute.
+   * Returns whether a service has run for a minute since its last failure. For example, a proxy
+   * fails after 45 s under load, and its restarts wait longer and longer. Its last failure is then
+   * more than a minute old, although it has never run for a minute.
    */
   private static boolean isStable(
       GroupSpec group, String name, NodeRecord.Failures failures, Instant now) {

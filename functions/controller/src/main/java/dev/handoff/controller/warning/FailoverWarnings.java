@@ -67,7 +67,10 @@ final class FailoverWarnings {
             new Warning(WarningKind.CANNOT_FAIL_OVER, group.name(), null, null, reasons(group)));
   }
 
-  /** The owner will be terminated, and no handover has begun. It ends when another node serves. */
+  /**
+   * Returns the warning of a group whose owner will be terminated, while no handover has begun. It
+   * ends when another node serves.
+   */
   private Optional<Warning> trapped(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
@@ -86,7 +89,10 @@ final class FailoverWarnings {
         .filter(_ -> !atRest || !(verdicts.get(owner) instanceof LivenessVerdict.Alive));
   }
 
-  /** A lifecycle hook holds the instance while its successor boots. A spot notice does not. */
+  /**
+   * Returns whether the cloud lets a leaving node wait. A lifecycle hook holds the instance while
+   * its successor boots. A spot notice does not.
+   */
   private boolean mayWaitForSuccessor(@Nullable String node) {
     return node != null && record.noticeOf(node) == Notice.LIFECYCLE && !record.maintenance();
   }

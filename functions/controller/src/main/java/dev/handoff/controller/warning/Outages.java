@@ -45,7 +45,10 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
     return group.isManaged() && !record.maintenance() && !isBarredEverywhere(group);
   }
 
-  /** A pool that has lost all its members has no node, and no operator has asked for that. */
+  /**
+   * Returns whether operators keep a group off all nodes. A pool that has lost all its members has
+   * no node, and no operator has asked for that.
+   */
   private boolean isBarredEverywhere(GroupSpec group) {
     List<NodeSpec> nodes = record.spec().nodes();
     return !nodes.isEmpty()
@@ -91,9 +94,9 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
   }
 
   /**
-   * What is not known counts as down, unless a live owner at rest says that it serves. Its clock
-   * may be wrong, a check may be unavailable, or only its peers may hear it. Each has its own
-   * warning.
+   * Returns whether a group counts as served although its state is not known. What is not known
+   * counts as down, unless a live owner at rest says that it serves. Its clock may be wrong, a
+   * check may be unavailable, or only its peers may hear it. Each has its own warning.
    */
   private boolean isVouchedFor(GroupSpec group, ServiceStatus status) {
     Assignment assignment = record.group(group.name());
@@ -112,7 +115,10 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
             .isPresent();
   }
 
-  /** After a hold, a dead node counts as alive until it has had a whole timeout to report. */
+  /**
+   * Returns whether a node's beat is newer than the end of the last hold. After a hold, a dead node
+   * counts as alive until it has had a whole timeout to report.
+   */
   private boolean hasBeatenSinceTheHold(String node) {
     LastBeat last = record.node(node).lastBeat();
     return last != null && !last.since().equals(record.graceSince());

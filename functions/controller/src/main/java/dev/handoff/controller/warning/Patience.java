@@ -60,7 +60,10 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
             .allMatch(node -> isKnownToBeOut(group, node));
   }
 
-  /** The alert of a failover names the failure. One on a standby has no alert of its own. */
+  /**
+   * Returns whether a person knows that a node cannot take a group. The alert of a failover names
+   * the failure. One on a standby has no alert of its own.
+   */
   private boolean isKnownToBeOut(GroupSpec group, String node) {
     Beat beat =
         Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);

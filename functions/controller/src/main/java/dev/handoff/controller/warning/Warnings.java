@@ -110,7 +110,10 @@ public final class Warnings {
     return next.withWarnings(kept);
   }
 
-  /** A condition that a node reported stays active while the node sends no beats. */
+  /**
+   * Returns whether a warning is kept because its node sends no beats. A condition that a node
+   * reported stays active while the node sends no beats.
+   */
   private static boolean isUnheard(@Nullable LivenessVerdict node, ActiveWarning active) {
     return node != null
         && node.heard().isEmpty()
