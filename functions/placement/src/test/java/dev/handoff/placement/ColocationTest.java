@@ -7,7 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Semantics, section 5. */
+/**
+ * A colocation ties a dependent (d) to a primary (p). The primary is placed first, and takes the
+ * dependent's scores into account. The dependent then gets the colocation's score on the primary's
+ * node. An infinite score is mandatory, and a finite one is a preference.
+ */
 class ColocationTest {
 
   private static final int INFINITY = 1_000_000;
@@ -16,13 +20,12 @@ class ColocationTest {
     return Scene.with("n1", "n2").resource("d").resource("p");
   }
 
-  /** [E14f] */
+  /** The dependent is defined first, but waits until its primary has a node. */
   @Test
   void thePrimaryIsPlacedFirst() {
     assertEquals("n1 n1", pair().colocation("d", "p", INFINITY).placed());
   }
 
-  /** [E14a] */
   @Test
   void aDependentFollowsItsPrimary() {
     Scene scenario = pair().location("p", "n2", 10).colocation("d", "p", INFINITY);
@@ -30,25 +33,23 @@ class ColocationTest {
     assertEquals("n2 n2", scenario.placed());
   }
 
-  /** [E14d] */
+  /** A mandatory colocation allows only the primary's node, and a stopped primary has none. */
   @Test
   void aDependentOfAStoppedPrimaryStops() {
     assertEquals("- -", pair().stopped("p").colocation("d", "p", INFINITY).placed());
   }
 
-  /** [E16] */
   @Test
   void finiteColocationWithAStoppedPrimaryDoesNotStopTheDependent() {
     assertEquals("n1 -", pair().stopped("p").colocation("d", "p", 1000).placed());
   }
 
-  /** [E15a] */
+  /** The primary chooses first, and its node is then banned for the dependent. */
   @Test
   void minusInfinityKeepsApart() {
     assertEquals("n2 n1", pair().colocation("d", "p", -INFINITY).placed());
   }
 
-  /** [E15c] */
   @Test
   void minusInfinityOnTheOnlyNodeStopsTheDependent() {
     Scene scenario = pair().node("n2", Availability.OFFLINE).colocation("d", "p", -INFINITY);
@@ -56,7 +57,7 @@ class ColocationTest {
     assertEquals("- n1", scenario.placed());
   }
 
-  /** [E15d] */
+  /** A finite score is not applied if the dependent could then run nowhere. */
   @Test
   void finiteAntiColocationThatLeavesNoNodeIsRolledBack() {
     Scene scenario = pair().node("n2", Availability.OFFLINE).colocation("d", "p", -1000);
@@ -64,7 +65,10 @@ class ColocationTest {
     assertEquals("n1 n1", scenario.placed());
   }
 
-  /** [E14b] */
+  /**
+   * The factor is the colocation's score divided by a million. Here half of the dependent's
+   * stickiness competes with the primary's 50.
+   */
   @ParameterizedTest
   @CsvSource({"99, n1", "101, n2"})
   void dependentsScoreReachesThePrimaryScaledByTheFactor(int stickiness, String node) {
@@ -79,7 +83,7 @@ class ColocationTest {
     assertEquals(node, scenario.placed("p"));
   }
 
-  /** [E14c] */
+  /** In a mandatory colocation, the dependent's scores count in full for the primary. */
   @Test
   void theStickinessOfADependentHoldsThePrimary() {
     Scene scenario =
@@ -92,7 +96,6 @@ class ColocationTest {
     assertEquals("n1 n1", scenario.placed());
   }
 
-  /** [E14e] */
   @Test
   void theBanOfADependentMovesThePrimary() {
     Scene scenario =
@@ -105,7 +108,9 @@ class ColocationTest {
     assertEquals("n2 n2", scenario.placed());
   }
 
-  /** [E15b] */
+  /**
+   * The primary is not drawn to a node because a dependent that must avoid it dislikes that node.
+   */
   @Test
   void negativeScoreOfAnAntiColocatedDependentDoesNotAttract() {
     Scene scenario =
@@ -118,7 +123,7 @@ class ColocationTest {
     assertEquals("n1", scenario.placed("p"));
   }
 
-  /** [E14g] */
+  /** A primary also takes the scores of its dependents' dependents into account. */
   @Test
   void scoresPropagateAlongColocationChains() {
     Scene scenario =
@@ -146,7 +151,6 @@ class ColocationTest {
     assertEquals("n1 n1", scenario.placed());
   }
 
-  /** [E28a] */
   @Test
   void mandatoryDependentOfAGroupNeedsItsLastMember() {
     Scene scenario =
@@ -159,7 +163,6 @@ class ColocationTest {
     assertEquals("n1 - -", scenario.placed());
   }
 
-  /** [E28b] */
   @Test
   void optionalDependentOfAGroupFollowsItsFirstMember() {
     Scene scenario =
@@ -173,7 +176,6 @@ class ColocationTest {
     assertEquals("n2 - n2", scenario.placed());
   }
 
-  /** [E28c] */
   @Test
   void groupStopsWithItsMandatoryPrimary() {
     Scene scenario =

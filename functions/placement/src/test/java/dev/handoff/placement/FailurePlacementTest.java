@@ -11,14 +11,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Semantics, section 6. */
+/**
+ * Failures are counted for each resource and node, and ban that node when they reach the threshold.
+ * The reaction to a failure can instead ignore it, freeze or stop the resource, or empty the node.
+ */
 class FailurePlacementTest {
 
   private static Scene onN1() {
     return Scene.with("n1", "n2").resource("r").on("n1", "r").sticky(1, "r");
   }
 
-  /** [E10a–f] */
+  /** A node is banned once its count reaches the threshold. A threshold of 0 never bans. */
   @ParameterizedTest
   @CsvSource({
     "2, 1, n1",
@@ -32,7 +35,6 @@ class FailurePlacementTest {
     assertEquals(node, onN1().threshold(threshold, "r").failed("r", "n1", failures).placed("r"));
   }
 
-  /** [E10f] */
   @Test
   void aResourceThatHasFailedEverywhereStops() {
     Scene scenario = onN1().threshold(1, "r").failed("r", "n1", 1).failed("r", "n2", 1);
@@ -40,7 +42,7 @@ class FailurePlacementTest {
     assertEquals("-", scenario.placed("r"));
   }
 
-  /** [E11a–d, E12b] */
+  /** The count still holds when the last failure is as old as the timeout, and forever with 0. */
   @ParameterizedTest
   @CsvSource({"60, 59, n2", "60, 60, n2", "60, 61, n1", "0, 99999, n2"})
   void failuresExpireStrictlyAfterTheirTimeout(long timeout, long age, String node) {
@@ -53,7 +55,6 @@ class FailurePlacementTest {
     assertEquals(node, scenario.placed("r"));
   }
 
-  /** [E11d] */
   @Test
   void failuresWithoutATimeNeverExpire() {
     @Nullable Instant unknown = null;
@@ -66,7 +67,6 @@ class FailurePlacementTest {
     assertEquals("n2", scenario.placed("r"));
   }
 
-  /** [E25] */
   @Test
   void ignoredFailuresBanNothing() {
     Scene scenario =
@@ -75,7 +75,7 @@ class FailurePlacementTest {
     assertEquals("n1", scenario.placed("r"));
   }
 
-  /** [E25b] */
+  /** A blocked resource is neither stopped nor moved, even from a node that must be emptied. */
   @Test
   void aBlockedResourceIsFrozenEvenOnStandby() {
     Scene scenario =
@@ -84,7 +84,6 @@ class FailurePlacementTest {
     assertEquals("n1", scenario.placed("r"));
   }
 
-  /** [E25c] */
   @Test
   void theFailuresOfABlockedResourceNeverExpire() {
     Member member =
@@ -103,7 +102,6 @@ class FailurePlacementTest {
         LocalScores.hasExpired(member, member.observed().failCounts().getFirst(), Scene.NOON));
   }
 
-  /** [E25g] */
   @Test
   void resourceOrderedAfterABlockedOneStops() {
     Scene scenario =
@@ -116,7 +114,6 @@ class FailurePlacementTest {
     assertEquals("n1 -", scenario.placed());
   }
 
-  /** [E25h] */
   @Test
   void theMembersAfterABlockedOneStopAndThoseBeforeCannotLeave() {
     Scene scenario =
@@ -129,13 +126,12 @@ class FailurePlacementTest {
     assertEquals("n1 n1 -", scenario.placed());
   }
 
-  /** [E25i] */
   @Test
   void onFailStopStopsItEverywhere() {
     assertEquals("-", onN1().failure("r", "n1", Reaction.STOP).placed("r"));
   }
 
-  /** [E25j] */
+  /** One resource's failure puts the node on standby for all resources. */
   @Test
   void onFailStandbyEmptiesTheNode() {
     Scene scenario =
@@ -144,7 +140,7 @@ class FailurePlacementTest {
     assertEquals("n2 n2", scenario.placed());
   }
 
-  /** [E29] */
+  /** The resource may still run there, so it must not start anywhere else. */
   @ParameterizedTest
   @EnumSource(names = {"ONLINE", "STANDBY"})
   void aFailedStopLeavesItWhereItIs(Candidate.Availability availability) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Semantics, section 3.2. */
+/** A location rule adds its score on each node where its condition holds. */
 class LocationRuleTest {
 
   private static boolean holds(Rule rule, Map<String, String> attributes) {
@@ -20,7 +20,6 @@ class LocationRuleTest {
     return RuleTest.holds(rule, node, Scene.NOON);
   }
 
-  /** [E21c] */
   @ParameterizedTest
   @EnumSource(Rule.Operator.class)
   void undefinedAttributeMatchesOnlyNotEqual(Rule.Operator operator) {
@@ -36,7 +35,9 @@ class LocationRuleTest {
     assertEquals(true, holds(new Rule.Defined("ping"), Map.of("ping", "0")));
   }
 
-  /** [E21d] */
+  /**
+   * The rule's type says whether values are numbers, versions, or strings without regard to case.
+   */
   @ParameterizedTest
   @CsvSource({
     "NUMBER, 200, LT, 1000, true",
@@ -85,7 +86,6 @@ class LocationRuleTest {
     assertEquals(true, holds(new Rule.Any(List.of(no, yes)), Map.of()));
   }
 
-  /** [E21, E21b] */
   @ParameterizedTest
   @CsvSource({"1000, 1000, n1", "0, 1000, n2", "1000, 0, n1", "0, 0, -"})
   void losingTheGatewayMovesTheResourceAndLosingItEverywhereStopsIt(

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Semantics, sections 2 and 8. */
+/**
+ * How the states of nodes, the cluster's policy and an operator's commands limit placement. A
+ * manual move is a score of infinity on its target, and a ban is one of minus infinity.
+ */
 class NodeAndOperatorTest {
 
   private static final int INFINITY = 1_000_000;
@@ -21,14 +24,13 @@ class NodeAndOperatorTest {
     return Scene.with("n1", "n2").resource("r").on("n1", "r").sticky(INFINITY, "r");
   }
 
-  /** [E18a–c, E19a] */
+  /** A resource leaves a node that is on standby, leaving or offline. In maintenance it stays. */
   @ParameterizedTest
   @CsvSource({"ONLINE, n1", "STANDBY, n2", "LEAVING, n2", "OFFLINE, n2", "MAINTENANCE, n1"})
   void theStateOfItsNodeDecidesWhateverTheStickiness(Availability availability, String node) {
     assertEquals(node, stickyOnN1().node("n1", availability).placed("r"));
   }
 
-  /** [E19a] */
   @Test
   void nothingNewArrivesOnANodeInMaintenance() {
     Scene scenario = Scene.with("n1").resource("r").node("n1", Availability.MAINTENANCE);
@@ -36,7 +38,6 @@ class NodeAndOperatorTest {
     assertEquals("-", scenario.placed("r"));
   }
 
-  /** [E19b] */
   @Test
   void inMaintenanceNothingMovesOrStarts() {
     Scene scenario =
@@ -48,7 +49,6 @@ class NodeAndOperatorTest {
     assertEquals("n1 -", scenario.placed());
   }
 
-  /** [E20a] */
   @Test
   void stoppedMemberStopsAllLaterMembers() {
     Scene scenario =
@@ -57,7 +57,7 @@ class NodeAndOperatorTest {
     assertEquals("n1 - -", scenario.placed());
   }
 
-  /** [E20b, E20d] */
+  /** It keeps running despite a ban, a standby and an order to stop. If stopped, it stays so. */
   @Test
   void unmanagedResourceStaysUnchanged() {
     Scene scenario =
@@ -72,7 +72,7 @@ class NodeAndOperatorTest {
     assertEquals("n1 -", scenario.placed());
   }
 
-  /** [E20c] */
+  /** An unmanaged resource scores infinity where it runs, so its dependent cannot pull it away. */
   @Test
   void dependentStaysWithItsUnmanagedPrimary() {
     Scene scenario =
@@ -87,7 +87,7 @@ class NodeAndOperatorTest {
     assertEquals("n1 n1", scenario.placed());
   }
 
-  /** [E24] */
+  /** A location constraint must name the node. A score of 0 is enough, and stickiness is not. */
   @Test
   void anOptInClusterRunsThingsOnlyWhereTheyAreNamed() {
     Scene scenario =
@@ -96,7 +96,7 @@ class NodeAndOperatorTest {
     assertEquals("n2", scenario.placed("r"));
   }
 
-  /** [E27] */
+  /** Either everything stops, or what runs stays and nothing starts. */
   @ParameterizedTest
   @CsvSource({"HELD, n1 n2", "LOST_STOP, - -", "LOST_FREEZE, n1 -"})
   void withoutQuorumThePolicyDecides(Quorum quorum, String placed) {
@@ -122,7 +122,6 @@ class NodeAndOperatorTest {
     return new OnNode("cli-%s".formatted(origin), subject, node, score, origin, until);
   }
 
-  /** [E22] */
   @ParameterizedTest
   @CsvSource({"-1, n1", "0, n1", "1, n2"})
   void banExpiresExactlyAtItsEndTime(long seconds, String node) {
@@ -132,7 +131,7 @@ class NodeAndOperatorTest {
     assertEquals(node, scenario.placed("r"));
   }
 
-  /** [E23b] */
+  /** A move is only a score, so the resource runs on the best node that is available. */
   @Test
   void moveToALostNodeHasNoEffect() {
     Scene scenario =
@@ -143,7 +142,6 @@ class NodeAndOperatorTest {
     assertEquals("n1", scenario.placed("r"));
   }
 
-  /** [E23c, E23e] */
   @ParameterizedTest
   @CsvSource({"g", "a", "b"})
   void aMoveOfAMemberMovesTheWholeGroup(String subject) {
@@ -157,7 +155,6 @@ class NodeAndOperatorTest {
     assertEquals("n2 n2", scenario.placed());
   }
 
-  /** [E23d] */
   @Test
   void aBanBeatsAMove() {
     Scene scenario =

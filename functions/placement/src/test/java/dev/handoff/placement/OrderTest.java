@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.placement.Member.Reaction;
 import org.junit.jupiter.api.Test;
 
-/** Semantics, sections 7 and 8: how order constraints affect the chosen nodes. */
+/**
+ * How order constraints affect the chosen nodes. An order changes no score, but a mandatory one
+ * lets the successor run only if the predecessor does.
+ */
 class OrderTest {
 
   private static Scene pair() {
@@ -16,13 +19,11 @@ class OrderTest {
         .sticky(1, "a", "b");
   }
 
-  /** [E17a] */
   @Test
   void successorOfAStoppedResourceStops() {
     assertEquals("- -", pair().stopped("a").order("a", "b").placed());
   }
 
-  /** [E17b] */
   @Test
   void anOptionalOrderHasNoEffectOnPlacement() {
     Scene scenario =
@@ -31,13 +32,11 @@ class OrderTest {
     assertEquals("- n1", scenario.placed());
   }
 
-  /** [E17c] */
   @Test
   void orderNeverChangesScores() {
     assertEquals("n1 n1", pair().location("a", "n1", 5).order("b", "a").placed());
   }
 
-  /** [E17d] */
   @Test
   void successorOfAMovedResourceRestartsInPlace() {
     assertEquals("n2 n1", pair().location("a", "n2", 50).order("a", "b").placed());
@@ -71,7 +70,6 @@ class OrderTest {
     assertEquals("n1 - - -", scenario.placed());
   }
 
-  /** [E30e] */
   @Test
   void successorOfAnUnmanagedStoppedResourceStops() {
     Scene scenario =
@@ -80,7 +78,7 @@ class OrderTest {
     assertEquals("- -", scenario.placed());
   }
 
-  /** [E30a, E30b] */
+  /** The members before it cannot leave, even a banned node. Those after it stop. */
   @Test
   void anActiveUnmanagedMemberHoldsTheEarlierOnes() {
     Scene scenario =
@@ -93,7 +91,7 @@ class OrderTest {
     assertEquals("n1 n1 -", scenario.placed());
   }
 
-  /** [E30d] */
+  /** Unlike a group, an order does not let an unmanaged resource hold its predecessor. */
   @Test
   void predecessorOfAnUnmanagedResourceCanMove() {
     assertEquals("n2 n1", pair().unmanaged("b").location("a", "n2", 50).order("a", "b").placed());

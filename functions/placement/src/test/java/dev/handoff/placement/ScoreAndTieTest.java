@@ -6,12 +6,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Semantics, sections 1, 2 and 4. */
+/**
+ * How a resource's node is chosen. Its scores for each node add up, and the highest sum that is not
+ * negative wins. A tie goes to the node with the fewest resources so far, then to the current node,
+ * and then to the first name. Above zero, the current node wins every tie.
+ */
 class ScoreAndTieTest {
 
   private static final int INFINITY = 1_000_000;
 
-  /** [E01] */
+  /** A million is infinity. It absorbs finite scores, loses to minus infinity, and limits a sum. */
   @ParameterizedTest
   @CsvSource({
     "0, 0, 0",
@@ -26,7 +30,7 @@ class ScoreAndTieTest {
     assertEquals(sum, Sum.of(b, a));
   }
 
-  /** [E14b, E16a]; a result that would round to 0 takes the sign of the factor, as in Pacemaker. */
+  /** A result that would round to 0 becomes 1 with the sign of the factor, as in Pacemaker. */
   @ParameterizedTest
   @CsvSource({
     "100, 0.5, 50",
@@ -41,14 +45,12 @@ class ScoreAndTieTest {
     assertEquals(part, Sum.scaled(score, factor));
   }
 
-  /** [E02] */
   @ParameterizedTest
   @CsvSource({"-1, -", "0, n1", "1, n1"})
   void refusesANegativeSumAndAcceptsZero(int score, String node) {
     assertEquals(node, Scene.with("n1").resource("r").location("r", "n1", score).placed("r"));
   }
 
-  /** [E01] */
   @Test
   void aBanAlwaysBeatsAPreference() {
     Scene scenario =
@@ -60,7 +62,6 @@ class ScoreAndTieTest {
     assertEquals("n2", scenario.placed("r"));
   }
 
-  /** [E03] */
   @ParameterizedTest
   @CsvSource({"99, n1", "100, n1", "101, n2"})
   void anotherNodeNeedsStrictlyMoreThanTheStickiness(int preference, String node) {
@@ -74,7 +75,6 @@ class ScoreAndTieTest {
     assertEquals(node, scenario.placed("r"));
   }
 
-  /** [E05] */
   @Test
   void nothingFiniteOrInfiniteBeatsAnInfiniteStickiness() {
     Scene scenario =
@@ -87,7 +87,7 @@ class ScoreAndTieTest {
     assertEquals("n1", scenario.placed("r"));
   }
 
-  /** [E04a, E04b] */
+  /** Without stickiness a resource leaves for an emptier node. A stickiness of 1 prevents that. */
   @ParameterizedTest
   @CsvSource({"0, n2", "1, n1"})
   void loadMovesAResourceOnlyAtScoreZero(int stickiness, String node) {
@@ -102,7 +102,6 @@ class ScoreAndTieTest {
     assertEquals(node, scenario.placed("r"));
   }
 
-  /** [E04c] */
   @Test
   void theCurrentNodeWinsATieAboveZeroWhateverItsLoad() {
     Scene scenario =
@@ -118,7 +117,7 @@ class ScoreAndTieTest {
     assertEquals("n1", scenario.placed("r"));
   }
 
-  /** [E06b, E06c] */
+  /** Each resource takes the node with the fewest so far. Each member of a group counts as one. */
   @Test
   void resourcesSpreadByTheLoadAssignedInThisPass() {
     Scene scenario =
@@ -127,7 +126,7 @@ class ScoreAndTieTest {
     assertEquals("n1 n1 n2 n2 n1", scenario.placed());
   }
 
-  /** [E06d] */
+  /** A node is empty for the resource that is placed first, whatever runs there now. */
   @Test
   void currentPlacementDoesNotCountAsLoad() {
     Scene scenario =
@@ -136,7 +135,6 @@ class ScoreAndTieTest {
     assertEquals("n1", scenario.placed("new"));
   }
 
-  /** [E20f] */
   @Test
   void unmanagedResourcesCountAsLoad() {
     Scene scenario =
@@ -145,14 +143,14 @@ class ScoreAndTieTest {
     assertEquals("n2", scenario.placed("r"));
   }
 
-  /** [E06a] */
+  /** Capitals come before small letters, and digits are not read as numbers. */
   @ParameterizedTest
   @CsvSource({"alpha, Bravo, Bravo", "node9, node10, node10"})
   void amongEqualsTheNameDecidesInByteOrder(String one, String other, String chosen) {
     assertEquals(chosen, Scene.with(one, other).resource("r").placed("r"));
   }
 
-  /** [E07] */
+  /** The resource that is placed first gets the first node, though it is defined last. */
   @Test
   void higherPriorityIsPlacedFirst() {
     Scene scenario = Scene.with("n1", "n2").resource("a").resource("b", 10);
@@ -160,7 +158,7 @@ class ScoreAndTieTest {
     assertEquals("n2 n1", scenario.placed());
   }
 
-  /** [E12c, E12d, E18d] */
+  /** A resource returns to its preferred node only if the preference exceeds its stickiness. */
   @ParameterizedTest
   @CsvSource({"50, 100, n2", "100, 100, n2", "101, 100, n1"})
   void failbackHappensOnlyForAStrictlyHigherScore(int preference, int stickiness, String node) {
