@@ -24,7 +24,7 @@ END
     # For networkd it then fails to give the file to a user that this machine does not have.
     cloud-init devel net-convert --network-data /run/network.yaml --kind yaml --distro debian \
       --output-kind "$form" --directory "/run/$form" >/run/log 2>&1 || true
-    cat $(find "/run/$form" -type f -not -path '*udev*') | grep -v '^#' >"/run/$form.txt"
+    find "/run/$form" -type f -not -path '*udev*' -exec cat {} + | grep -v '^#' >"/run/$form.txt"
     grep -iE 'route|gateway|destination' "/run/$form.txt"
     compare "$form: the default route" written written "$(has "$form" 10.0.1.1)"
     compare "$form: its table 101" written lost "$(has "$form" 101)"

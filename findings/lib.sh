@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Shared by the scripts of this folder; sourced, not run.
 #   packages NAME=VERSION...    downloads Debian packages with what they need, and unpacks them
 #   machine FUNCTION            runs the function as root of a machine of its own that has them
@@ -13,7 +14,7 @@ packages() {
   wanted=$(apt-get --simulate --yes --allow-downgrades --no-install-recommends install "$@" |
     sed -nE 's/^Inst ([^ ]+) (\[[^]]*\] )?\(([^ ]+) .*/\1=\3/p')
   mkdir -p "$folder/packages"
-  # shellcheck disable=SC2086 # one word for each package
+  # shellcheck disable=SC2046,SC2086 # one word for each package
   unpack "$folder/packages" $(printf '%s\n' $wanted "$@" | sort -u)
 }
 

@@ -34,6 +34,7 @@ get() {
 get_from_s3() {
   service=${AWS_EC2_METADATA_SERVICE_ENDPOINT:-http://169.254.169.254}/latest
   roles=$service/meta-data/iam/security-credentials/
+  # shellcheck disable=SC2015 # Any of the three may fail.
   session=$(metadata --request PUT --header 'X-aws-ec2-metadata-token-ttl-seconds: 60' "$service/api/token") &&
     role=$(echo "X-aws-ec2-metadata-token: $session" | metadata --header @- "$roles") &&
     credentials=$(echo "X-aws-ec2-metadata-token: $session" | metadata --header @- "$roles$role") ||

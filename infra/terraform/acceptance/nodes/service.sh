@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # The service that fails over: it answers each request with the name of its machine.
 mkdir -p /usr/local/lib/handoff-acceptance
 cat >/usr/local/lib/handoff-acceptance/service.py <<'SERVICE'

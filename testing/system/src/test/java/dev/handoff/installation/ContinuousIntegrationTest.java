@@ -23,13 +23,7 @@ final class ContinuousIntegrationTest {
   @Test
   @Requires(Tool.ACTIONLINT)
   void actionlintFindsNothingInTheWorkflows() {
-    Program lint =
-        Program.of(
-            Tool.ACTIONLINT,
-            "-shellcheck=" + Tool.SHELLCHECK.path(),
-            ".github/workflows/manual.yaml",
-            ".github/workflows/tests.yaml",
-            ".github/workflows/release.yaml");
+    Program lint = Program.of(Tool.ACTIONLINT, "-shellcheck=" + Tool.SHELLCHECK.path());
 
     assertEquals(CLEAN, lint.run(Policies.root()));
   }
@@ -57,22 +51,6 @@ final class ContinuousIntegrationTest {
         }
       }
     }
-  }
-
-  @Test
-  void shellcheckFindsNothingInTheScripts() {
-    Program lint =
-        Program.of(
-            Tool.SHELLCHECK,
-            ".ci/run",
-            ".ci/install-tools",
-            ".ci/build-image",
-            ".ci/sign-release",
-            "testing/system/benchmarks/recipes",
-            "node-beacon/src/main/resources/dev/handoff/beacon/host/kill-timer.sh",
-            "cli/commands/src/main/resources/dev/handoff/commands/enroll/node.sh");
-
-    assertEquals(CLEAN, lint.run(Policies.root()));
   }
 
   @Test
