@@ -1,0 +1,99 @@
+package dev.handoff.installation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code .ci/scan} with a fake of grype, whose real database is only on the internet. */
+@Requires(Tool.BASH)
+@SuppressWarnings("NullAway.Init") // set before each test
+final class CiScanTest {
+
+  private static final String RELEASE = "infra/release/target/release/";
+
+  private CiFolder ci;
+
+  @BeforeEach
+  void buildARelease(@TempDir Path folder) throws IOException {
+    ci = CiFolder.in(folder);
+    ci.write(RELEASE + "first.cdx.json", "{}");
+    ci.write(RELEASE + "second.cdx.json", "{}");
+  }
+
+  @Test
+  void aReleasePassesWhenEachSbomIsClean() throws IOException {
+    ci.fake("bin/grype", "echo \"$*\" | grep -o '[a-z]*.cdx.json' >>scanned; exit 0");
+
+    ci.run(".ci/scan --required").orFail();
+
+    assertEquals("first.cdx.json\nsecond.cdx.json\n", ci.read("scanned"));
+  }
+
+  @Test
+  void onlyAReleaseNeedsAScanner() {
+    assertOnlyAReleaseFails("none of grype, trivy and osv-scanner is installed");
+  }
+
+  @Test
+  void onlyAReleaseNeedsTheDatabase() throws IOException {
+    grype(1, 0, 0);
+
+    assertOnlyAReleaseFails("grype cannot fetch its database");
+  }
+
+  @Test
+  void onlyAReleaseNeedsTheScannerToFinish() throws IOException {
+    grype(0, 0, 137);
+
+    assertOnlyAReleaseFails("the scanner ended with status 137");
+  }
+
+  @Test
+  void onlyAReleaseNeedsSboms() throws IOException {
+    grype(0, 0, 0);
+    ci.run("rm -r " + RELEASE).orFail();
+
+    assertOnlyAReleaseFails("there are no SBOMs");
+  }
+
+  /** Grype ends with 2 for a finding, and with 1 for an error. */
+  @ParameterizedTest
+  @CsvSource({"2, 0", "0, 2", "1, 0", "2, 137"})
+  void aFindingOrAnErrorAlwaysFails(int first, int second) throws IOException {
+    grype(0, first, second);
+
+    assertEquals(1, ci.run(".ci/scan").code());
+    assertEquals(1, ci.run(".ci/scan --required").code());
+  }
+
+  @Test
+  void aMisspelledOptionIsRefused() {
+    assertEquals(2, ci.run(".ci/scan --require").code());
+  }
+
+  /** Fakes grype with these exit codes for the update of its database, and for the two SBOMs. */
+  private void grype(int update, int first, int second) throws IOException {
+    ci.fake(
+        "bin/grype",
+        "case $* in db*) exit %d ;; *first.cdx.json) exit %d ;; *) exit %d ;; esac"
+            .formatted(update, first, second));
+  }
+
+  private void assertOnlyAReleaseFails(String reason) {
+    Program.Result release = ci.run(".ci/scan --required");
+
+    assertEquals(1, release.code());
+    assertTrue(release.output().contains("not scanned: " + reason), release::output);
+    assertEquals(new Program.Result(0, release.output()), ci.run(".ci/scan"));
+  }
+}
