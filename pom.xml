@@ -90,6 +90,8 @@
     <!-- JUnit tags: "full" is that of @Slow and @Requires. The profiles of these names add their tests. -->
     <test.excluded>full,on-demand</test.excluded>
     <test.level>default</test.level>
+    <!-- The JVMs of testing/system at the full level. Most of its tests wait for real time to pass, so each core takes two. -->
+    <test.forks>2C</test.forks>
     <!-- The packages, the SBOMs and the release folder are built only by the profiles "full" and "release". -->
     <packages.phase>none</packages.phase>
 

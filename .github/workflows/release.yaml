@@ -93,9 +93,30 @@ jobs:
           name: folder-${{ matrix.runner }}
           path: infra/release/target/release
 
+  # An advisory stops the release, and so does a scanner that has no database or fails.
+  scan:
+    needs: folder
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: micromamba create --yes --prefix "$RUNNER_TEMP/scanner" --override-channels --channel conda-forge grype==0.110.0
+      # The release's SBOMs are those of x86-64.
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with:
+          name: folder-ubuntu-24.04
+          path: infra/release/target/release
+      - run: PATH="$RUNNER_TEMP/scanner/bin:$PATH" .ci/scan --required
+
   # Only this job has the key, and it runs no build tool.
   publish:
-    needs: [folder, tests]
+    needs: [folder, scan, tests]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: release

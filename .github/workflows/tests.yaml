@@ -1,7 +1,9 @@
-# Runs both levels of tests. internals/testing.md describes them.
+# Runs both levels of tests, the full one with all five turns. internals/testing.md describes them.
 name: Tests
 
 on:
+  push:
+    branches: [main]
   pull_request:
   workflow_dispatch:
   workflow_call:
@@ -9,8 +11,10 @@ on:
 permissions:
   contents: read
 
+# Only a pull request's newer run cancels its older one. Any other run has a group of its own, so that
+# a push cancels neither the tests of the commit before it nor those of a release.
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: tests-${{ github.event_name == 'pull_request' && github.ref || github.run_id }}
   cancel-in-progress: true
 
 jobs:
@@ -32,6 +36,10 @@ jobs:
   full:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        turn: [1, 2, 3, 4, 5]
     # The tools are Debian 12's. GitHub mounts Docker's socket into the container, so the LocalStack tests run.
     container:
       image: buildpack-deps:bookworm-scm
@@ -51,9 +59,10 @@ jobs:
           init-shell: none
       # The checkout belongs to the runner's user, and tests have a home without a .gitconfig.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
-      - if: failure()
+      - run: .ci/run ${{ matrix.turn }}
+      # A job that has passed may hold the first report of a repeated class.
+      - if: always()
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: test-reports
+          name: test-reports-turn-${{ matrix.turn }}-attempt-${{ github.run_attempt }}
           path: "**/target/surefire-reports/"

@@ -62,8 +62,7 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <!-- Most of these tests wait for real time to pass, so each core takes two. -->
-                  <forkCount>2C</forkCount>
+                  <forkCount>${test.forks}</forkCount>
                   <!-- The booted machines and the tutorials begin, and the short classes fill the end. -->
                   <runOrder>reversealphabetical</runOrder>
                   <properties>

@@ -3,7 +3,7 @@ package dev.handoff.tools.simulate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testing.OnDemand;
+import dev.handoff.testing.OutsideInput;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * repository: {@code -Dhandoff.scheduler-inputs=PACEMAKER-2.1.5/cts/scheduler/xml}.
  */
 @Requires(Tool.CRM_SIMULATE)
-@OnDemand
+@OutsideInput
 class SchedulerInputsTest {
   @Test
   void everyInputThatIsPlacedAgreesWithPacemaker() throws IOException {

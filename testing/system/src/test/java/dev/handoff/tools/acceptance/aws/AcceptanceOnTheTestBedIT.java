@@ -44,7 +44,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
 /**
  * Runs the whole command {@code handoff acceptance} with its code for a real AWS account, against
  * the test bed. The spec, the service and the client are those of the Terraform module. {@link
- * AccountServices} are fakes. The run takes minutes, so CI leaves it out.
+ * AccountServices} are fakes. The run takes minutes, so it is on demand.
  */
 @Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.IPROUTE2, Tool.NFTABLES, Tool.MOTO})
 @OnDemand

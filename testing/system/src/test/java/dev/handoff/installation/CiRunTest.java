@@ -1,0 +1,171 @@
+package dev.handoff.installation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.testing.Program;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs {@code .ci/run} and {@code .ci/summary}. Maven is a fake, because the real one would run
+ * this test again. It notes its arguments, and delivers the reports that the test has prepared.
+ */
+@Requires({Tool.BASH, Tool.PYTHON})
+@SuppressWarnings("NullAway.Init") // set before each test
+final class CiRunTest {
+
+  private static final String REPORTS = "testing/system/target/surefire-reports";
+  private static final String KEPT = REPORTS + "/first-attempt/";
+  private static final String FAILURE =
+      "<failure message='two owners&#10;and a second line' type='AssertionError'/>";
+  private static final String LISTED =
+      "dev.RaceTest: moves: two owners (" + KEPT + "TEST-dev.RaceTest.xml)\n";
+  private static final String MAVEN =
+      """
+      case $* in
+        *-Pfull*) attempt=first ;;
+        *-Dtest=*) attempt=second ;;
+        *) exit ;;
+      esac
+      echo "$* " >$attempt.arguments
+      mkdir -p $attempt %1$s
+      cp -r $attempt/. %1$s
+      """
+          .formatted(REPORTS);
+
+  private CiFolder ci;
+
+  @BeforeEach
+  void fakeTheBuild(@TempDir Path folder) throws IOException {
+    ci = CiFolder.in(folder);
+    ci.fake("mvnw", MAVEN);
+    for (String program : List.of("handoff", ".ci/install-tools", "bin/npm", "bin/node")) {
+      ci.fake(program, "");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.handoff.installation.WorkflowsTest#turns")
+  void aTurnLeavesOutAllOtherTurns(String turn) throws Exception {
+    List<String> others = new ArrayList<>(WorkflowsTest.turns());
+    others.remove(turn);
+
+    ci.run(".ci/run " + turn.replace("turn-", "")).orFail();
+
+    assertContains(
+        "-Dtest.excluded=on-demand," + String.join(",", others) + " ", ci.read("first.arguments"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"6", "all", "ondemand"})
+  void anUnknownTurnIsRefused(String turn) {
+    assertEquals(2, ci.run(".ci/run " + turn).code());
+  }
+
+  @Test
+  void bothAttemptsOnDemandLeaveOutOnlyWhatNeedsOutsideInput() throws IOException {
+    report("first", "dev.RaceTest", FAILURE);
+    report("second", "dev.RaceTest", "");
+
+    ci.run(".ci/run on-demand").orFail();
+
+    for (String arguments : List.of("first.arguments", "second.arguments")) {
+      assertContains("-Dgroups=on-demand -Dtest.excluded=outside-input ", ci.read(arguments));
+    }
+  }
+
+  @Test
+  void aClassThatPassesTheSecondTimeKeepsItsFirstReportAndOutput() throws IOException {
+    report("first", "dev.RaceTest", FAILURE);
+    report("second", "dev.RaceTest", "");
+
+    ci.run(".ci/run 1").orFail();
+
+    assertContains(FAILURE, ci.read(KEPT + "TEST-dev.RaceTest.xml"));
+    assertEquals("first", ci.read(KEPT + "dev.RaceTest-output.txt"));
+  }
+
+  @Test
+  void theSummaryListsTheFirstFailureOfARepeatedClass() throws IOException {
+    report("first", "dev.CalmTest", "");
+    report("first", "dev.RaceTest", FAILURE);
+    report("second", "dev.RaceTest", "");
+
+    String output = ci.run(".ci/run 1").orFail().output();
+
+    assertContains("failed at first, and ran again: 1\n          " + LISTED, output);
+    assertContains("Failed classes: 0", output);
+  }
+
+  @Test
+  void theFirstErrorOfANestedClassIsListed() throws IOException {
+    report("first", "dev.RaceTest$Inner", "<error type='TimeoutException'/>");
+    report("second", "dev.RaceTest$Inner", "");
+
+    assertContains(
+        "dev.RaceTest$Inner: moves: TimeoutException", ci.run(".ci/run 1").orFail().output());
+  }
+
+  @Test
+  void onGitHubTheFirstFailureIsAWarning() throws IOException {
+    report("first", "dev.RaceTest", FAILURE);
+    report("second", "dev.RaceTest", "");
+
+    assertContains("\n::warning::" + LISTED, ci.run("GITHUB_ACTIONS=true .ci/run 1").output());
+  }
+
+  @Test
+  void aClassThatFailsTwiceFailsTheRun() throws IOException {
+    report("first", "dev.RaceTest", FAILURE);
+    report("second", "dev.RaceTest", "<failure message='no owner'/>");
+
+    Program.Result result = ci.run(".ci/run 1");
+
+    assertEquals(1, result.code());
+    assertContains(LISTED, result.output());
+  }
+
+  @Test
+  void aClassThatDoesNotRunAgainRemainsFailed() throws IOException {
+    report("first", "dev.RaceTest", FAILURE);
+
+    Program.Result result = ci.run(".ci/run 1");
+
+    assertEquals(1, result.code());
+    assertContains("Failed classes: 1", result.output());
+  }
+
+  @Test
+  void anEarlierRunsFirstReportIsNotListed() throws IOException {
+    report(KEPT, "dev.RaceTest", FAILURE);
+
+    String output = ci.run(".ci/run 1").orFail().output();
+
+    assertFalse(output.contains("RaceTest"), output);
+  }
+
+  /** Writes what Surefire leaves of a class with one test. */
+  private void report(String folder, String name, String fault) throws IOException {
+    ci.write(
+        "%s/TEST-%s.xml".formatted(folder, name),
+        "<testsuite name='%s' time='1'><testcase name='moves'>%s</testcase></testsuite>"
+            .formatted(name, fault));
+    ci.write("%s/%s-output.txt".formatted(folder, name), folder);
+  }
+
+  private static void assertContains(String part, String text) {
+    assertTrue(text.contains(part), () -> part + " is not in:\n" + text);
+  }
+}
