@@ -29,6 +29,7 @@ public final class StoreHttp {
 
   private final @Nullable InterfaceFailover failover;
   private final @Nullable String onlyInterface;
+  private final Duration readTimeout;
   private final Map<Destination, StoreSockets> sockets = new ConcurrentHashMap<>();
 
   private record Destination(String host, @Nullable String networkInterface) {}
@@ -42,6 +43,17 @@ public final class StoreHttp {
    * @param interfaces the interfaces to try, in order; empty: use the machine's routing
    */
   public StoreHttp(List<String> interfaces) {
+    this(interfaces, interfaces.size() > 1 ? FAILOVER_READ_TIMEOUT : READ_TIMEOUT);
+  }
+
+  /**
+   * Creates a client with a custom timeout.
+   *
+   * @param interfaces the interfaces to try, in order; empty: use the machine's routing
+   * @param readTimeout how long each attempt waits for the answer, unless a call has its own
+   */
+  public StoreHttp(List<String> interfaces, Duration readTimeout) {
+    this.readTimeout = readTimeout;
     failover = interfaces.size() > 1 ? new InterfaceFailover(interfaces, System::nanoTime) : null;
     onlyInterface = interfaces.size() == 1 ? interfaces.getFirst() : null;
   }
@@ -77,8 +89,7 @@ public final class StoreHttp {
   public Response send(
       String method, URI url, Map<String, List<String>> headers, String body, int maxBytes)
       throws IOException {
-    Duration read = failover == null ? READ_TIMEOUT : FAILOVER_READ_TIMEOUT;
-    CallLimits limits = new CallLimits(CONNECT_TIMEOUT, read, maxBytes);
+    CallLimits limits = new CallLimits(CONNECT_TIMEOUT, readTimeout, maxBytes);
     return send(new StoreRequest(method, url, headers, body, limits));
   }
 

@@ -119,13 +119,22 @@ final class NodeOnOci implements AutoCloseable {
     return URI.create("%s/n/%s/b/%s/o/%s".formatted(url(), LocalOci.NAMESPACE, BUCKET, name));
   }
 
+  /**
+   * Returns an HTTP client that waits long for an answer. The beacon's own repeats a request after
+   * two seconds, so a test that counts requests would fail whenever a busy machine holds up the
+   * emulator.
+   */
+  static StoreHttp http() {
+    return new StoreHttp(List.of(), Duration.ofMinutes(1));
+  }
+
   /** Returns a client that signs with {@link #KEY}, by the machine's clock. */
   OciCall call() {
     return call(InstantSource.system());
   }
 
   OciCall call(InstantSource clock) {
-    return new OciCall(new StoreHttp(List.of()), FIXED, new ServerClock(clock));
+    return new OciCall(http(), FIXED, new ServerClock(clock));
   }
 
   /** Injects a fault the given number of times. */

@@ -7,12 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.ServerClock;
-import dev.handoff.beacon.transport.StoreHttp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -119,7 +117,7 @@ class OciCallTest {
         call -> call.header("authorization").orElse("").contains(NodeOnOci.KEY.id()),
         error(401, "NotAuthenticated"));
     OciCall call =
-        new OciCall(new StoreHttp(List.of()), credentials, new ServerClock(InstantSource.system()));
+        new OciCall(NodeOnOci.http(), credentials, new ServerClock(InstantSource.system()));
 
     assertEquals(200, call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders"))).status());
     assertEquals(200, call.sendCached(request, Map.of()).status());
