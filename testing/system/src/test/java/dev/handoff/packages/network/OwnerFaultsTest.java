@@ -10,6 +10,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;
 import dev.handoff.testing.Turn;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,10 +26,20 @@ import org.junit.jupiter.api.Test;
 class OwnerFaultsTest extends WebPairCase {
 
   /** The spec's node timeout, plus time for a decision. */
-  private static final Duration MORE_THAN_TIMEOUT = Duration.ofSeconds(9);
+  private static final Duration MORE_THAN_TIMEOUT = Duration.ofSeconds(15);
 
   private static final String SIGNAL_BEACON = "systemctl kill --kill-who=main handoff-beacon -s ";
   private static final String NO_RESTART = "/run/systemd/system/handoff-beacon.service.d";
+
+  /**
+   * Returns the spec with a longer lease. On a busy machine, a beacon can take six seconds to start
+   * again, and DynamoDB Local several to answer. With a shorter lease the node then fences itself,
+   * as it must, and the test sees a fault that it did not inject.
+   */
+  @Override
+  String spec() throws IOException {
+    return super.spec().replace("timeout: 7s", "timeout: 13s").replace("after: 3s", "after: 8s");
+  }
 
   @AfterEach
   void removesTheFaults() throws Exception {

@@ -74,7 +74,7 @@ abstract class WebPairCase {
     bed.apply(spec());
   }
 
-  static String spec() throws IOException {
+  String spec() throws IOException {
     return Fixtures.read("cluster.yaml");
   }
 
