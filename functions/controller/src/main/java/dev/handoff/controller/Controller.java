@@ -36,10 +36,12 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.link.BeatId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The decision function: it maps what was read to what must be committed and done. The same code
@@ -85,7 +87,7 @@ public final class Controller {
       if (noneAlive(verdicts)) {
         return Fallbacks.whileHeld(snapshot, record, verdicts);
       }
-      record = leaveHold(record, snapshot.now(), hold);
+      record = leaveHold(record, verdicts, snapshot.now(), hold);
       verdicts.replaceAll((_, verdict) -> unproven(verdict));
     }
     record = update(record, verdicts, snapshot.now());
@@ -196,11 +198,23 @@ public final class Controller {
    * Returns the record without its hold. Every node gets a grace period, because the fault may have
    * been the controller's.
    */
-  private static ClusterRecord leaveHold(ClusterRecord record, Instant now, Hold hold) {
+  private static ClusterRecord leaveHold(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
-    record.nodes().forEach((name, node) -> nodes.put(name, withGracePeriod(node, now)));
+    record
+        .nodes()
+        .forEach((name, node) ->
+            nodes.put(
+                name, withGracePeriod(node, now).withBeforeHold(oldBeat(verdicts.get(name)))));
     ClusterRecord fresh = record.withNodes(nodes).withGraceSince(now).withHold(null);
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
+  }
+
+  /** Returns the last beat of a node that has not been heard since; null: it has, or has none. */
+  private static @Nullable BeatId oldBeat(@Nullable LivenessVerdict verdict) {
+    return verdict == null || verdict.canTakeGroups()
+        ? null
+        : verdict.lastBeat().map(beat -> new BeatId(beat.boot(), beat.sequence())).orElse(null);
   }
 
   private static LivenessVerdict unproven(LivenessVerdict verdict) {

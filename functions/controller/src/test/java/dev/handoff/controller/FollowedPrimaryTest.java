@@ -207,4 +207,22 @@ class FollowedPrimaryTest {
     assertNull(cluster.group().owner());
     assertTrue(serving().of(web()).isDown());
   }
+
+  @Test
+  void theLastBeatOfALongDeadPrimaryDoesNotCountAfterAHold() {
+    elect("node-a");
+    cluster.node("node-a").die();
+    cluster.node("node-b").measures(CHECK.name(), "1");
+    cluster.schedule();
+    cluster.schedule();
+    cluster.node("node-b").die();
+    cluster.schedule();
+    cluster.schedule();
+
+    cluster.node("node-b").reboot();
+    cluster.node("node-b").measures(CHECK.name(), "0");
+    cluster.advance(2);
+
+    assertEquals("node-b", cluster.owner());
+  }
 }

@@ -156,7 +156,8 @@ public final class NodeStatusUpdate {
             .withPresence(presence)
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
-            .withIsolated(isolated);
+            .withIsolated(isolated)
+            .withBeforeHold(known.predatesHold(beat) ? known.beforeHold() : null);
     next = newBoot ? next.withStandingsOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {

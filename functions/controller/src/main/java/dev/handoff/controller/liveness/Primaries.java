@@ -40,6 +40,7 @@ public record Primaries(
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
         .filter(node -> Probe.Primary.PASSES.equals(result(node)))
+        .filter(node -> beat(node).filter(record.node(node)::predatesHold).isEmpty())
         .toList();
   }
 
@@ -51,9 +52,24 @@ public record Primaries(
     List<String> allowed =
         nodes().stream().filter(node -> !Eligibility.isBarred(record, group, node)).toList();
     // The check is new, and one node reports before the others. It may not be the only primary.
-    return allowed.size() == 1 && !record.pending().probes().contains(check.name())
+    return allowed.size() == 1
+            && !record.pending().probes().contains(check.name())
+            && !ownerMayBePrimary()
         ? Optional.of(allowed.getFirst())
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether an owner that is neither lost nor barred may be a primary, although it does not
+   * say so now.
+   */
+  private boolean ownerMayBePrimary() {
+    String owner = record.group(group.name()).owner();
+    if (owner == null || nodes().contains(owner) || Eligibility.isBarred(record, group, owner)) {
+      return false;
+    }
+    // All nodes have lost the store, and a former primary is the first to get through again.
+    return Probe.Primary.PASSES.equals(result(owner));
   }
 
   /** Returns whether every node has a result. */
@@ -104,8 +120,7 @@ public record Primaries(
 
   /** Returns the value of the probe on a node; null if the node is lost, or has none. */
   private @Nullable String result(String node) {
-    Beat beat =
-        Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);
+    Beat beat = beat(node).orElse(null);
     if (beat == null) {
       return null;
     }
@@ -117,5 +132,9 @@ public record Primaries(
             && beat.boot().equals(now.ownerBoot());
     String value = beat.attributes().get(check.name());
     return value == null && restarts ? record.node(node).probes().get(check.name()) : value;
+  }
+
+  private Optional<Beat> beat(String node) {
+    return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard);
   }
 }

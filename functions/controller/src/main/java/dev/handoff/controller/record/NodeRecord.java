@@ -3,6 +3,7 @@ package dev.handoff.controller.record;
 import dev.handoff.events.Beat;
 import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.BeatId;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param formerPlans null: the node has confirmed the current spec
  * @param isolated null: its last beat reports no isolation
  * @param standings what this boot has shown for each group, by the name of the group
+ * @param beforeHold its last beat before a hold of the cluster, while no newer one has come;
+ *     otherwise null
  */
 @RecordBuilder
 public record NodeRecord(
@@ -41,7 +44,8 @@ public record NodeRecord(
     Map<String, String> probes,
     @Nullable FormerPlans formerPlans,
     @Nullable Isolated isolated,
-    Map<String, Standing> standings)
+    Map<String, Standing> standings,
+    @Nullable BeatId beforeHold)
     implements NodeRecordBuilder.With {
 
   /** A beat is assumed to be at most two reboots late. */
@@ -67,7 +71,7 @@ public record NodeRecord(
       boolean standby,
       @Nullable LastBeat lastBeat,
       Map<String, Failures> failures) {
-    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null, null, Map.of());
+    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null, null, Map.of(), null);
   }
 
   public Failures failures(String resource) {
@@ -84,6 +88,14 @@ public record NodeRecord(
       }
     }
     return forgiven;
+  }
+
+  /**
+   * Returns whether a beat counts as a sign of life only by the grace that follows a hold. The node
+   * keeps what it has. But it may have been off for days, so it gets nothing new.
+   */
+  public boolean predatesHold(Beat beat) {
+    return new BeatId(beat.boot(), beat.sequence()).equals(beforeHold);
   }
 
   /** Whether this is the beat that the record has seen last. */

@@ -6,7 +6,6 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.serving.ServiceStatus;
@@ -106,21 +105,12 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         && owner.equals(status.node())
         && assignment.phase().handoverUnderWay() == null
         && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
-        && hasBeatenSinceTheHold(owner)
+        && !record.node(owner).predatesHold(alive.beat())
         && new Eligibility(record, group, alive.beat()).serves()
         && alive
             .beat()
             .group(group.name())
             .filter(g -> g.progress() == Progress.ACTIVE)
             .isPresent();
-  }
-
-  /**
-   * Returns whether a node's beat is newer than the end of the last hold. After a hold, a dead node
-   * counts as alive until it has had a whole timeout to report.
-   */
-  private boolean hasBeatenSinceTheHold(String node) {
-    LastBeat last = record.node(node).lastBeat();
-    return last != null && !last.since().equals(record.graceSince());
   }
 }

@@ -461,10 +461,7 @@ class LivenessTest {
     ClusterRecord record =
         new ClusterRecord(
             Samples.spec("c", 2),
-            Map.of(
-                "n1",
-                new NodeRecord(
-                    presence, false, known, Map.of(), ended, Map.of(), null, null, Map.of())),
+            Map.of("n1", new NodeRecord(presence, false, known, Map.of()).withEndedBoots(ended)),
             Map.of(),
             List.of(),
             false,
