@@ -3,7 +3,6 @@ package dev.handoff.lab;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,23 +108,9 @@ final class LabNetwork implements Addresses, AutoCloseable {
   }
 
   @Override
-  public List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return each(spec, addresses, one -> cloud.move(spec, one, target, current));
-  }
-
-  @Override
-  public List<Moved> takeOver(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return each(spec, addresses, one -> cloud.takeOver(spec, one, target, current));
-  }
-
-  /** Makes parallel single calls, to record when each one is accepted. */
-  private List<Moved> each(
-      ClusterSpec spec, List<Address> addresses, Function<List<Address>, List<Moved>> call) {
-    List<Moved> results =
-        Parallel.map(addresses, address -> call.apply(List.of(address)).getFirst());
-    refresh(spec, addresses);
+  public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+    List<Moved> results = cloud.move(spec, moves, current);
+    refresh(spec, moves.stream().map(Move::address).toList());
     return results;
   }
 

@@ -7,7 +7,6 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.node.DemoDatabases;
 import dev.handoff.lab.node.NodePorts;
 import java.io.IOException;
@@ -60,10 +59,9 @@ final class LabNetworkTest {
     }
 
     @Override
-    public List<Moved> move(
-        ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-      place = target.name();
-      return addresses.stream().<Moved>map(Moved.Accepted::new).toList();
+    public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+      place = moves.getFirst().to().name();
+      return moves.stream().<Moved>map(move -> new Moved.Accepted(move.address())).toList();
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.Address;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -166,5 +167,20 @@ class CloudCallTest {
     cluster.schedule();
     cluster.advance(3);
     assertInstanceOf(Phase.Settled.class, cluster.phase());
+  }
+
+  @Test
+  void aRepeatCallsOnlyForTheAddressesThatHaveNotArrived() {
+    var second = new Address.Route("second", "10.9.0.0/16", List.of("rtb-1"), false, null);
+    TestCluster pair = TestCluster.serving(Specs.twoNodes().resources(Specs.EIP, second).spec());
+    int before = pair.addresses.calls().size();
+    pair.addresses.failNext("second", FaultyAddresses.Fault.APPLY_LATE);
+
+    pair.node("node-a").leave();
+    pair.advance(10);
+
+    assertEquals(
+        List.of("eip", "second", "second"),
+        pair.addresses.calls().stream().skip(before).map(FaultyAddresses.Call::address).toList());
   }
 }

@@ -4,7 +4,6 @@ import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -63,9 +62,8 @@ final class InterferingAddresses implements Addresses {
   }
 
   @Override
-  public List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return cluster.addresses.move(spec, addresses, target, current);
+  public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+    return cluster.addresses.move(spec, moves, current);
   }
 
   @Override

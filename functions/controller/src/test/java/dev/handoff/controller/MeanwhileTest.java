@@ -289,10 +289,9 @@ class MeanwhileTest {
     }
 
     @Override
-    public List<Moved> move(
-        ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
+    public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
       what.run();
-      return super.move(spec, addresses, target, current);
+      return super.move(spec, moves, current);
     }
   }
 
@@ -303,9 +302,8 @@ class MeanwhileTest {
     }
 
     @Override
-    public List<Moved> move(
-        ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-      return testCluster.addresses.move(spec, addresses, target, current);
+    public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+      return testCluster.addresses.move(spec, moves, current);
     }
 
     @Override

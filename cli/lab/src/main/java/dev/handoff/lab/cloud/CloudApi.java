@@ -74,15 +74,9 @@ public final class CloudApi implements Addresses {
   }
 
   @Override
-  public List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return change(addresses, () -> cloud.move(spec, addresses, target, current));
-  }
-
-  @Override
-  public List<Moved> takeOver(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return change(addresses, () -> cloud.takeOver(spec, addresses, target, current));
+  public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+    return change(
+        moves.stream().map(Move::address).toList(), () -> cloud.move(spec, moves, current));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.Addresses.Move;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -179,7 +180,10 @@ final class CloudCalls {
       List<Address> addresses =
           groups.stream().flatMap(g -> spec.group(g).orElseThrow().addresses().stream()).toList();
       var current = stored(spec, now -> Objects.equals(now.deletion(), record.deletion()));
-      recordResults("", ports.addresses().release(spec, addresses, current), releases);
+      ports
+          .addresses()
+          .release(spec, addresses, current)
+          .forEach(result -> note("", result, releases));
     }
     for (String node : decision.powerOffs()) {
       spec.node(node)
@@ -190,10 +194,16 @@ final class CloudCalls {
           });
     }
     var undisputed = stored(spec, now -> now.hasSameDecisionsAs(record));
-    for (String group : decision.fallbacks()) {
-      List<Address.Route> routes = spec.group(group).orElseThrow().fallbackRoutes();
-      recordResults(group + ": ", ports.addresses().fallBack(spec, routes, undisputed), results);
+    List<Address.Route> routes =
+        decision.fallbacks().stream()
+            .flatMap(group -> spec.group(group).orElseThrow().fallbackRoutes().stream())
+            .toList();
+    if (!routes.isEmpty()) {
+      recordResults(spec, ports.addresses().fallBack(spec, routes, undisputed));
     }
+    // All groups share one call of the port. If they took turns, another evaluation would commit
+    // the arrival of the first one, and that would cancel the calls of the others.
+    List<Move> moves = new ArrayList<>();
     for (String group : decision.moves()) {
       Assignment assignment = record.group(group);
       Instant earlier =
@@ -205,13 +215,19 @@ final class CloudCalls {
               assignment.destination(),
               assignment.callsMayLandUntil(),
               earlier));
-      List<Address> addresses = assignment.addresses(spec.group(group).orElseThrow());
       NodeSpec to = spec.node(Objects.requireNonNull(assignment.destination())).orElseThrow();
-      List<Moved> moved =
-          isAtAnotherNode(before.group(group), assignment)
-              ? ports.addresses().takeOver(spec, addresses, to, undisputed)
-              : ports.addresses().move(spec, addresses, to, undisputed);
-      recordResults(group + ": ", moved, results);
+      boolean elsewhere = isAtAnotherNode(before.group(group), assignment);
+      for (Address address : assignment.addresses(spec.group(group).orElseThrow())) {
+        // A slow cloud would spend each claim on the addresses that have arrived already.
+        if (!elsewhere && new Place.AtNode(to.name()).equals(places.get(address.name()))) {
+          recordResults(spec, List.of(new Moved.Accepted(address)));
+        } else {
+          moves.add(new Move(address, to, elsewhere));
+        }
+      }
+    }
+    if (!moves.isEmpty()) {
+      recordResults(spec, ports.addresses().move(spec, moves, undisputed));
     }
   }
 
@@ -289,12 +305,16 @@ final class CloudCalls {
             && current.test(found.record());
   }
 
-  private void recordResults(String prefix, List<Moved> calls, Map<String, Moved> into) {
+  private void recordResults(ClusterSpec spec, List<Moved> calls) {
     for (Moved result : calls) {
-      into.put(result.address().name(), result);
-      places.remove(result.address().name());
-      noteProblem(prefix, result);
+      note(spec.groupOf(result.address().name()).orElseThrow().name() + ": ", result, results);
     }
+  }
+
+  private void note(String prefix, Moved result, Map<String, Moved> into) {
+    into.put(result.address().name(), result);
+    places.remove(result.address().name());
+    noteProblem(prefix, result);
   }
 
   private void noteProblem(String prefix, Moved result) {

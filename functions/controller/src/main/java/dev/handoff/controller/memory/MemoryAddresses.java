@@ -3,7 +3,6 @@ package dev.handoff.controller.memory;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -55,9 +54,12 @@ public class MemoryAddresses implements Addresses {
 
   @Override
   public synchronized List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return addresses.stream()
-        .map(a -> current.getAsBoolean() ? change(spec, a, target.name()) : new Moved.NotCurrent(a))
+      ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+    return moves.stream()
+        .map(m ->
+            current.getAsBoolean()
+                ? change(spec, m.address(), m.to().name())
+                : new Moved.NotCurrent(m.address()))
         .toList();
   }
 

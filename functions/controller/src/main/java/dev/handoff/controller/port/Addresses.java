@@ -43,23 +43,19 @@ public interface Addresses {
   }
 
   /**
-   * Moves all addresses to one node in parallel. Each is attempted even if others fail. Idempotent.
-   * Temporary refusals are retried with jitter until the implementation's deadline.
+   * Makes all moves in parallel, whatever their nodes. Each is attempted even if others fail.
+   * Idempotent. Temporary refusals are retried with jitter until the implementation's deadline.
    *
    * @param current asked before each call to the cloud, retries included: false means that a newer
    *     evaluation has taken over and no further call may be made
-   * @return one result for each address, in the same order
+   * @return one result for each move, in the same order
    */
-  List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current);
+  List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current);
 
-  /**
-   * Like {@link #move}, for addresses that were last at another node. It need not ask the cloud
-   * first whether they are in place already.
-   */
-  default List<Moved> takeOver(
+  /** Moves addresses to one node, wherever they are now. */
+  default List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return move(spec, addresses, target, current);
+    return move(spec, addresses.stream().map(a -> new Move(a, target, false)).toList(), current);
   }
 
   /**
@@ -82,6 +78,14 @@ public interface Addresses {
 
   /** The longest time after which a call that was given up may still take effect. */
   Duration lateBound();
+
+  /**
+   * An address and the node that is to get it.
+   *
+   * @param fromAnotherNode whether it was last at another node, so that the cloud need not be asked
+   *     first whether it is in place already
+   */
+  record Move(Address address, NodeSpec to, boolean fromAnotherNode) {}
 
   /**
    * An address and its place.

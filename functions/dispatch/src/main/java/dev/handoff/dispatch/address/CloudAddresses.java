@@ -88,7 +88,7 @@ public final class CloudAddresses implements Addresses {
   public List<Moved> dryRun(ClusterSpec spec, List<Address> addresses, NodeSpec target) {
     String networkInterface = target.networkInterface();
     if (networkInterface == null) {
-      return withoutInterface(addresses, target);
+      return addresses.stream().map(address -> withoutInterface(address, target)).toList();
     }
     return Parallel.map(
         locate(spec, addresses),
@@ -98,40 +98,29 @@ public final class CloudAddresses implements Addresses {
                 : kindOf(located.address()).dryRun(spec, located, networkInterface));
   }
 
-  private List<Moved> withoutInterface(List<Address> addresses, NodeSpec target) {
+  private Moved withoutInterface(Address address, NodeSpec target) {
     String why =
         "node %s has no 'interface' (%s…) in the spec".formatted(target.name(), interfacePrefix);
-    return addresses.stream().<Moved>map(address -> new Moved.Refused(address, why)).toList();
+    return new Moved.Refused(address, why);
   }
 
   @Override
-  public List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return moveEach(spec, addresses, target, false, current);
+  public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+    return Parallel.map(moves, move -> move(spec, move, current));
   }
 
-  @Override
-  public List<Moved> takeOver(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return moveEach(spec, addresses, target, true, current);
-  }
-
-  private List<Moved> moveEach(
-      ClusterSpec spec,
-      List<Address> addresses,
-      NodeSpec target,
-      boolean fromAnotherNode,
-      BooleanSupplier current) {
-    String networkInterface = target.networkInterface();
+  private Moved move(ClusterSpec spec, Move move, BooleanSupplier current) {
+    Address address = move.address();
+    String networkInterface = move.to().networkInterface();
     if (networkInterface == null) {
-      return withoutInterface(addresses, target);
+      return withoutInterface(address, move.to());
     }
-    Destination to = new Destination(target, networkInterface, fromAnotherNode);
+    Destination to = new Destination(move.to(), networkInterface, move.fromAnotherNode());
     // The kind asks before each mutating call anyway. To ask here too only saves its reads.
-    return changeEach(
-        addresses,
-        fromAnotherNode ? () -> true : current,
-        address -> kindOf(address).move(spec, address, to, current));
+    return change(
+        address,
+        move.fromAnotherNode() ? () -> true : current,
+        _ -> kindOf(address).move(spec, address, to, current));
   }
 
   @Override
@@ -158,18 +147,19 @@ public final class CloudAddresses implements Addresses {
     return lateBound.get();
   }
 
-  /** An exception, as from a store that cannot answer {@code current}, affects only one address. */
   private static <A extends Address> List<Moved> changeEach(
       List<A> addresses, BooleanSupplier current, Function<A, Moved> change) {
-    return Parallel.map(
-        addresses,
-        address -> {
-          try {
-            return current.getAsBoolean() ? change.apply(address) : new Moved.NotCurrent(address);
-          } catch (RuntimeException e) {
-            return new Moved.Unknown(address, address.displayName() + ": " + e);
-          }
-        });
+    return Parallel.map(addresses, address -> change(address, current, change));
+  }
+
+  /** An exception, as from a store that cannot answer {@code current}, affects only one address. */
+  private static <A extends Address> Moved change(
+      A address, BooleanSupplier current, Function<A, Moved> change) {
+    try {
+      return current.getAsBoolean() ? change.apply(address) : new Moved.NotCurrent(address);
+    } catch (RuntimeException e) {
+      return new Moved.Unknown(address, address.displayName() + ": " + e);
+    }
   }
 
   /** An {@link AddressKind} with the type of its addresses. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.port.Addresses.Move;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.dispatch.SystemTime;
@@ -32,7 +33,9 @@ class SlowOciTest {
       addresses.check(world.spec, ip); // as the schedule has done before the failover
       site.server.faults().always(_ -> true, new Fault.Delay(Duration.ofSeconds(seconds)));
 
-      List<Moved> moved = addresses.takeOver(world.spec, ip, world.node("n1"), () -> true);
+      List<Moved> moved =
+          addresses.move(
+              world.spec, List.of(new Move(ip.getFirst(), world.node("n1"), true)), () -> true);
 
       assertEquals(List.of(new Moved.Accepted(ip.getFirst())), moved);
       assertEquals(new Place.AtNode("n1"), addresses.locate(world.spec, ip).getFirst().place());

@@ -89,10 +89,10 @@ final class PlantedBugs {
     }
 
     @Override
-    public List<Moved> move(
-        ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-      addresses.forEach(address -> lastTargets.put(spec.cluster() + address.name(), target.name()));
-      return real.move(spec, addresses, target, current);
+    public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+      moves.forEach(
+          move -> lastTargets.put(spec.cluster() + move.address().name(), move.to().name()));
+      return real.move(spec, moves, current);
     }
 
     @Override

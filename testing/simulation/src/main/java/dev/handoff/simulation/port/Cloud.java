@@ -36,6 +36,7 @@ public final class Cloud {
   private final RecordStore records;
   private final AddressBook addresses;
   private final Power power;
+  private boolean lags = true;
   private final Map<Long, AttemptTimeout> timeouts = new HashMap<>();
   private final InstanceBook instances = new InstanceBook();
   private final Map<String, Mailbox> mailboxes = new HashMap<>();
@@ -75,6 +76,18 @@ public final class Cloud {
   /** Returns the simulated provider. */
   public Provider provider() {
     return provider;
+  }
+
+  /**
+   * Lets each accepted move take effect with its answer, for a measurement. Otherwise half of them
+   * do so up to 5 s later.
+   */
+  public void moveWithoutLag() {
+    lags = false;
+  }
+
+  boolean lags() {
+    return lags;
   }
 
   public EventQueue queue() {

@@ -10,7 +10,14 @@ import dev.handoff.simulation.world.Fiber;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a function, with its own clock, random source and view of the state. At every call to
@@ -32,6 +39,10 @@ public final class Invocation {
   private final Cloud cloud;
   private final String cluster;
   private final long number;
+
+  /** The fiber of the calling thread: the function's own, or that of one of its parallel calls. */
+  private final Map<Thread, Fiber> fibers = new HashMap<>();
+
   private final Fiber fiber;
   private final SeededRandom random;
   private final long begunNanos;
@@ -39,6 +50,7 @@ public final class Invocation {
   private long version;
   private Map<String, NodeReading> readings = Map.of();
   private int calls;
+  private @Nullable Killed killed;
 
   public Invocation(Cloud cloud, String cluster, long number, Fiber fiber, SeededRandom random) {
     this.cloud = cloud;
@@ -141,7 +153,40 @@ public final class Invocation {
   }
 
   void sleep(long nanos) {
-    fiber.sleep(nanos);
+    fibers.getOrDefault(Thread.currentThread(), fiber).sleep(nanos);
+    if (killed != null) {
+      throw killed;
+    }
+  }
+
+  /**
+   * Makes one call for each item at the same time, as our adapters do, and returns the results in
+   * order.
+   *
+   * @throws Killed if the function dies in one of them. The others then make no further call
+   */
+  <T, R> List<R> inParallel(List<T> items, Function<T, R> call) {
+    if (items.size() <= 1) {
+      return items.stream().map(call).toList();
+    }
+    Map<Integer, R> results = new TreeMap<>();
+    List<Consumer<Fiber>> bodies = new ArrayList<>();
+    for (T item : items) {
+      int index = bodies.size();
+      bodies.add(own -> {
+        fibers.put(Thread.currentThread(), own);
+        try {
+          results.put(index, call.apply(item));
+        } catch (Killed e) {
+          killed = e;
+        }
+      });
+    }
+    fiber.forkAndJoin(bodies);
+    if (killed != null) {
+      throw killed;
+    }
+    return List.copyOf(results.values());
   }
 
   /** Schedules an action that runs even if this function dies. */

@@ -14,10 +14,7 @@ import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.invariant.FunctionView;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -92,52 +89,16 @@ final class SimulatedAddresses implements Addresses {
         && book.place(spec, address, function.strikes(FaultKind.CLOUD_STALE)).equals(place);
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>Parallel moves are simulated in two ways: all check that they are current before any calls,
-   * or they take turns. The order is random.
-   */
   @Override
-  public List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return move(spec, addresses, target, current, false);
-  }
-
-  @Override
-  public List<Moved> takeOver(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return move(spec, addresses, target, current, true);
-  }
-
-  private List<Moved> move(
-      ClusterSpec spec,
-      List<Address> addresses,
-      NodeSpec target,
-      BooleanSupplier current,
-      boolean fromAnotherNode) {
-    boolean together = function.random().chance(0.5);
-    List<Address> turns = new ArrayList<>(addresses);
-    if (function.random().chance(0.5)) {
-      turns.sort(Comparator.comparing(Address::name).reversed());
-    }
-    Map<Address, Optional<FunctionView>> asked = new HashMap<>();
-    if (together) {
-      turns.forEach(address -> asked.put(address, permission(current)));
-    }
-    Map<Address, Moved> results = new HashMap<>();
-    for (Address address : turns) {
-      Optional<FunctionView> first = asked.getOrDefault(address, Optional.empty());
-      if (!together) {
-        first = permission(current);
-      }
-      results.put(
-          address,
-          first.isPresent()
-              ? attempts(spec, address, target, current, first.get(), fromAnotherNode)
-              : new Moved.NotCurrent(address));
-    }
-    return addresses.stream().map(results::get).toList();
+  public List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier current) {
+    return function.inParallel(
+        moves,
+        move ->
+            permission(current)
+                .map(first ->
+                    attempts(
+                        spec, move.address(), move.to(), current, first, move.fromAnotherNode()))
+                .orElseGet(() -> new Moved.NotCurrent(move.address())));
   }
 
   /** Returns the function's view when the call was permitted; empty: it was not. */
@@ -183,11 +144,11 @@ final class SimulatedAddresses implements Addresses {
   @Override
   public List<Moved> fallBack(
       ClusterSpec spec, List<Address.Route> routes, BooleanSupplier current) {
-    List<Moved> results = new ArrayList<>();
-    for (Address.Route route : routes) {
-      String gateway = Objects.requireNonNull(route.otherwise());
-      results.add(
-          permission(current)
+    return function.inParallel(
+        routes,
+        route -> {
+          String gateway = Objects.requireNonNull(route.otherwise());
+          return permission(current)
               .map(first ->
                   attempts(
                       spec,
@@ -199,9 +160,8 @@ final class SimulatedAddresses implements Addresses {
                       view ->
                           new Fact.FallbackRequested(
                               spec.cluster(), group(spec, route), route.name(), view)))
-              .orElse(new Moved.NotCurrent(route)));
-    }
-    return results;
+              .orElse(new Moved.NotCurrent(route));
+        });
   }
 
   private static String group(ClusterSpec spec, Address address) {
@@ -295,7 +255,7 @@ final class SimulatedAddresses implements Addresses {
     if (isOci() && address instanceof Address.PublicIp) {
       return unassignThenAssign(spec, address, networkInterface);
     }
-    if (function.random().chance(0.5)) {
+    if (!function.cloud().lags() || function.random().chance(0.5)) {
       call.onceServed(effect);
     } else {
       // Accepted, and effective a little later.

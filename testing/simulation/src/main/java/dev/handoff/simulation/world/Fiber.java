@@ -1,5 +1,9 @@
 package dev.handoff.simulation.world;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +79,36 @@ public final class Fiber {
     queue.after(nanos, this::resume);
     suspend();
     if (ended) {
+      throw new SimulationEnded();
+    }
+  }
+
+  /**
+   * Runs each body in a fiber of its own, and waits for all of them; called by the fiber itself.
+   *
+   * @throws SimulationEnded if the simulation is over before they are
+   */
+  public void forkAndJoin(List<Consumer<Fiber>> bodies) {
+    List<Fiber> started = new ArrayList<>();
+    Set<Fiber> unfinished = new HashSet<>();
+    for (Consumer<Fiber> body : bodies) {
+      Fiber child =
+          new Fiber(
+              queue,
+              self -> {
+                started.add(self);
+                body.accept(self);
+                unfinished.remove(self);
+                if (unfinished.isEmpty()) {
+                  queue.after(0, this::resume);
+                }
+              });
+      unfinished.add(child);
+      queue.after(0, child::start);
+    }
+    suspend();
+    if (ended) {
+      started.forEach(Fiber::end);
       throw new SimulationEnded();
     }
   }

@@ -47,17 +47,21 @@ abstract class ScriptedCluster {
 
   final EventQueue queue = new EventQueue();
   final History history = new History(queue, false, this::checkers);
-  final SeededRandom random = new SeededRandom(1);
+  final SeededRandom random;
   final Map<String, Machine> machines = new TreeMap<>();
-  final Cloud cloud =
-      new Cloud(
-          Provider.AWS,
-          queue,
-          new ActiveFaults(),
-          history,
-          new PowerSwitch(Map.of("c", machines), Map.of(), queue, random, Set.of()),
-          false);
-  final Functions functions = new Functions(cloud, random, ports -> ports);
+  final Cloud cloud;
+  final Functions functions;
+
+  ScriptedCluster() {
+    this(Provider.AWS, 1);
+  }
+
+  ScriptedCluster(Provider provider, long seed) {
+    random = new SeededRandom(seed);
+    var power = new PowerSwitch(Map.of("c", machines), Map.of(), queue, random, Set.of());
+    cloud = new Cloud(provider, queue, new ActiveFaults(), history, power, false);
+    functions = new Functions(cloud, random, ports -> ports);
+  }
 
   /** Is called with all that happens. */
   void observe(Fact fact) {}

@@ -7,6 +7,7 @@ import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.port.Addresses.Move;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.AttemptTimeout;
@@ -65,8 +66,10 @@ class SlowEc2Test {
     front.delayAll(Duration.ofSeconds(seconds));
 
     List<Moved> moved =
-        addresses.takeOver(
-            world.spec, List.of(world.eip()), Samples.node(world.spec, "n1"), () -> true);
+        addresses.move(
+            world.spec,
+            List.of(new Move(world.eip(), Samples.node(world.spec, "n1"), true)),
+            () -> true);
 
     assertEquals(List.of(new Moved.Accepted(world.eip())), moved);
     assertEquals(1, front.calls("AssociateAddress").size());
