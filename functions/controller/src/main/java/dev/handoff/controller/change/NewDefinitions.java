@@ -45,17 +45,27 @@ public final class NewDefinitions {
       @Nullable ClusterRecord before, ClusterSpec spec, Instant now, @Nullable String by) {
     Trials earlier = before == null ? Trials.NONE : before.trials();
     Set<String> passed = before == null ? new LinkedHashSet<>() : passed(before);
+    List<String> replacing = before == null ? List.of() : replacingGroups(before, spec);
     Map<String, Trial> open = new LinkedHashMap<>();
     for (GroupSpec group : spec.groups()) {
       boolean ranNowhere = before == null || before.group(group.name()).isNew();
       for (Service service : group.services()) {
         String name = service.name();
         Optional<Service> former = Optional.ofNullable(before).flatMap(r -> find(r.spec(), name));
-        boolean added =
+        boolean isNew =
             !ranNowhere
-                && (former.isEmpty() || earlier.isAdded(name))
                 && !(service.kind() instanceof Kind.InterfaceAddress)
                 && !passed.contains(digest(service));
+        boolean replaces =
+            spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacing::contains);
+        // A volume is replaced by one that fails. The former one is gone, so a trial would protect
+        // nothing. It would only let the database start without a volume, and page nobody.
+        if (isNew
+            && replaces
+            && (former.isEmpty() || earlier.isAdded(name) || restarts(former.get(), service))) {
+          continue;
+        }
+        boolean added = isNew && (former.isEmpty() || earlier.isAdded(name));
         Unproven what = new Unproven(name, unprovenMonitors(service, passed), added);
         if (added || !what.monitors().isEmpty()) {
           // The alert names the apply that brought the definition, however many have followed it.
@@ -71,7 +81,31 @@ public final class NewDefinitions {
       IntStream.range(0, service.monitors().size())
           .forEach(i -> digests(service, i).forEach(passed::remove));
     }
-    return new Trials(List.copyOf(open.values()), passed.stream().limit(REMEMBERED).toList());
+    return new Trials(
+        List.copyOf(open.values()), passed.stream().limit(REMEMBERED).toList(), List.of());
+  }
+
+  /**
+   * Returns the groups from which a spec takes a service that they have run, or in which it changes
+   * the program of such a service. They cannot go on as before if a new service fails.
+   */
+  static List<String> replacingGroups(ClusterRecord before, ClusterSpec spec) {
+    Stream<String> replacing =
+        spec.groups().stream()
+            .filter(group ->
+                before.spec().group(group.name()).stream()
+                    .flatMap(former -> former.services().stream())
+                    .filter(former -> !(former.kind() instanceof Kind.InterfaceAddress))
+                    .filter(former -> !before.trials().isAdded(former.name()))
+                    .anyMatch(former ->
+                        !(group.resource(former.name()).orElse(null) instanceof Service kept)
+                            || restarts(former, kept)))
+            .map(GroupSpec::name);
+    return Stream.concat(before.trials().replacing().stream(), replacing).distinct().toList();
+  }
+
+  private static boolean restarts(Service former, Service next) {
+    return former.kind().changeTo(next.kind()) == Kind.Change.RESTART;
   }
 
   /** Returns the record without the trials that a node has passed. */
@@ -91,7 +125,7 @@ public final class NewDefinitions {
         open.add(new Trial(trial.what(), trial.since(), trial.by(), ranNowhere));
       }
     }
-    return record.withTrials(new Trials(open, record.trials().passed()));
+    return record.withTrials(record.trials().withOpen(open));
   }
 
   /** Whether a service was found running before its group's first start, or that start is over. */

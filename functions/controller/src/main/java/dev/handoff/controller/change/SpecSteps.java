@@ -38,9 +38,13 @@ public final class SpecSteps {
    * @param by the caller, if known
    */
   public ClusterRecord begin(ClusterSpec spec, @Nullable String by) {
-    return DropBeforeAdd.awaited(record, spec).isEmpty()
-        ? take(spec, by)
-        : take(FirstStep.of(record.spec(), spec), by).withWanted(spec.withoutMembers());
+    if (DropBeforeAdd.awaited(record, spec).isEmpty()) {
+      return take(spec, by);
+    }
+    ClusterRecord first = take(FirstStep.of(record.spec(), spec), by);
+    return first
+        .withWanted(spec.withoutMembers())
+        .withTrials(first.trials().withReplacing(NewDefinitions.replacingGroups(record, spec)));
   }
 
   /** Returns the record after the second step; empty: there is none, or it is not due yet. */

@@ -14,13 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param open at most one for each service
  * @param passed the digests of definitions that had passed when a spec dropped them, the newest
  *     first. A spec that brings one back, as a rename does, begins no trial
+ * @param replacing between the two steps of a spec: the groups in which it replaces a service
  */
-public record Trials(List<Trial> open, List<String> passed) {
-  public static final Trials NONE = new Trials(List.of(), List.of());
+public record Trials(List<Trial> open, List<String> passed, List<String> replacing) {
+  public static final Trials NONE = new Trials(List.of(), List.of(), List.of());
 
   public Trials {
     open = List.copyOf(open);
     passed = List.copyOf(passed);
+    replacing = List.copyOf(replacing);
+  }
+
+  public Trials withOpen(List<Trial> trials) {
+    return new Trials(trials, passed, replacing);
+  }
+
+  public Trials withReplacing(List<String> groups) {
+    return new Trials(open, passed, groups);
   }
 
   /**
