@@ -5,8 +5,10 @@ import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SortedCopy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a node needs to know of the spec: what it may have to run, how it is watched, and whom to
@@ -16,6 +18,8 @@ import java.util.List;
  * @param options the cluster options
  * @param watch the peers whose beats this node reads at each beat of its own
  * @param unproven the definitions that have not passed on any node yet
+ * @param entries for each service, a text that changes whenever it enters a spec anew. Its failures
+ *     count from then on
  */
 @RecordBuilder
 public record Plan(
@@ -28,7 +32,8 @@ public record Plan(
     List<Probe> probes,
     List<ClusterOption> options,
     List<Peer> watch,
-    List<Unproven> unproven)
+    List<Unproven> unproven,
+    Map<String, String> entries)
     implements PlanBuilder.With {
 
   /** The version of a {@linkplain #withoutControl released} plan. */
@@ -40,6 +45,7 @@ public record Plan(
     probes = List.copyOf(probes);
     watch = List.copyOf(watch);
     unproven = List.copyOf(unproven);
+    entries = SortedCopy.of(entries);
   }
 
   /** Creates a plan whose definitions have all passed. */
@@ -53,7 +59,9 @@ public record Plan(
       List<Probe> probes,
       List<ClusterOption> options,
       List<Peer> watch) {
-    this(version, cluster, node, beat, isolation, groups, probes, options, watch, List.of());
+    this(
+        version, cluster, node, beat, isolation, groups, probes, options, watch, List.of(),
+        Map.of());
   }
 
   /** Returns what has yet to pass of a service's definition, which may be nothing. */

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * State of one service on one node.
  *
- * @param failures counts up for as long as the machine is booted and is never reset by the node:
- *     one for a failure, {@value #FATAL} for a failed start. The fail-count that users see is this
- *     minus what the controller has forgiven
+ * @param failures counts up until the machine reboots or the service enters a spec anew: one for a
+ *     failure, {@value #FATAL} for a failed start. The fail-count that users see is this minus what
+ *     the controller has forgiven
  * @param detail the reason, for display; null: none. It is always reduced to one plain line of at
  *     most {@value #MAX_DETAIL_LENGTH} characters, because it goes into the record, the journal and
  *     mails

@@ -68,6 +68,7 @@ public final class SpecSteps {
     ClusterRecord next =
         record
             .withSpec(spec, record.specNumber() + 1)
+            .withEntered(entered(spec))
             .withWanted(null)
             .withEachGroup(group -> PendingProbes.afterApply(record, group))
             .withFirstStartSince(now)
@@ -81,6 +82,17 @@ public final class SpecSteps {
                     .filter(c -> c.kind() != OperatorConstraint.Kind.KEPT)
                     .toList());
     return ChangedDefinitions.afterApply(record, next, now);
+  }
+
+  /** Returns the number of the spec with which each service of the next one has entered. */
+  private Map<String, Long> entered(ClusterSpec next) {
+    Map<String, Long> entered = new TreeMap<>(record.entered());
+    entered.keySet().removeIf(service -> next.groupOf(service).isEmpty());
+    next.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .filter(service -> record.spec().groupOf(service.name()).isEmpty())
+        .forEach(service -> entered.put(service.name(), record.specNumber() + 1));
+    return entered;
   }
 
   private Map<String, PoolMember> members(ClusterSpec next) {
@@ -105,7 +117,10 @@ public final class SpecSteps {
               .node(name)
               .map(NodeSpec::instance)
               .equals(next.node(name).map(NodeSpec::instance));
-      return node.withFormerPlans(sameMachine ? plans : plans.withUnknownPlan());
+      Map<String, NodeRecord.Failures> failures = new TreeMap<>(node.failures());
+      failures.keySet().removeIf(service -> next.groupOf(service).isEmpty());
+      return node.withFailures(failures)
+          .withFormerPlans(sameMachine ? plans : plans.withUnknownPlan());
     });
     return kept;
   }

@@ -117,7 +117,11 @@ final class OrderSender {
     List<Unproven> unproven = record.trials().unproven();
     String digest =
         unproven.isEmpty() ? content.version() : Digest.of(content.version() + unproven);
-    Plan plan = content.withUnproven(unproven).withVersion(PlanVersions.of(record, digest));
+    Plan plan =
+        content
+            .withUnproven(unproven)
+            .withEntries(PlanVersions.entries(record))
+            .withVersion(PlanVersions.of(record, digest));
     Orders wanted = NodeOrders.of(record, version, node.name(), boot, plan.version());
     boolean isNamed = stored != null && stored.planVersion().equals(plan.version());
     // Each evaluation publishes the plan until the node reports it, because a late write may have

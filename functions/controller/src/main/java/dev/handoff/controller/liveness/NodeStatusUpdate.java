@@ -190,6 +190,10 @@ public final class NodeStatusUpdate {
       }
       Meta meta = group.get().options(report.resource()).meta();
       Failures before = known.getOrDefault(report.resource(), Failures.NONE);
+      if (countsForAFormerSpec(beat, report)) {
+        next.compute(report.resource(), (name, _) -> known.get(name));
+        continue;
+      }
       // In maintenance operators stop services by hand. That does not count as a failure.
       Failures reported =
           record.maintenance()
@@ -213,6 +217,17 @@ public final class NodeStatusUpdate {
       }
     }
     return next;
+  }
+
+  /**
+   * Returns whether a report's counter is from before its service last entered the spec. For
+   * example, a failure is cleaned up, and the cluster is destroyed and created again. The node
+   * counts from zero once it has read its new plan. One that refuses the plan never does, so it is
+   * believed while its service is down.
+   */
+  private boolean countsForAFormerSpec(Beat beat, ResourceReport report) {
+    return PlanVersions.predatesEntry(record, beat.planVersion(), report.resource())
+        && !(beat.beacon().refusesPlan() && report.state() == State.FAILED);
   }
 
   /** Reports that a service with a known failure here runs again, if no failure needs a person. */

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  *     none
  * @param incarnation the id of this record; see {@link dev.handoff.events.Stamp}
  * @param specNumber grows with each spec that is applied; see {@link PlanVersions}
+ * @param entered the number of the spec with which a service last entered the cluster, by name;
+ *     absent: the first spec
  * @param nodes what is known of each node of the spec, by name
  * @param groups who owns each group of the spec, by name
  * @param members what is known of each member of a pool, by name
@@ -59,6 +61,7 @@ public record ClusterRecord(
     @Nullable String textDigest,
     String incarnation,
     long specNumber,
+    Map<String, Long> entered,
     Map<String, NodeRecord> nodes,
     Map<String, Assignment> groups,
     Map<String, PoolMember> members,
@@ -93,6 +96,7 @@ public record ClusterRecord(
         null,
         "",
         0,
+        Map.of(),
         nodes,
         groups,
         Map.of(),
@@ -112,6 +116,7 @@ public record ClusterRecord(
   }
 
   public ClusterRecord {
+    entered = SortedCopy.of(entered);
     nodes = SortedCopy.of(nodes);
     groups = SortedCopy.of(groups);
     members = SortedCopy.of(members);

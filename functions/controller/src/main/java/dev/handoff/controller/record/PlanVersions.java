@@ -1,11 +1,21 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.Plan;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The version of a plan is {@code <incarnation>.<spec number>-<digest>}. The digest alone would not
  * show which spec a node has confirmed: if spec A is followed by B and then by A again, a beat that
  * reports A may come from a node that has read B since.
  */
 public final class PlanVersions {
+  private static final Pattern VERSION = Pattern.compile("(\\w*)\\.(\\d{1,18})-.*");
+
   private PlanVersions() {}
 
   /** Returns the version of a plan with this digest, under the record's spec. */
@@ -16,5 +26,32 @@ public final class PlanVersions {
   /** Whether a version names a plan of the record's present spec. */
   public static boolean isCurrent(ClusterRecord record, String version) {
     return version.startsWith(of(record, ""));
+  }
+
+  /** Returns the {@link Plan#entries} of the record's plans. */
+  public static Map<String, String> entries(ClusterRecord record) {
+    Map<String, String> entries = new TreeMap<>();
+    for (GroupSpec group : record.spec().groups()) {
+      for (Service service : group.services()) {
+        entries.put(service.name(), record.incarnation() + "." + entered(record, service.name()));
+      }
+    }
+    return entries;
+  }
+
+  /**
+   * Returns whether a version names a plan from before a service last entered the spec: one of a
+   * former record, or of an earlier spec.
+   */
+  public static boolean predatesEntry(ClusterRecord record, String version, String service) {
+    Matcher parts = VERSION.matcher(version);
+    return parts.matches()
+        ? !parts.group(1).equals(record.incarnation())
+            || Long.parseLong(parts.group(2)) < entered(record, service)
+        : version.equals(Plan.RELEASED);
+  }
+
+  private static long entered(ClusterRecord record, String service) {
+    return record.entered().getOrDefault(service, 0L);
   }
 }

@@ -6,13 +6,13 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failures of one service since the machine's boot. The beacon saves this record, so that its
- * own restart loses nothing.
+ * The failures of one service since the machine's boot, or since it last entered the spec. The
+ * beacon saves this record, so that its own restart loses nothing.
  *
- * <p>The node never resets its counter. A cleanup instead tells it up to which value the failures
- * are <em>forgiven</em>, and the fail-count is the rest. A failure whose {@code on-fail} is {@code
- * stop}, {@code block} or {@code standby} also puts a <em>hold</em> on the service: that action
- * stays in force until the failure is forgiven.
+ * <p>Within that time the node never resets its counter. A cleanup instead tells it up to which
+ * value the failures are <em>forgiven</em>, and the fail-count is the rest. A failure whose {@code
+ * on-fail} is {@code stop}, {@code block} or {@code standby} also puts a <em>hold</em> on the
+ * service: that action stays in force until the failure is forgiven.
  *
  * @param failures the counter that a beat reports as {@link ResourceReport#failures()}. A failure
  *     adds one, and a fatal failed start adds {@link ResourceReport#FATAL}
@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param last the description of the latest failure; null before the first
  * @param failedTrial whether the service was added to its group, and has only failed since. Those
  *     failures do not count
+ * @param entry the {@linkplain dev.handoff.events.Plan#entries entry} into the spec since which it
+ *     counts; null: no plan has named one
  */
 public record FailureRecord(
     long failures,
@@ -29,7 +31,8 @@ public record FailureRecord(
     @Nullable OnFail hold,
     long failuresAtHold,
     @Nullable String last,
-    boolean failedTrial) {
+    boolean failedTrial,
+    @Nullable String entry) {
 
   /** Creates the record of a service whose failures all count. */
   public FailureRecord(
@@ -38,7 +41,7 @@ public record FailureRecord(
       @Nullable OnFail hold,
       long failuresAtHold,
       @Nullable String last) {
-    this(failures, failedStarts, hold, failuresAtHold, last, false);
+    this(failures, failedStarts, hold, failuresAtHold, last, false, null);
   }
 
   public static final FailureRecord NONE = new FailureRecord(0, 0, null, 0, null);
@@ -49,29 +52,38 @@ public record FailureRecord(
     return failures % ResourceReport.FATAL - (failedStarts - fatalStarts);
   }
 
+  /**
+   * Returns the record since this entry of the service into the spec: a new one has no failures.
+   */
+  public FailureRecord withEntry(String newest) {
+    return newest.equals(entry) ? this : new FailureRecord(0, 0, null, 0, null, false, newest);
+  }
+
   /** Notes a failure of an added service that has never run. */
   public FailureRecord withFailedTrial(String detail) {
-    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, detail, true);
+    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, detail, true, entry);
   }
 
   /** Returns the record of a service whose failures count from now on. */
   public FailureRecord withoutTrial() {
-    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, last);
+    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, last, false, entry);
   }
 
   /** Adds a failure that causes a restart. */
   public FailureRecord withFailure(String detail) {
-    return new FailureRecord(failures + 1, failedStarts, hold, failuresAtHold, detail);
+    return new FailureRecord(
+        failures + 1, failedStarts, hold, failuresAtHold, detail, false, entry);
   }
 
   /** Adds a failed start with this weight. */
   public FailureRecord withFailedStart(long weight, String detail) {
-    return new FailureRecord(failures + weight, failedStarts + 1, hold, failuresAtHold, detail);
+    return new FailureRecord(
+        failures + weight, failedStarts + 1, hold, failuresAtHold, detail, false, entry);
   }
 
   /** Adds a failure that causes {@code stop}, {@code block} or {@code standby}. */
   public FailureRecord withHold(OnFail by, String detail) {
-    return new FailureRecord(failures + 1, failedStarts, by, failures + 1, detail);
+    return new FailureRecord(failures + 1, failedStarts, by, failures + 1, detail, false, entry);
   }
 
   /** Returns the fail-count for the migration-threshold; never negative. */

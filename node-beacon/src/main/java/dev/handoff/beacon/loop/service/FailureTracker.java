@@ -108,6 +108,10 @@ public final class FailureTracker {
 
   /** Applies what a plan says about the failures of this service. */
   void follow(Plan plan, String service) {
+    String entry = plan.entries().get(service);
+    if (entry != null) {
+      record = record.withEntry(entry);
+    }
     failedStart = plan.startFailureIsFatal() ? ResourceReport.FATAL : 1;
     keepsTrying = plan.keepsTrying();
     added = plan.unproven(service).added();

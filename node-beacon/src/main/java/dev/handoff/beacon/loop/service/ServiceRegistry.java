@@ -172,7 +172,7 @@ public final class ServiceRegistry {
       FailureRecord before = records.getOrDefault(name(machine), FailureRecord.NONE);
       if (!record.equals(before)) {
         records.put(name(machine), record);
-        if (record.failures() != before.failures()) {
+        if (record.failures() > before.failures()) {
           out.error("%s failed: %s".formatted(name(machine), record.last()));
         }
         changed = true;
