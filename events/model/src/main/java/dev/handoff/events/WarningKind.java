@@ -65,6 +65,8 @@ public enum WarningKind {
       WarningDefinition.of(CRITICAL, "{resource} keeps failing, and no other node can take over")
           .withCondition(
               "a service is at its `migration-threshold`, and no other node can take over. It ends when the service has run for a minute")
+          // One short crash beside a node on standby is no reason to wake anybody.
+          .withMild(new MildCase("until the second failure", Duration.ZERO, WARNING))
           .withAdvice(
               "Handoff keeps restarting it, with growing pauses, until its checks pass. If it fails in the same way on all nodes, check what they share: the spec, the service's configuration, or a backend.")
           .withCommand("explain {group}", "shows why no other node takes it")),

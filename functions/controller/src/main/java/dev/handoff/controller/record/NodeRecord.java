@@ -231,6 +231,12 @@ public record NodeRecord(
       return Math.clamp(reported - forgiven, 0, (int) ResourceReport.FATAL);
     }
 
+    /** Returns how many failures count. Unlike in {@link #count}, a failed start is only one. */
+    public long times() {
+      long counter = Math.max(0, reported - forgiven);
+      return counter / ResourceReport.FATAL + counter % ResourceReport.FATAL;
+    }
+
     /** Applies the counter of a beat, with the node's description of the failure. */
     public Failures withCounter(long counter, @Nullable String description, Instant now) {
       if (counter == reported) {

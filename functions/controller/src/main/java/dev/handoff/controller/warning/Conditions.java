@@ -222,9 +222,16 @@ public final class Conditions {
           && (!runs || (failures.isRecent(now) && !failures.areOutweighed(service, now)))) {
         String detail =
             "on " + owner + ": " + Objects.requireNonNullElse(failures.detail(), "no reason given");
-        found.add(new Warning(WarningKind.FAILS_EVERYWHERE, group.name(), name, null, detail));
+        found.add(
+            new Warning(WarningKind.FAILS_EVERYWHERE, group.name(), name, null, detail)
+                .withMild(failuresOf(name) < 2));
       }
     }
+  }
+
+  /** Returns how many failures of a service count, on all nodes together. */
+  private long failuresOf(String service) {
+    return record.nodes().values().stream().mapToLong(node -> node.failures(service).times()).sum();
   }
 
   /**

@@ -24,13 +24,15 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
   private static final Duration REMINDER = Duration.ofDays(1);
 
   /**
-   * Returns whether an alert is due: the first one, or the daily reminder.
+   * Returns whether an alert is due: the first one, the daily reminder, or one because the
+   * condition has become more severe.
    *
    * @param warning the condition as it is now
    */
   boolean isOver(ActiveWarning active, Warning warning) {
     if (active.raised() != null) {
-      return !now.isBefore(active.raised().plus(REMINDER));
+      return warning.severity().compareTo(active.warning().severity()) > 0
+          || !now.isBefore(active.raised().plus(REMINDER));
     }
     WarningDefinition definition = warning.kind().definition();
     Duration delay =

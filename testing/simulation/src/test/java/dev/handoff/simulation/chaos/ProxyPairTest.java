@@ -7,6 +7,8 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Severity;
+import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Service;
@@ -278,5 +280,40 @@ class ProxyPairTest extends ScriptedCluster {
   private Place place() {
     ClusterSpec spec = record().spec();
     return cloud.addresses().place(spec, spec.addresses().findFirst().orElseThrow());
+  }
+
+  private List<Severity> severitiesOfFailingEverywhere() {
+    return events(ClusterEvent.WarningRaised.class).stream()
+        .map(ClusterEvent.WarningRaised::warning)
+        .filter(warning -> warning.kind() == WarningKind.FAILS_EVERYWHERE)
+        .map(Warning::severity)
+        .toList();
+  }
+
+  private void crashTheLastProxy() {
+    begin("a", FaultKind.SERVICE_CRASH, indexOfTheProxy()).run();
+    pass(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void oneCrashBesideANodeOnStandbyOnlyWarns() {
+    serve(ELASTIC);
+    operate(new OperatorCommand.Standby("b"));
+
+    crashTheLastProxy();
+
+    assertEquals(List.of(Severity.WARNING), severitiesOfFailingEverywhere());
+  }
+
+  @Test
+  void aSecondCrashBesideANodeOnStandbyPagesOnce() {
+    serve(ELASTIC);
+    operate(new OperatorCommand.Standby("b"));
+
+    crashTheLastProxy();
+    crashTheLastProxy();
+    crashTheLastProxy();
+
+    assertEquals(List.of(Severity.WARNING, Severity.CRITICAL), severitiesOfFailingEverywhere());
   }
 }
