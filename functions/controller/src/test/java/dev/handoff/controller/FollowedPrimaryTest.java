@@ -225,4 +225,49 @@ class FollowedPrimaryTest {
 
     assertEquals("node-b", cluster.owner());
   }
+
+  /** Adds the check to a running trio of which one node refuses the new plan. */
+  private TestCluster trioRefusedBy(String refusing) {
+    ClusterSpec three = Specs.twoNodes().threeNodes().resources(Specs.EIP).spec();
+    TestCluster trio = TestCluster.serving(three);
+    trio.node(refusing).knowsNoPlan(true);
+    trio.node(refusing).refusesPlan("the check is not allowed");
+    trio.apply(three.withProbes(List.of(CHECK)));
+    trio.actors.keySet().stream()
+        .filter(node -> !node.equals(refusing))
+        .forEach(node -> trio.node(node).measures(CHECK.name(), "0"));
+    trio.advance(3);
+    return trio;
+  }
+
+  @Test
+  void theGroupFollowsBetweenTheNodesThatAcceptThePlan() {
+    TestCluster trio = trioRefusedBy("node-c");
+
+    trio.node("node-b").measures(CHECK.name(), "1");
+    trio.advance(3);
+
+    assertEquals("node-b", trio.owner());
+  }
+
+  @Test
+  void thePageAboutAMissingPrimaryNamesTheNodeThatRefusesThePlan() {
+    TestCluster trio = trioRefusedBy("node-c");
+
+    trio.schedule();
+
+    assertTrue(trio.pages().getFirst().text().contains("no node is the primary; node-c refuses"));
+  }
+
+  @Test
+  void anOwnerThatRefusesThePlanKeepsTheGroup() {
+    TestCluster trio = trioRefusedBy("node-a");
+
+    trio.node("node-b").measures(CHECK.name(), "1");
+    trio.advance(3);
+    trio.schedule();
+
+    assertEquals("node-a", trio.owner());
+    assertTrue(trio.pages().getFirst().text().contains("node-a refuses the spec"));
+  }
 }

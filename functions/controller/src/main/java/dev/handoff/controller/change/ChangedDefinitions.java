@@ -19,6 +19,7 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,12 +118,14 @@ public final class ChangedDefinitions {
   public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
     boolean confirmed = true;
     boolean measured = true;
+    boolean refused = false;
     for (Map.Entry<String, LivenessVerdict> node : verdicts.entrySet()) {
       Beat beat = node.getValue().heard().orElse(null);
       boolean behind = record.node(node.getKey()).formerPlans() != null;
       if (beat != null) {
         confirmed &= !behind || beat.beacon().refusesPlan();
-        measured &= !behind && !beat.beacon().measuring();
+        refused |= behind && beat.beacon().refusesPlan();
+        measured &= (!behind || beat.beacon().refusesPlan()) && !beat.beacon().measuring();
       } else if (node.getValue() instanceof LivenessVerdict.Unreadable) {
         measured = false;
       }
@@ -130,9 +133,15 @@ public final class ChangedDefinitions {
     // A node reads its orders before its plan. If it were forgiven at once, it would start the
     // former definition again, and that failure would count against the new one.
     ClusterRecord next = confirmed ? withoutFormerFailures(record) : record;
-    return measured
-        ? next.withPending(new PendingChanges(next.pending().services(), List.of()))
-        : next;
+    // A node that refuses the plan has no value, and a rule "not defined" would ban it. But the
+    // other nodes can tell without it which of them is the primary.
+    List<String> open = new ArrayList<>(next.pending().probes());
+    for (Probe probe : record.spec().probes()) {
+      if (measured && (!refused || probe instanceof Probe.Primary)) {
+        open.remove(probe.name());
+      }
+    }
+    return next.withPending(new PendingChanges(next.pending().services(), open));
   }
 
   /** Returns the record in which the services with a new definition have not failed. */

@@ -10,6 +10,7 @@ import dev.handoff.events.spec.Probe;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +70,13 @@ public record Primaries(
       return false;
     }
     // All nodes have lost the store, and a former primary is the first to get through again.
-    return Probe.Primary.PASSES.equals(result(owner));
+    return Probe.Primary.PASSES.equals(result(owner)) || refusesTheCheck(owner);
+  }
+
+  /** Returns whether a node has no result because it refuses the plan that brought the check. */
+  private boolean refusesTheCheck(String node) {
+    return result(node) == null
+        && beat(node).filter(beat -> beat.beacon().refusesPlan()).isPresent();
   }
 
   /** Returns whether every node has a result. */
@@ -95,6 +102,9 @@ public record Primaries(
   }
 
   private String whyNoPrimary(String node) {
+    if (refusesTheCheck(node)) {
+      return "it refuses the spec, so it does not run the check that the group follows";
+    }
     return cannotCheck(node)
         ? "it cannot run the check that the group follows; 'handoff-beacon check' there shows why"
         : "it is not the primary";
@@ -102,20 +112,34 @@ public record Primaries(
 
   /** Returns whether a node could not tell if it became the primary. */
   public boolean cannotCheck(String node) {
-    return Probe.Primary.UNKNOWN.equals(result(node));
+    return Probe.Primary.UNKNOWN.equals(result(node)) || refusesTheCheck(node);
   }
 
   /** Returns why clients that reach a node find no primary; empty: they do, or it is not known. */
   public Optional<String> whyNotServedBy(String node) {
     String result = result(node);
+    List<String> others = nodes();
+    String elsewhere = "; the check passes on " + String.join(" and ", others);
+    if (refusesTheCheck(node) && !others.isEmpty()) {
+      return Optional.of(
+          node
+              + " refuses the spec, and keeps the group although it may be no primary"
+              + elsewhere);
+    }
     if (result == null || result.equals(Probe.Primary.PASSES)) {
       return Optional.empty();
     }
-    List<String> others = nodes();
+    if (!others.isEmpty()) {
+      return Optional.of(node + " is not the primary" + elsewhere);
+    }
+    if (cannotCheck(node)) {
+      return Optional.of(node + ": " + whyNoPrimary(node));
+    }
     return Optional.of(
-        others.isEmpty()
-            ? cannotCheck(node) ? node + ": " + whyNoPrimary(node) : "no node is the primary"
-            : node + " is not the primary; the check passes on " + String.join(" and ", others));
+        verdicts.keySet().stream()
+            .filter(this::refusesTheCheck)
+            .map(refusing -> "; " + refusing + " refuses the spec, so it does not run the check")
+            .collect(Collectors.joining("", "no node is the primary", "")));
   }
 
   /** Returns the value of the probe on a node; null if the node is lost, or has none. */
