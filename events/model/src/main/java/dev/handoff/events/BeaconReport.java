@@ -1,9 +1,11 @@
 package dev.handoff.events;
 
 import dev.handoff.events.json.OmittedIfFalse;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.text.PlainText;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *     {@linkplain Beat#leaving last beat} follows
  * @param shutdownTook the time from the start of a shutdown until its exclusive services were down,
  *     less than a day; null: they are not, or it took no time. It only shows when an outage began
+ * @param wavering the groups whose {@code follows} check has passed here, and has failed since, but
+ *     fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
  */
 @RecordBuilder
 public record BeaconReport(
@@ -37,12 +41,13 @@ public record BeaconReport(
     @Nullable Notice notice,
     @OmittedIfFalse boolean measuring,
     @OmittedIfFalse boolean shuttingDown,
-    @Nullable Duration shutdownTook)
+    @Nullable Duration shutdownTook,
+    List<String> wavering)
     implements BeaconReportBuilder.With {
 
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
-      new BeaconReport(null, null, null, null, null, null, false, false, null);
+      new BeaconReport(null, null, null, null, null, null, false, false, null, List.of());
 
   public BeaconReport {
     version = plain(version);
@@ -50,6 +55,11 @@ public record BeaconReport(
     incarnation = plain(incarnation);
     planRefusal = plain(planRefusal);
     shutdownTook = Beat.plausibleOrNull(shutdownTook);
+    wavering =
+        wavering.stream()
+            .limit(Beat.MAX_ELEMENTS)
+            .map(name -> PlainText.line(name, Beat.MAX_LENGTH))
+            .toList();
   }
 
   private static @Nullable String plain(@Nullable String text) {

@@ -270,4 +270,53 @@ class FollowedPrimaryTest {
     assertEquals("node-a", trio.owner());
     assertTrue(trio.pages().getFirst().text().contains("node-a refuses the spec"));
   }
+
+  private void tieWithTheOwnerOnNodeB() {
+    elect("node-b");
+    elect("node-a", "node-b");
+    cluster.advance(3);
+  }
+
+  @Test
+  void inATieOneFailedCheckOfTheOwnerMovesNothing() {
+    tieWithTheOwnerOnNodeB();
+
+    cluster.node("node-b").wavers("web");
+    elect("node-a");
+
+    assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
+  void inATieTheThirdFailedCheckMovesTheGroup() {
+    tieWithTheOwnerOnNodeB();
+    cluster.node("node-b").wavers("web");
+    elect("node-a");
+
+    cluster.node("node-b").wavers();
+    cluster.advance(2);
+
+    assertEquals("node-a", cluster.owner());
+  }
+
+  @Test
+  void withoutATieTheFirstFailedCheckMovesTheGroup() {
+    elect("node-b");
+
+    cluster.node("node-b").wavers("web");
+    elect("node-a");
+
+    assertEquals("node-a", cluster.owner());
+  }
+
+  @Test
+  void aWaveringOwnerThatIsBannedIsLeftAtOnce() {
+    tieWithTheOwnerOnNodeB();
+    cluster.node("node-b").wavers("web");
+    elect("node-a");
+
+    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+
+    assertEquals("node-a", cluster.owner());
+  }
 }

@@ -301,6 +301,11 @@ final class TestNode {
     attributes.put(attribute, value);
   }
 
+  void wavers(String... groups) {
+    beacon = beacon.withWavering(List.of(groups));
+    changed = true;
+  }
+
   void refusesPlan(String why) {
     beacon = beacon.withPlanRefusal(why);
   }

@@ -12,6 +12,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Probe;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -93,6 +94,28 @@ class ProbesTest {
     world.run(second.multipliedBy(2));
 
     assertEquals(Map.of("db-primary", "unknown"), world.lastBeat().attributes());
+  }
+
+  @Test
+  void aPrimaryWaversFromItsFirstFailedCheckUntilItsThird() {
+    Duration second = Duration.ofSeconds(1);
+    Probe primary =
+        new Probe.Primary(
+            "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
+    LoopHarness world = new LoopHarness();
+    world.plan = PLAN.with(List.of(), List.of(primary));
+    world.measurements.put("db-primary", new Measurement.Value("1"));
+    world.feed(new Event.PlanArrived(world.plan));
+    world.run(Duration.ofMillis(1500));
+    world.measurements.put("db-primary", new Measurement.Value("0"));
+
+    List<List<String>> reported = new ArrayList<>();
+    for (int check = 1; check <= 3; check++) {
+      world.run(second);
+      reported.add(world.lastBeat().beacon().wavering());
+    }
+
+    assertEquals(List.of(List.of("db"), List.of("db"), List.of()), reported);
   }
 
   @Test

@@ -139,6 +139,9 @@ public sealed interface Probe {
     /** The check could not be made. An earlier pass says nothing about the present. */
     public static final String UNKNOWN = "unknown";
 
+    /** So many checks in a row must fail before an owner loses a tie with another primary. */
+    public static final int FAILURES_IN_A_TIE = 3;
+
     @Override
     public String name() {
       return group + "-primary";

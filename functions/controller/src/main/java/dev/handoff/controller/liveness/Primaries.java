@@ -3,10 +3,13 @@ package dev.handoff.controller.liveness;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.events.Beat;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,8 +157,30 @@ public record Primaries(
         beat.beacon().measuring()
             && node.equals(now.owner())
             && beat.boot().equals(now.ownerBoot());
+    // One check of the true primary times out. The address would go to the stale one, and stay.
+    if (node.equals(now.owner())
+        && beat.beacon().wavering().contains(group.name())
+        && isInATie(node)) {
+      return Probe.Primary.PASSES;
+    }
     String value = beat.attributes().get(check.name());
     return value == null && restarts ? record.node(node).probes().get(check.name()) : value;
+  }
+
+  /**
+   * Returns whether another node has claimed to be the primary for so long that the owner's check
+   * has passed meanwhile. In an ordinary switchover the new primary may only be the first to
+   * report.
+   */
+  private boolean isInATie(String owner) {
+    LastBeat last = record.node(owner).lastBeat();
+    Duration oneCheck = check.timing().interval().plus(check.timing().timeout());
+    return last != null
+        && record.warnings().stream()
+            .filter(tie -> tie.warning().kind() == WarningKind.SEVERAL_PRIMARIES)
+            .filter(tie -> group.name().equals(tie.warning().group()))
+            .anyMatch(
+                tie -> tie.raised() != null || last.since().isAfter(tie.since().plus(oneCheck)));
   }
 
   private Optional<Beat> beat(String node) {

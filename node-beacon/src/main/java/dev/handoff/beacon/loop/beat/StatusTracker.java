@@ -100,6 +100,7 @@ public final class StatusTracker {
     Stamp stamp = orders.stamp();
     return BeaconReport.EMPTY
         .withMeasuring(probes.lacksAFirstResult())
+        .withWavering(probes.wavering())
         .withNotice(notice)
         .withIsolation(isolation.report())
         .withPlanRefusal(plans.refusal())

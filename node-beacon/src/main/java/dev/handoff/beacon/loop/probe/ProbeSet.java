@@ -87,6 +87,19 @@ public final class ProbeSet {
     return attributes;
   }
 
+  /** Returns the {@linkplain dev.handoff.events.BeaconReport#wavering wavering} groups. */
+  public List<String> wavering() {
+    List<String> groups = new ArrayList<>();
+    for (Round round : rounds) {
+      if (round.probe instanceof Probe.Primary primary
+          && round.sincePass > 0
+          && round.sincePass < Probe.Primary.FAILURES_IN_A_TIE) {
+        groups.add(primary.group());
+      }
+    }
+    return groups;
+  }
+
   /** Whether an attribute is undefined only because its probe has not finished yet. */
   public boolean lacksAFirstResult() {
     for (Round round : rounds) {
@@ -130,6 +143,9 @@ public final class ProbeSet {
 
     /** When the last value becomes stale. */
     long staleNanos = Nanos.NEVER;
+
+    /** The results since a primary's check last passed; very many if it never has. */
+    long sincePass = Integer.MAX_VALUE;
 
     private @Nullable String lastError;
 
@@ -184,6 +200,8 @@ public final class ProbeSet {
     void conclude(Measurement measurement, long nowNanos, Outbox out) {
       task = 0;
       hasEnded = true;
+      sincePass =
+          measurement.equals(new Measurement.Value(Probe.Primary.PASSES)) ? 0 : sincePass + 1;
       switch (measurement) {
         case Measurement.Value measured -> {
           lastError = null;
