@@ -81,7 +81,7 @@ public final class SpecSteps {
                     .filter(c -> spec.node(c.node()).isPresent())
                     .filter(c -> c.kind() != OperatorConstraint.Kind.KEPT)
                     .toList());
-    return ChangedDefinitions.afterApply(record, next, now);
+    return ChangedDefinitions.afterApply(record, DropBeforeAdd.withLostHolders(record, next), now);
   }
 
   /** Returns the number of the spec with which each service of the next one has entered. */

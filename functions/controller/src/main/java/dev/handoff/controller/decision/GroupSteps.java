@@ -11,6 +11,7 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
@@ -162,8 +163,14 @@ public final class GroupSteps {
               && !orders.boot().equals(beat.boot()))) {
         return; // Orders for an earlier boot are void.
       }
-      if (!record.hasIssued(orders) && !orders.areLast()) {
-        // A former record has given these orders. Whatever their names, they may start the group.
+      boolean mayUseOtherNames =
+          !record.hasIssued(orders)
+              || (record.node(node).isKnownToBeGone()
+                  && record.plansOf(node).unknown()
+                  && !PlanVersions.isCurrent(record, orders.planVersion()));
+      if (mayUseOtherNames && !orders.areLast()) {
+        // A former record or spec has given these orders. Whatever their names, they may start the
+        // group.
         stored.put(node, new Order(group.name(), 0, Role.ACTIVE, Map.of()));
         return;
       }

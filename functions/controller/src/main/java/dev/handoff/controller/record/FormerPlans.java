@@ -23,7 +23,9 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   public enum Risk {
     /** It keeps its groups running when it is cut off. */
     NO_ISOLATION,
-    /** It follows a plan that this record has not issued. */
+    /**
+     * It follows a plan that this record has not issued, or may run a service under a former name.
+     */
     UNKNOWN_PLAN,
     /** It runs a service that a spec has dropped from a group while the node held that group. */
     DROPPED_SERVICE
@@ -86,6 +88,17 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   /** Returns a copy for a node that may run a service which the spec has dropped. */
   public FormerPlans withDropped() {
     return new FormerPlans(beat, stopTime, risksAnd(List.of(Risk.DROPPED_SERVICE)));
+  }
+
+  /**
+   * Returns a copy for a lost node, whose dropped service any new one may be under another name.
+   */
+  public FormerPlans withDroppedAsUnknown() {
+    List<Risk> next =
+        risks.stream()
+            .map(risk -> risk == Risk.DROPPED_SERVICE ? Risk.UNKNOWN_PLAN : risk)
+            .toList();
+    return new FormerPlans(beat, stopTime, next);
   }
 
   private List<Risk> risksAnd(List<Risk> more) {

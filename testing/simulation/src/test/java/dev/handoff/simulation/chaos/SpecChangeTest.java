@@ -186,19 +186,17 @@ class SpecChangeTest extends ScriptedCluster {
 
   @ParameterizedTest
   @EnumSource(names = {"CUT", "PARTITION", "NODE_PAUSE"})
-  void renameWaitsForAnOwnerThatIsLostJustBeforeIt(FaultKind fault) {
+  void renameWaitsForTheLeaseOfAnOwnerThatIsLostJustBeforeIt(FaultKind fault) {
     start(FAST);
     Runnable reconnect = begin("a", fault);
 
     apply(RENAMED);
-    pass(Duration.ofSeconds(20));
-    List<String> meanwhile = running("apache");
-    reconnect.run();
-    pass(Duration.ofMinutes(2));
-    apply(RENAMED);
+    pass(Duration.ofSeconds(28));
 
-    assertEquals(List.of(), meanwhile);
+    assertFalse(machines.values().stream().anyMatch(machine -> machine.runs("apache")));
     assertEquals(List.of("b"), running("apache"));
+    reconnect.run();
+    assertEquals(List.of(), running("httpd"));
   }
 
   @Test
