@@ -115,6 +115,8 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "{resource} is unproven")
           .withCondition(
               "a monitor or a service that an `apply` brought [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
+          // A server that is only slow passes soon, and the failed start has had its own mail.
+          .withMild(new MildCase("if it has made a first start fail", Delays.ONE_SCHEDULE, WARNING))
           .withAdvice(
               "This service or its monitor is new, and has not passed on any node. Until it has, Handoff restarts and moves nothing for it, and does not know whether the service works. Correct the spec, or repair the service.")
           .withCommand("history", "shows what that apply changed")

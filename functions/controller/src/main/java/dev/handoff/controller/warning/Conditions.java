@@ -88,6 +88,7 @@ public final class Conditions {
         .flatMap(verdict -> verdict.heard().stream())
         .filter(beat -> !record.isInTransit(beat.node()))
         .forEach(conditions::ofNode);
+    conditions.untilPassed();
     if (record.spec().beat().link() != null) {
       conditions.ofLink(verdicts);
     }
@@ -281,6 +282,25 @@ public final class Conditions {
             || group.services().stream()
                 .filter(service -> service.name().equals(name))
                 .allMatch(service -> failures.areOutweighed(service, now)));
+  }
+
+  /**
+   * Keeps {@code never-passed} among the conditions until its definition passes or is replaced.
+   * While the service starts on the next node, no node reports the failure.
+   */
+  private void untilPassed() {
+    for (ActiveWarning active : record.warnings()) {
+      Warning open = active.warning();
+      if (open.kind() == WarningKind.NEVER_PASSED
+          && found.stream().noneMatch(warning -> warning.key().equals(open.key()))
+          && record
+              .trials()
+              .of(Objects.requireNonNull(open.resource()))
+              .filter(trial -> !trial.since().isAfter(active.since()))
+              .isPresent()) {
+        found.add(open);
+      }
+    }
   }
 
   private void ofNode(Beat beat) {

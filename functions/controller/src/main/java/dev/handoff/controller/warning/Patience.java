@@ -5,6 +5,7 @@ import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Decides whether a condition has lasted for as long as its definition demands. */
@@ -50,10 +52,17 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
         .orElse(Duration.ZERO);
   }
 
-  /** Whether a person has been told why a group cannot fail over, or has caused that. */
+  /** Returns whether a person has caused a condition, or has had another alert about its cause. */
   boolean isAnnounced(Warning warning) {
     GroupSpec group =
         Optional.ofNullable(warning.group()).flatMap(record.spec()::group).orElse(null);
+    if (warning.kind() == WarningKind.NEVER_PASSED) {
+      return record.trials().ranNowhere(Objects.requireNonNull(warning.resource()))
+          && record.constraints().stream()
+              .anyMatch(c ->
+                  c.kind() == OperatorConstraint.Kind.START_FAILED
+                      && c.group().equals(warning.group()));
+    }
     return warning.kind() == WarningKind.CANNOT_FAIL_OVER
         && group != null
         && record.spec().nodes().stream()

@@ -130,6 +130,29 @@ final class UnprovenTest extends ScriptedCluster {
   }
 
   @Test
+  void aFirstStartThatOutlastsItsTimeoutOnEachNodeWarnsOnceAndOnlyIfThatLasts() {
+    apply(boot(spec(MISTYPED.replace("}}", "}, start-timeout: 4s}"))));
+    pass(Duration.ofSeconds(45));
+    assertEquals(List.of("a", "b"), stops);
+    assertEquals(List.of(), warnings());
+
+    pass(Duration.ofMinutes(3));
+
+    assertEquals(1, warnings().stream().filter(WarningKind.NEVER_PASSED::equals).count());
+  }
+
+  @Test
+  void aFailoverDoesNotEndTheWarningAboutAMistypedMonitor() {
+    start(spec(HTTPD));
+    apply(spec(MISTYPED));
+    pass(Duration.ofMinutes(1));
+
+    fault("a", FaultKind.NODE_CRASH);
+
+    assertEquals(List.of(), events(ClusterEvent.WarningCleared.class));
+  }
+
+  @Test
   void aFailoverWithAMistypedMonitorStaysOnTheNextNode() {
     start(spec(HTTPD));
     apply(spec(MISTYPED));
