@@ -54,6 +54,15 @@ public sealed interface Cause {
   /** The cloud has not completed a planned move to a node, so the group returns from there. */
   record MoveFailed(String to) implements Cause {}
 
+  /**
+   * A node has taken the group from one on standby, and has failed before it had served for ten
+   * seconds.
+   *
+   * @param why a phrase that names the node
+   * @param returns whether the group goes back to the node on standby
+   */
+  record TakeoverFailed(String node, String why, boolean returns) implements Cause {}
+
   /** A service failed, and its monitor's {@code on-fail} asks for more than a restart. */
   record FailureDemands(String resource, String node, Monitor.OnFail onFail) implements Cause {}
 
@@ -137,6 +146,7 @@ public sealed interface Cause {
           StartFailed _,
           AddressRefused _,
           MoveFailed _,
+          TakeoverFailed _,
           NotReached _,
           FailureDemands _,
           NoEligibleNode _,
@@ -190,6 +200,7 @@ public sealed interface Cause {
       case Follows c -> "restart after " + c.first;
       case AddressRefused c -> "the cloud refused the move to " + c.node;
       case MoveFailed c -> "the cloud did not complete the move to " + c.to;
+      case TakeoverFailed c -> c.why;
       case NotReached c -> "the outside-check failed on " + c.node;
       case NewAddress c -> "the spec changed";
       case FallbackEnded c -> "back from the NAT gateway";

@@ -7,6 +7,7 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.FailedMoves;
 import dev.handoff.controller.decision.Fallbacks;
 import dev.handoff.controller.decision.GroupSteps;
+import dev.handoff.controller.decision.Probations;
 import dev.handoff.controller.decision.ProbeChanges;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.decision.Standings;
@@ -150,6 +151,7 @@ public final class Controller {
     ClusterRecord record =
         updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, verdicts, now);
     record = Fallbacks.withRoutesAtGateways(snapshot, FailedMoves.noted(snapshot, record));
+    record = Probations.update(record, verdicts, now);
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
     int maxMoves = record.spec().limits().maxMoves();
     if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {

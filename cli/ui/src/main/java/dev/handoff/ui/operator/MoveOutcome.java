@@ -5,6 +5,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Probation;
 import dev.handoff.events.Cause;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
@@ -39,10 +40,12 @@ public final class MoveOutcome {
   private MoveOutcome() {}
 
   /**
-   * Returns when the addresses that a command moves have arrived; after other commands, at once.
+   * Returns when the addresses that a command moves have arrived, and after {@code standby} when
+   * each new owner has served for {@link Probation#LENGTH}. After other commands it returns at
+   * once.
    *
-   * @throws ClusterClientException if a group stays where it was, or its move is stuck, or the
-   *     cluster's state cannot be read
+   * @throws ClusterClientException if a group stays where it was, or a new owner has failed, or a
+   *     move is stuck, or the cluster's state cannot be read
    */
   public static void await(RecordReader client, OperatorCommand command, Time time)
       throws ClusterClientException {
@@ -54,16 +57,19 @@ public final class MoveOutcome {
         record.spec().groups().stream()
             .map(group -> group.stopTime().plus(group.startTime()))
             .reduce(MARGIN, Duration::plus);
-    long end = time.nanos() + limit.toNanos();
+    // Each node may try in turn, and the last one to do so is the node on standby.
+    long turns = command instanceof OperatorCommand.Standby ? record.spec().nodes().size() : 1;
+    long end = time.nanos() + limit.multipliedBy(turns).toNanos();
     while (isProgressing(record, command) && time.nanos() - end < 0) {
       time.pause(POLL_INTERVAL);
       record = client.record();
     }
     Optional<String> failure = KeptGroups.failureOf(record, command);
+    failure = failure.isPresent() ? failure : failedTakeover(record, command);
     if (failure.isPresent()) {
       throw new ClusterClientException(failure.get(), true);
     }
-    if (record.isHandingOver() && !undecided(record, command).isEmpty()) {
+    if (isBusy(record) && !undecided(record, command).isEmpty()) {
       throw new ClusterClientException(
           "the move of %s has not finished; 'handoff status' shows what it waits for"
               .formatted(String.join(", ", undecided(record, command))),
@@ -71,9 +77,37 @@ public final class MoveOutcome {
     }
   }
 
-  /** A hold lasts until a person acts. */
+  /** Returns what has become of a group whose new owner has failed, and that has not returned. */
+  private static Optional<String> failedTakeover(ClusterRecord record, OperatorCommand command) {
+    for (GroupSpec group : record.spec().groups()) {
+      Assignment now = record.group(group.name());
+      Probation probation = now.probation();
+      if (probation != null
+          && probation.failure() != null
+          && moves(command, record, group.name())
+          && command instanceof OperatorCommand.Standby) {
+        String owner = now.owner();
+        boolean elsewhere =
+            now.phase() instanceof Phase.Settled
+                && probation.failedOn() != null
+                && !probation.failedOn().equals(owner);
+        return Optional.of(
+            elsewhere
+                ? "%s serves %s, because %s".formatted(owner, group.name(), probation.failure())
+                : "%s may not be served, and has not returned to %s: %s; see 'handoff status'"
+                    .formatted(group.name(), probation.from(), probation.failure()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isBusy(ClusterRecord record) {
+    return record.isHandingOver() || record.awaitsProbation();
+  }
+
+  /** Returns whether a wait can decide a group. A hold lasts until a person acts. */
   private static boolean isProgressing(ClusterRecord record, OperatorCommand command) {
-    return record.isHandingOver()
+    return isBusy(record)
         && undecided(record, command).stream()
             .anyMatch(group -> record.group(group).hold() == null);
   }
@@ -81,7 +115,7 @@ public final class MoveOutcome {
   private static List<String> undecided(ClusterRecord record, OperatorCommand command) {
     return record.spec().groups().stream()
         .map(GroupSpec::name)
-        .filter(group -> isUndecided(record.group(group)) && moves(command, record, group))
+        .filter(group -> isUndecided(record.group(group), command) && moves(command, record, group))
         .toList();
   }
 
@@ -94,14 +128,18 @@ public final class MoveOutcome {
       case OperatorCommand.Ban ban -> KeptGroups.isTied(record, ban.group(), group);
       case OperatorCommand.Standby standby ->
           standby.node().equals(now.owner())
-              || (handover != null && standby.node().equals(handover.from()));
+              || (handover != null && standby.node().equals(handover.from()))
+              || (now.probation() != null && standby.node().equals(now.probation().from()));
       default -> false;
     };
   }
 
   /** Whether a planned move may still fail, or has failed and the old owner does not serve yet. */
-  private static boolean isUndecided(Assignment group) {
+  private static boolean isUndecided(Assignment group, OperatorCommand command) {
     Phase.Handover handover = group.phase().handoverUnderWay();
+    if (command instanceof OperatorCommand.Standby) {
+      return handover != null || group.isOnProbation();
+    }
     return handover != null
         && (handover.cause() instanceof Cause.MoveFailed
             || (handover.due() != null && !(group.phase() instanceof Phase.Starting)));

@@ -10,6 +10,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Probation;
 import dev.handoff.events.Cause;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.client.ClusterClientException;
@@ -38,9 +39,51 @@ class MoveOutcomeTest {
     records.add(record("b", new Phase.Starting(PLANNED, NOON, NOON)));
     records.add(record("b", new Phase.Settled()));
 
+    await(new OperatorCommand.Ban(GROUP, "a", null));
+
+    assertEquals(1, records.size());
+  }
+
+  private static ClusterRecord onProbation(String owner, Probation probation) {
+    ClusterRecord record = record(owner, new Phase.Settled());
+    return record.withGroup(GROUP, record.group(GROUP).withProbation(probation));
+  }
+
+  private static Probation failedOnB() {
+    return Probation.of("a", NOON)
+        .withFailedOn("b")
+        .withFailure("httpd failed on b")
+        .withOver(true);
+  }
+
+  @Test
+  void standbyWaitsForTheEndOfTheProbation() throws ClusterClientException {
+    records.add(onProbation("b", Probation.of("a", NOON)));
+    records.add(record("b", new Phase.Settled()));
+    records.add(record("b", new Phase.Settled()));
+
     await();
 
     assertEquals(1, records.size());
+  }
+
+  @Test
+  void standbyFailsAndNamesTheNodeThatServesInsteadOfOneThatHasFailed() {
+    records.add(onProbation("c", failedOnB()));
+
+    assertEquals(
+        "c serves " + GROUP + ", because httpd failed on b",
+        assertThrows(ClusterClientException.class, this::await).getMessage());
+  }
+
+  @Test
+  void standbyFailsIfTheGroupHasToStayOnANodeThatHasFailed() {
+    records.add(onProbation("b", failedOnB()));
+
+    String why =
+        String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
+
+    assertTrue(why.startsWith(GROUP + " may not be served"), why);
   }
 
   @Test

@@ -86,6 +86,7 @@ final class GroupAlerts {
     String from = changed.from();
     return switch (changed.cause()) {
       case Cause.Drift _, Cause.MoveFailed _ -> "is back at " + changed.to();
+      case Cause.TakeoverFailed failed when failed.returns() -> "is back at " + changed.to();
       case Cause.CalledOff _ -> "stays on " + changed.to();
       case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
           "is served again by " + changed.to();
@@ -108,6 +109,9 @@ final class GroupAlerts {
       case Cause.MoveFailed _ ->
           "The move has failed, and %s still serves, even on standby or under a ban. Handoff does not try again until you act."
               .formatted(changed.to());
+      case Cause.TakeoverFailed failed when failed.returns() ->
+          "%s could not take over, so %s serves again although it is on standby. Do not shut it down. Handoff does not try again until you act."
+              .formatted(failed.node(), changed.to());
       case Cause cause when cause.isUnplanned() ->
           "The recovery has finished. Its cause may still need a fix.";
       default -> "";

@@ -7,7 +7,7 @@ final class Runbook {
   static final String STEPS =
       """
       # move-failed
-      1. Run 'handoff doctor', and then the command that it prints. If the cloud's API is down, wait until it is back.
+      1. If the mail names a service that has failed on the new owner, repair it there. Otherwise run 'handoff doctor', and then the command that it prints. If the cloud's API is down, wait until it is back.
       2. If only the dry run has failed, Handoff asks again each minute. If the group has returned, allow another attempt:
           handoff cleanup GROUP
       # all-silent

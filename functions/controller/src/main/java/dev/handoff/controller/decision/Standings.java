@@ -76,6 +76,8 @@ public final class Standings {
     return switch (event) {
       case ClusterEvent.HandoverBegun(_, _, _, _, Cause.StartFailed(String node)) ->
           setBack(record, name, node, now);
+      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.TakeoverFailed failed) ->
+          setBack(record, name, failed.node(), now);
       case ClusterEvent.HandoverBegun(_, _, _, _, Cause.ServiceFailed failed)
           when isFailedStart(failed, group, before) ->
           setBack(record, name, failed.node(), now);

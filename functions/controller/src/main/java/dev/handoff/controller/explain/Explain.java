@@ -236,7 +236,7 @@ public final class Explain {
           case START_FAILED -> "It did not start on " + node;
           case KEPT ->
               KeptGroups.isOnItsNode(preview.record(), constraint)
-                  ? node + " still serves it: " + KeptGroups.describe(constraint)
+                  ? node + " still serves it: " + KeptGroups.describe(record, constraint)
                   : "The cloud did not complete its move, and it has not returned to " + node;
         };
     return constraint.kind() == OperatorConstraint.Kind.KEPT

@@ -158,6 +158,7 @@ final class HandoverStart {
     boolean manual =
         cause instanceof Cause.Operator
             || cause instanceof Cause.MoveFailed
+            || cause instanceof Cause.TakeoverFailed
             || cause instanceof Cause.NodeStandby
             || cause instanceof Cause.NodeDraining;
     // The program that elects a primary decides how often that happens.

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param holders the nodes that may run the group, by name. The constructor adds the owner in every
  *     phase that orders it to start, so a holder is always committed before its order is sent
  * @param fallback null: no route of the group belongs to a NAT gateway
+ * @param probation null: no {@code handoff standby} waits for the owner, or has failed
  */
 @RecordBuilder
 public record Assignment(
@@ -43,7 +44,8 @@ public record Assignment(
     List<String> inactive,
     List<String> awaitingProbes,
     Map<String, Holder> holders,
-    @Nullable Fallback fallback)
+    @Nullable Fallback fallback,
+    @Nullable Probation probation)
     implements AssignmentBuilder.With {
 
   public static final Assignment NONE =
@@ -72,7 +74,7 @@ public record Assignment(
       @Nullable Instant late,
       List<Instant> moves,
       @Nullable Hold hold) {
-    this(epoch, owner, boot, phase, late, moves, hold, List.of(), List.of(), Map.of(), null);
+    this(epoch, owner, boot, phase, late, moves, hold, List.of(), List.of(), Map.of(), null, null);
   }
 
   /** Returns the assignment to a new owner, under the next epoch. */
@@ -89,7 +91,13 @@ public record Assignment(
         List.of(),
         awaitingProbes,
         holders,
-        fallback == null ? null : fallback.withHealthySince(null));
+        fallback == null ? null : fallback.withHealthySince(null),
+        probation);
+  }
+
+  /** Returns whether the group may still return to a node on standby. */
+  public boolean isOnProbation() {
+    return probation != null && !probation.over();
   }
 
   /** Whether the group has had no handover yet. All nodes leave it as it is until the first. */

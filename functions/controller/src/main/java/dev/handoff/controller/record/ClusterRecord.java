@@ -187,6 +187,12 @@ public record ClusterRecord(
     return withNodes(next);
   }
 
+  public ClusterRecord withGroup(String name, Assignment group) {
+    Map<String, Assignment> next = new TreeMap<>(groups);
+    next.put(name, group);
+    return withGroups(next);
+  }
+
   /** Returns the record with an assignment for each group of the spec, and for no other. */
   public ClusterRecord withEachGroup(Function<GroupSpec, Assignment> assignment) {
     Map<String, Assignment> next = new TreeMap<>();
@@ -406,6 +412,13 @@ public record ClusterRecord(
         && incident(Incidents.ofGroup(name))
             .filter(open -> moving.handover().begun().isAfter(open.since().plusSeconds(30)))
             .isPresent();
+  }
+
+  /** Returns whether an evaluation has to end a probation soon. */
+  public boolean awaitsProbation() {
+    return !maintenance
+        && hold == null
+        && groups.values().stream().anyMatch(Assignment::isOnProbation);
   }
 
   /** Whether nothing but the newest beats differs: no reason to write between two schedules. */

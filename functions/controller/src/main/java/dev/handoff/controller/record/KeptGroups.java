@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The groups that stay on a node because a planned move away from it has failed. Placement takes
@@ -33,7 +34,24 @@ public final class KeptGroups {
   public static ClusterRecord releasedBy(ClusterRecord record, OperatorCommand command) {
     List<OperatorConstraint> left =
         record.constraints().stream().filter(mark -> !concerns(record, command, mark)).toList();
-    return record.withConstraints(left);
+    Map<String, Assignment> groups = new TreeMap<>(record.groups());
+    groups.replaceAll((name, now) -> {
+      Probation probation = now.probation();
+      return probation != null
+              && probation.over()
+              && concerns(
+                  record, command, new OperatorConstraint(name, probation.from(), Kind.KEPT, null))
+          ? now.withProbation(null)
+          : now;
+    });
+    return record.withConstraints(left).withGroups(groups);
+  }
+
+  /** Returns the probations that have failed, of a group and of those that run beside it. */
+  public static Stream<Probation> failedProbations(ClusterRecord record, String group) {
+    return record.spec().colocatedWith(Set.of(group)).stream()
+        .flatMap(name -> Stream.ofNullable(record.group(name).probation()))
+        .filter(probation -> probation.failure() != null);
   }
 
   /**
@@ -47,10 +65,18 @@ public final class KeptGroups {
   }
 
   private static String failure(ClusterRecord record, OperatorConstraint mark) {
-    return isOnItsNode(record, mark)
-        ? "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(mark))
-        : "the cloud did not complete the move of %s, and the group has not returned to %s; 'handoff status' shows what it waits for"
-            .formatted(mark.group(), mark.node());
+    if (isOnItsNode(record, mark)) {
+      return "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(record, mark));
+    }
+    String why =
+        failedTakeover(record, mark)
+            .orElse("the cloud did not complete the move of " + mark.group());
+    return "%s, and the group has not returned to %s; 'handoff status' shows what it waits for"
+        .formatted(why, mark.node());
+  }
+
+  private static Optional<String> failedTakeover(ClusterRecord record, OperatorConstraint mark) {
+    return failedProbations(record, mark.group()).findFirst().map(Probation::failure);
   }
 
   /**
@@ -70,7 +96,12 @@ public final class KeptGroups {
   }
 
   /** Says why the group of a mark stays, and what follows. */
-  public static String describe(OperatorConstraint mark) {
+  public static String describe(ClusterRecord record, OperatorConstraint mark) {
+    Optional<String> failure = failedTakeover(record, mark).filter(_ -> mark.until() == null);
+    if (failure.isPresent()) {
+      return "the group has returned because %s. Do not shut %s down. Fix that, and then run '%s', which moves the group again"
+          .formatted(failure.get(), mark.node(), mark.lift());
+    }
     return mark.until() == null
         ? "the cloud did not complete its move, and Handoff does not try again until you run '%s'; then repeat a 'handoff move'"
             .formatted(mark.lift())

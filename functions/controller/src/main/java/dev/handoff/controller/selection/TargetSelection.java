@@ -19,6 +19,7 @@ import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -99,6 +100,10 @@ public final class TargetSelection {
               && best.equals(KeptGroups.nodes(record).get(group.name()));
       Optional<Cause> against =
           gone(record.group(group.name()), owner, verdicts)
+              .or(() ->
+                  owner.equals(best)
+                      ? Optional.empty()
+                      : failedTakeover(record, group, owner, returns))
               .or(() -> returns ? Optional.of(new Cause.MoveFailed(owner)) : Optional.empty())
               .or(() -> owner.equals(best) ? Optional.empty() : against(record, group, owner))
               .or(() ->
@@ -118,6 +123,15 @@ public final class TargetSelection {
         ? new Cause.BetterNode(best)
         : new Cause.Operator(
             "move " + group.name() + " " + best, asked.until(), asked.lift(), asked.requester());
+  }
+
+  private static Optional<Cause> failedTakeover(
+      ClusterRecord record, GroupSpec group, String owner, boolean returns) {
+    return KeptGroups.failedProbations(record, group.name())
+        .filter(probation -> returns || (!probation.over() && owner.equals(probation.failedOn())))
+        .findFirst()
+        .map(probation ->
+            new Cause.TakeoverFailed(owner, Objects.requireNonNull(probation.failure()), returns));
   }
 
   /** Finds a failure that puts the whole node on standby. */

@@ -145,7 +145,7 @@ public final class Conditions {
       if (mark.kind() == OperatorConstraint.Kind.KEPT
           && mark.group().equals(group.name())
           && KeptGroups.isOnItsNode(record, mark)) {
-        String why = KeptGroups.describe(mark);
+        String why = KeptGroups.describe(record, mark);
         found.add(new Warning(WarningKind.MOVE_FAILED, group.name(), null, mark.node(), why));
       }
     }

@@ -191,6 +191,7 @@ final class Scene {
             now.inactive(),
             now.awaitingProbes(),
             Map.of(),
+            null,
             null));
   }
 

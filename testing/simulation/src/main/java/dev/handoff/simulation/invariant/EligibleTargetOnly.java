@@ -1,6 +1,7 @@
 package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.OperatorCommand;
@@ -24,6 +25,20 @@ final class EligibleTargetOnly implements Invariant {
   /** For so long a call that went wrong may still take effect, or hold up the next one. */
   private static final Duration UNSETTLED = Duration.ofMinutes(1);
 
+  /**
+   * A new owner has 10 s to fail. The rest is for the notice of that, which may take a beat
+   * timeout.
+   */
+  private static final Duration RETURNS_WITHIN = Duration.ofSeconds(10).plus(UNSETTLED);
+
+  /**
+   * A group has left a node on standby.
+   *
+   * @param untilNanos until when it may return; the maximum while no other node serves it
+   */
+  private record Departure(String from, long untilNanos) {}
+
+  private final Map<String, Departure> departures = new HashMap<>();
   private final CloudTrouble trouble = new CloudTrouble();
 
   /** When an operator last sent groups away from each node. */
@@ -39,6 +54,7 @@ final class EligibleTargetOnly implements Invariant {
     trouble.observe(fact, violations.nowNanos());
     if (fact instanceof Fact.Committed commit) {
       commit.events().forEach(event -> noteBar(event, violations.nowNanos()));
+      commit.events().forEach(event -> noteDeparture(event, violations.nowNanos()));
     }
     if (!(fact instanceof Fact.MoveRequested asked)) {
       return;
@@ -54,6 +70,10 @@ final class EligibleTargetOnly implements Invariant {
     if (unfit.isPresent() && call.isPinned()) {
       violations.excuse(Excuse.BLOCKED_GROUP);
     } else if (unfit.isPresent() && hasCloudFailed(asked.node()) && call.isKept(asked.address())) {
+      violations.excuse(Excuse.FAILED_MOVE);
+    } else if (unfit.isPresent()
+        && mayReturn(asked, violations.nowNanos())
+        && call.isOnlyOnStandby(asked.address())) {
       violations.excuse(Excuse.FAILED_MOVE);
     } else if (unfit.isPresent()) {
       violations.report(asked.line() + ", but " + unfit.get());
@@ -79,6 +99,39 @@ final class EligibleTargetOnly implements Invariant {
     }
   }
 
+  private void noteDeparture(ClusterEvent event, long nowNanos) {
+    switch (event) {
+      case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NodeStandby(String node)) ->
+          departures.put(group, new Departure(node, Long.MAX_VALUE));
+      case ClusterEvent.HandoverBegun begun ->
+          departures.computeIfPresent(
+              begun.group(),
+              (_, was) -> isOpen(was, nowNanos) ? new Departure(was.from(), Long.MAX_VALUE) : null);
+      case ClusterEvent.OwnerChanged served ->
+          departures.computeIfPresent(
+              served.group(),
+              (_, was) ->
+                  was.from().equals(served.to())
+                      ? was
+                      : new Departure(
+                          was.from(),
+                          Math.min(was.untilNanos(), nowNanos + RETURNS_WITHIN.toNanos())));
+      default -> {}
+    }
+  }
+
+  private boolean isOpen(Departure departure, long nowNanos) {
+    return nowNanos <= departure.untilNanos() || hasCloudFailed(departure.from());
+  }
+
+  /** Returns whether a group has left the target for its standby, and no successor has lasted. */
+  private boolean mayReturn(Fact.MoveRequested asked, long nowNanos) {
+    Departure departure = departures.get(asked.group());
+    return departure != null
+        && departure.from().equals(asked.node())
+        && isOpen(departure, nowNanos);
+  }
+
   /** Trouble that was over before the operator's command cannot have made its move fail. */
   private boolean hasCloudFailed(String node) {
     long sinceNanos = barredNanos.getOrDefault(node, 0L) - UNSETTLED.toNanos();
@@ -101,6 +154,12 @@ final class EligibleTargetOnly implements Invariant {
     /** After a failed move, a group stays with its former owner, even on standby or under a ban. */
     boolean isKept(String address) {
       return ledger.announced().staysOrReturns(group.name(), target)
+          && ledger.announced().presence(target) == Announced.Presence.ONLINE
+          && unfitness(address).isEmpty();
+    }
+
+    boolean isOnlyOnStandby(String address) {
+      return !ledger.intent().demandsBan(group.name(), target, truth, nowNanos)
           && ledger.announced().presence(target) == Announced.Presence.ONLINE
           && unfitness(address).isEmpty();
     }

@@ -206,7 +206,11 @@ final class NoMoveWithoutReason implements Invariant {
       case Cause.ServiceFailed c
           when !truth.node(c.node()).mayHaveFailed(instance(spec, c.resource())) ->
           Optional.of("nothing was wrong with it");
-      case Cause.BetterNode _, Cause.NoEligibleNode _, Cause.NotReached _, Cause.StartFailed _
+      case Cause.BetterNode _,
+          Cause.NoEligibleNode _,
+          Cause.NotReached _,
+          Cause.StartFailed _,
+          Cause.TakeoverFailed _
           when isQuiet(begun.group(), spec, nowNanos) ->
           Optional.of("nothing had happened or expired for " + quietFor(nowNanos));
       default -> Optional.empty();

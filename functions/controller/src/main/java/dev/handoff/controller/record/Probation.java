@@ -1,0 +1,38 @@
+package dev.handoff.controller.record;
+
+import dev.handoff.events.json.OmittedIfFalse;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a group that has left a node because of {@code handoff standby}, and that may still
+ * return to it. It is dropped when the new owner has served for {@link #LENGTH}. After a failure it
+ * is kept, so that the command and {@code status} can say what has happened.
+ *
+ * @param from the node on standby
+ * @param since when the handover away from it began
+ * @param until when the present owner will have served for long enough; null: it does not serve yet
+ * @param failedOn the last new owner that has failed; null: none
+ * @param failure what went wrong on a new owner, as a phrase that names it; null: nothing
+ * @param over whether nothing returns any more
+ */
+@RecordBuilder
+public record Probation(
+    String from,
+    Instant since,
+    @Nullable Instant until,
+    @Nullable String failedOn,
+    @Nullable String failure,
+    @OmittedIfFalse boolean over)
+    implements ProbationBuilder.With {
+
+  /** A server with a broken configuration usually exits within this time. */
+  public static final Duration LENGTH = Duration.ofSeconds(10);
+
+  /** Returns a probation that begins with this handover away from a node on standby. */
+  public static Probation of(String from, Instant since) {
+    return new Probation(from, since, null, null, null, false);
+  }
+}

@@ -1,0 +1,218 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.simulation.fault.FaultKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The owner a goes on standby, and a patch has broken its successor b. */
+final class StandbyReturnsTest extends ScriptedCluster {
+
+  private static final OperatorCommand STANDBY = new OperatorCommand.Standby("a");
+  private static final String PAIR =
+      """
+      cluster: c
+      link: {}
+      nodes:
+        a: {instance: i-1, interface: eni-1}
+        b: {instance: i-2, interface: eni-2}
+      groups:
+        web:
+          resources:
+            ip: {type: elastic-ip, allocation: eipalloc-1}
+            httpd: {type: process, command: [/bin/httpd], monitor: {tcp: 80, interval: 1s}}
+      """;
+  private static final String TRIO =
+      PAIR.replace("groups:", "  c: {instance: i-3, interface: eni-3}\ngroups:");
+
+  /** Returns as soon as b has begun to serve. */
+  private void handOver() {
+    operate(STANDBY);
+    while (!"b".equals(events(ClusterEvent.OwnerChanged.class).getLast().to())) {
+      pass(Duration.ofMillis(100));
+    }
+  }
+
+  @Test
+  void theProbationOfAHealthySuccessorEndsSoonAfterTenSeconds() {
+    start(PAIR);
+    handOver();
+
+    pass(Duration.ofSeconds(9));
+    assertTrue(record().awaitsProbation());
+    pass(Duration.ofSeconds(4));
+
+    assertNull(record().group("web").probation());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"START_FAILS", "START_HANGS"})
+  void aGroupThatCannotStartReturnsAndStays(FaultKind fault) {
+    start(PAIR);
+    begin("b", fault);
+
+    operate(STANDBY);
+    pass(Duration.ofHours(1));
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(3, events(ClusterEvent.HandoverBegun.class).size());
+    String why = KeptGroups.failureOf(record(), STANDBY).orElseThrow();
+    assertTrue(
+        why.startsWith("a still serves web: the group has returned because httpd failed on b"),
+        why);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SERVICE_CRASH", "SERVICE_HANGS", "NODE_CRASH", "NODE_LEAVE"})
+  void aGroupReturnsIfItsNewOwnerFailsWithinTenSeconds(FaultKind fault) {
+    start(PAIR);
+    handOver();
+    pass(Duration.ofSeconds(6));
+
+    begin("b", fault);
+    pass(Duration.ofSeconds(45));
+
+    assertTrue(isServed());
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {11, 30})
+  void afterTenSecondsNothingReturns(int seconds) {
+    start(PAIR);
+    handOver();
+    pass(Duration.ofSeconds(seconds));
+
+    begin("b", FaultKind.SERVICE_AILS);
+
+    assertFalse(running("httpd").contains("a"));
+  }
+
+  @Test
+  void aReturningProgramStartsOnlyOnceItHasItsAddress() {
+    start(PAIR);
+    handOver();
+
+    begin("b", FaultKind.SERVICE_CRASH);
+    while (!Objects.requireNonNull(machines.get("a")).runs("httpd")) {
+      pass(Duration.ofMillis(10));
+    }
+
+    assertInstanceOf(Phase.Starting.class, record().group("web").phase());
+    assertTrue(
+        record().group("web").phase().handoverUnderWay() instanceof Phase.Handover back
+            && back.cause() instanceof Cause.TakeoverFailed);
+  }
+
+  @Test
+  void anotherNodeComesBeforeTheOneOnStandby() {
+    start(TRIO);
+    handOver();
+
+    begin("b", FaultKind.SERVICE_CRASH);
+
+    assertEquals(List.of("c"), running("httpd"));
+  }
+
+  @Test
+  void theGroupReturnsWhenEveryOtherNodeHasFailed() {
+    start(TRIO);
+    begin("b", FaultKind.START_FAILS);
+    begin("c", FaultKind.START_FAILS);
+
+    operate(STANDBY);
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void nothingReturnsToABannedNode() {
+    start(PAIR);
+    handOver();
+    operate(new OperatorCommand.Ban("web", "a", null));
+
+    begin("b", FaultKind.SERVICE_AILS);
+
+    assertFalse(running("httpd").contains("a"));
+  }
+
+  @Test
+  void nothingReturnsToANodeThatHasShutDownSince() {
+    start(PAIR);
+    handOver();
+    Runnable boot = begin("a", FaultKind.NODE_LEAVE);
+    pass(Duration.ofSeconds(1));
+
+    fault("b", FaultKind.SERVICE_AILS);
+    boot.run();
+
+    assertFalse(running("httpd").contains("a"));
+  }
+
+  @Test
+  void aGroupThatWasLeftStoppedStaysSo() {
+    start(PAIR);
+    fault("b", FaultKind.NODE_CRASH);
+
+    operate(STANDBY);
+
+    assertEquals(List.of(), running("httpd"));
+  }
+
+  @Test
+  void aCleanupAfterTheRepairLetsTheGroupLeave() {
+    start(PAIR);
+    Runnable repair = begin("b", FaultKind.START_FAILS);
+    operate(STANDBY);
+    pass(Duration.ofMinutes(2));
+    repair.run();
+
+    operate(new OperatorCommand.Cleanup("web", null));
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertNull(record().group("web").probation());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{type: colocation, group: web, with: db, score: INFINITY}",
+        "{type: colocation, group: db, with: web, score: INFINITY}",
+        "{type: order, first: db, then: web}",
+        "{type: order, first: web, then: db}"
+      })
+  void aGroupThatIsTiedToOneThatReturnsStaysServed(String constraint) {
+    start(
+        PAIR
+            + """
+              db: {resources: {sql: {type: process, command: [/bin/sql]}}}
+            constraints:
+            - {type: location, group: web, node: a, score: 10}
+            - {type: location, group: db, node: a, score: 10}
+            - %s
+            """
+                .formatted(constraint));
+    begin("b", FaultKind.START_FAILS);
+
+    operate(STANDBY);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(1, running("sql").size());
+    assertFalse(record().awaitsProbation());
+  }
+}
