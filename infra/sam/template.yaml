@@ -680,6 +680,7 @@ Resources:
             Effect: Allow
             Action:
               - ec2:DescribeAddresses
+              - ec2:DescribeInstanceTypes
               - ec2:DescribeInstances
               - ec2:DescribeNatGateways
               - ec2:DescribeNetworkInterfaces

@@ -30,7 +30,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[5]
 FILE = ROOT / "testing/system/src/test/resources/dev/handoff/installation/aws-operations.json"
 
 # The modules whose tests record requests to AWS.
-MODULES = ["node-beacon", "functions/aws", "cli/commands", "testing/tools"]
+MODULES = ["node-beacon", "functions/aws", "cli/commands", "testing/system"]
 
 # Calls whose action has another name, from the "Actions" pages of the Service Authorization Reference.
 ACTIONS = {("lambda", "Invoke"): "lambda:InvokeFunction"}

@@ -220,12 +220,12 @@ public enum WarningKind {
   FAILOVER_DENIED(
       WarningDefinition.of(CRITICAL, "the cloud would deny a failover of {group}")
           .withCondition(
-              "a [dry run](status.md#what-can-fail-over-means) shows that the cloud would deny a call that a failover needs, usually because a tag is gone. Two dry runs have to agree. AWS only")
+              "a [dry run or a missing tag](status.md#what-can-fail-over-means) shows that the cloud would deny a call that a failover needs. Two checks have to agree. AWS only")
           // Terraform may take a tag away and put it back, so two dry runs have to agree.
           .withDelay(ofSeconds(30))
           .withSubject("the cloud would deny a failover")
           .withAdvice(
-              "A dry run shows that the controller has lost a permission that a failover needs. Usually something has removed the tag 'handoff' from a resource.")
+              "The controller has lost a permission that a failover needs. Usually something has removed the tag 'handoff' from a resource.")
           .withCommand("doctor", "names the resource, and the command that fixes it")),
 
   MOVE_FAILED(

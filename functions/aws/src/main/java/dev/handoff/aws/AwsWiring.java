@@ -129,8 +129,8 @@ final class AwsWiring {
   }
 
   @Singleton
-  LambdaResponder responder(Ports ports, Ec2Calls ec2, Metrics metrics) {
-    DryRuns dryRuns = new DryRuns(ec2);
+  LambdaResponder responder(Ports ports, Ec2Calls ec2, AwsSettings settings, Metrics metrics) {
+    DryRuns dryRuns = new DryRuns(ec2, settings.tables());
     return new LambdaResponder(new Dispatcher(ports, dryRuns::of, dryRuns::denied, metrics));
   }
 }

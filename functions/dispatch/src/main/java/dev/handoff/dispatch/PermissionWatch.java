@@ -64,8 +64,8 @@ public final class PermissionWatch {
   /** Returns whether a change was stored. If that fails, the cluster's next turn repeats it. */
   private boolean check(ClusterRecord tried, EventLog log) {
     String cluster = tried.spec().cluster();
-    List<DeniedCall> denied = trial.denied(tried).orElse(tried.sightings().deniedCalls());
-    if (denied.equals(tried.sightings().deniedCalls())) {
+    List<DeniedCall> denied = trial.denied(tried).orElse(null);
+    if (denied == null || tried.withDeniedCalls(denied).equals(tried)) {
       return false;
     }
     List<String> details = denied.stream().map(DeniedCall::detail).toList();

@@ -1,6 +1,7 @@
 package dev.handoff.testbed;
 
 import dev.handoff.aws.client.CallLimits;
+import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.testing.aws.MotoServer;
 import java.net.URI;
@@ -14,6 +15,7 @@ import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
@@ -52,6 +54,10 @@ public final class AwsAccount implements AutoCloseable {
     idByPlaceholder.put("eipalloc-0ddd", allocate(SECOND_ELASTIC_IP));
     idByPlaceholder.put(
         "rtb-0aaa", ec2.createRouteTable(r -> r.vpcId(vpc)).routeTable().routeTableId());
+    ec2.createTags(r ->
+        r.resources(idByPlaceholder.values())
+            .tags(Tag.builder().key("handoff").value(installation).build()));
+    Ec2Fixture.addInternetGateway(ec2, vpc);
     try (SnsClient sns = configure(SnsClient.builder(), moto).build()) {
       topic = sns.createTopic(r -> r.name(installation + "-alerts")).topicArn();
     }

@@ -98,6 +98,10 @@ public final class Ec2Network {
         instances.isEmpty() && !own.isEmpty()
             ? List.of(StorePaths.UNREADABLE)
             : new StorePaths(spec, region).findings(ec2, instances.values());
+    if (!silent) {
+      own.addAll(
+          new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances)).findings(ec2));
+    }
     return new CloudNetwork(nics, missing, primaryIps, installations, own, store);
   }
 

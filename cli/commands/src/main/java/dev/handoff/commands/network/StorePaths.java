@@ -127,7 +127,7 @@ public record StorePaths(ClusterSpec spec, String region) {
                 && route.tables().contains(table.routeTableId()));
   }
 
-  private static boolean isToInternetGateway(Route route) {
+  static boolean isToInternetGateway(Route route) {
     return route.gatewayId() != null && route.gatewayId().startsWith("igw-");
   }
 

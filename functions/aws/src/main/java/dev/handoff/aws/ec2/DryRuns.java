@@ -16,6 +16,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -26,6 +27,8 @@ import software.amazon.awssdk.services.ec2.model.DescribeNetworkInterfacesReques
 import software.amazon.awssdk.services.ec2.model.DescribeRouteTablesRequest;
 import software.amazon.awssdk.services.ec2.model.DisassociateAddressRequest;
 import software.amazon.awssdk.services.ec2.model.Ec2Request;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.StopInstancesRequest;
 import software.amazon.awssdk.services.ec2.model.TerminateInstancesRequest;
 
@@ -45,8 +48,16 @@ public final class DryRuns {
 
   private final Ec2Calls calls;
 
-  public DryRuns(Ec2Calls calls) {
+  private final String installation;
+
+  /**
+   * Creates the checks of one installation.
+   *
+   * @param installation the value of the tag {@code handoff} that its policy demands
+   */
+  public DryRuns(Ec2Calls calls, String installation) {
     this.calls = calls;
+    this.installation = installation;
   }
 
   /**
@@ -89,14 +100,32 @@ public final class DryRuns {
   private record Needed(@Nullable String address, @Nullable String node, Trial<?> trial) {}
 
   /**
-   * Tries only the calls that a failover makes.
+   * Tries only the calls that a failover makes. Those for a private IP have no dry run, so they are
+   * judged by the tags that their permission depends on.
    *
    * @return those that EC2 denies; empty if it throttled a call or did not answer
    */
   public Optional<List<DeniedCall>> denied(ClusterRecord record) {
-    List<Needed> needed = needed(record);
+    ClusterSpec spec = record.spec();
+    List<String> tableIds =
+        spec.addresses()
+            .flatMap(
+                a -> a instanceof Address.Route route ? route.tables().stream() : Stream.empty())
+            .toList();
+    List<String> interfaceIds =
+        spec.addresses().noneMatch(Address.PrivateIp.class::isInstance)
+            ? List.of()
+            : spec.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.networkInterface()))
+                .toList();
+    if (!(calls.routeTables(tableIds, Attempts.ONE) instanceof Listing.Complete(var tables))
+        || !(calls.interfaces(interfaceIds, Attempts.ONE)
+            instanceof Listing.Complete(var interfaces))) {
+      return Optional.empty();
+    }
+    List<Needed> needed = needed(record, tables);
     List<ChangeResult> results = Parallel.map(needed, each -> send(each.trial()));
-    List<DeniedCall> denied = new ArrayList<>();
+    List<DeniedCall> denied = new ArrayList<>(deniedByTags(record, interfaces));
     for (int i = 0; i < needed.size(); i++) {
       Needed each = needed.get(i);
       ChangeResult result = results.get(i);
@@ -114,7 +143,50 @@ public final class DryRuns {
     return Optional.of(denied);
   }
 
-  private static List<Needed> needed(ClusterRecord record) {
+  /** Returns the calls for private IPs whose interface is gone, or lacks the tag. */
+  private List<DeniedCall> deniedByTags(
+      ClusterRecord record, Map<String, NetworkInterface> interfaces) {
+    List<DeniedCall> denied = new ArrayList<>();
+    for (NodeSpec node : record.spec().nodes()) {
+      String eni = node.networkInterface();
+      NetworkInterface shown = interfaces.get(eni);
+      if (eni == null || (shown != null && Ec2Calls.isTagged(shown.tagSet(), installation))) {
+        continue;
+      }
+      String why =
+          " ("
+              + eni
+              + (shown == null ? " not found)" : " has no tag handoff = " + installation + ")");
+      for (GroupSpec group : record.spec().groups()) {
+        Assignment assignment = record.group(group.name());
+        for (Address address : assignment.addresses(group)) {
+          if (address instanceof Address.PrivateIp ip) {
+            denied.add(deniedCall(ip, node.name(), node.name().equals(assignment.owner()), why));
+          }
+        }
+      }
+    }
+    return denied;
+  }
+
+  /**
+   * An IPv6 address must first be taken from its owner, so that one's tag counts for every target.
+   */
+  private static DeniedCall deniedCall(
+      Address.PrivateIp ip, String node, boolean owns, String why) {
+    boolean v6 = Ec2PrivateIps.isV6(ip);
+    if (v6 && owns) {
+      return new DeniedCall(
+          ip.name(),
+          null,
+          "UnassignIpv6Addresses of %s from %s%s".formatted(ip.displayName(), node, why));
+    }
+    String call = v6 ? "AssignIpv6Addresses" : "AssignPrivateIpAddresses";
+    return new DeniedCall(
+        ip.name(), node, "%s of %s to %s%s".formatted(call, ip.displayName(), node, why));
+  }
+
+  private List<Needed> needed(ClusterRecord record, Map<String, RouteTable> tables) {
     List<Needed> needed = new ArrayList<>();
     for (NodeSpec node : record.spec().nodes()) {
       String eni = node.networkInterface();
@@ -122,7 +194,7 @@ public final class DryRuns {
         record
             .spec()
             .groups()
-            .forEach(group -> needed.addAll(moves(record, group, node.name(), eni)));
+            .forEach(group -> needed.addAll(moves(record, group, node.name(), eni, tables)));
       }
       if (record.spec().fence() == Fencing.STOP && node.instance() != null) {
         var stop = StopInstancesRequest.builder().instanceIds(node.instance()).dryRun(true).build();
@@ -133,8 +205,12 @@ public final class DryRuns {
     return needed;
   }
 
-  private static List<Needed> moves(
-      ClusterRecord record, GroupSpec group, String node, String eni) {
+  private List<Needed> moves(
+      ClusterRecord record,
+      GroupSpec group,
+      String node,
+      String eni,
+      Map<String, RouteTable> tables) {
     List<Needed> needed = new ArrayList<>();
     Assignment assignment = record.group(group.name());
     for (Address address : assignment.addresses(group)) {
@@ -148,7 +224,10 @@ public final class DryRuns {
           && assignment.fallback() == null) {
         // The permission depends only on the table. Emulators of EC2 ignore DryRun for routes, so
         // the trial names the target that the route already has.
-        for (String table : route.tables()) {
+        for (String table :
+            route.tables().stream()
+                .filter(id -> isInDoubt(record, route, tables.get(id)))
+                .toList()) {
           var request =
               new RouteEntry(table, route.destination()).replace(eni).dryRun(true).build();
           var trial = new Trial<>(of + " in " + table, request, Ec2Client::replaceRoute);
@@ -157,6 +236,18 @@ public final class DryRuns {
       }
     }
     return needed;
+  }
+
+  /**
+   * Returns whether a route needs a dry run in one table. CloudTrail logs that as {@code
+   * ReplaceRoute}, so one every minute would keep a company's alarm on route changes red.
+   *
+   * @param table null: EC2 does not show it
+   */
+  private boolean isInDoubt(ClusterRecord record, Address.Route route, @Nullable RouteTable table) {
+    return !record.sightings().permittedRoutes().contains(route.name())
+        || table == null
+        || !Ec2Calls.isTagged(table.tags(), installation);
   }
 
   private <R extends Ec2Request> ChangeResult send(Trial<R> trial) {

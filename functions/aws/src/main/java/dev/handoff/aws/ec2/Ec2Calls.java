@@ -24,10 +24,12 @@ import software.amazon.awssdk.services.ec2.model.DescribeInstancesRequest;
 import software.amazon.awssdk.services.ec2.model.Ec2Request;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 import software.amazon.awssdk.services.ec2.model.NatGateway;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.Subnet;
+import software.amazon.awssdk.services.ec2.model.Tag;
 import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
 
 /**
@@ -189,6 +191,20 @@ public final class Ec2Calls {
     return interfacesWhere("addresses.private-ip-address", ips, attempts);
   }
 
+  /** Lists instance types by their names, such as {@code t3.micro}. */
+  public Listing<InstanceTypeInfo> instanceTypes(List<String> names, Attempts attempts) {
+    return list(
+        "DescribeInstanceTypes",
+        names,
+        some ->
+            ec2()
+                .describeInstanceTypesPaginator(r -> r.instanceTypesWithStrings(some))
+                .instanceTypes()
+                .stream(),
+        InstanceTypeInfo::instanceTypeAsString,
+        attempts);
+  }
+
   /** Lists subnets by their ids. */
   public Listing<Subnet> subnets(List<String> ids, Attempts attempts) {
     return list(
@@ -275,6 +291,12 @@ public final class Ec2Calls {
                 .flatMap(reservation -> reservation.instances().stream()),
         Instance::instanceId,
         attempts);
+  }
+
+  /** Returns whether the tags mark a resource as one of this installation's. */
+  static boolean isTagged(List<Tag> tags, String installation) {
+    return tags.stream()
+        .anyMatch(tag -> "handoff".equals(tag.key()) && installation.equals(tag.value()));
   }
 
   static Filter filter(String name, List<String> values) {

@@ -113,14 +113,13 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
       case Listing.Complete<NetworkInterface>(var others) ->
           new Holders.Known(
               holding(address, others.values()),
-              holding(address, others.values().stream().filter(eni -> !isTagged(eni)).toList()));
+              holding(
+                  address,
+                  others.values().stream()
+                      .filter(eni -> !Ec2Calls.isTagged(eni.tagSet(), installation))
+                      .toList()));
       case Listing.Unreadable<NetworkInterface>(_, String detail) -> new Holders.Hidden(detail);
     };
-  }
-
-  private boolean isTagged(NetworkInterface eni) {
-    return eni.tagSet().stream()
-        .anyMatch(tag -> "handoff".equals(tag.key()) && installation.equals(tag.value()));
   }
 
   private static List<String> holding(PrivateIp address, Collection<NetworkInterface> interfaces) {

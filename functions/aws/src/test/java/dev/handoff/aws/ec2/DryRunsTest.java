@@ -55,7 +55,7 @@ class DryRunsTest {
   private final AwsFaults front = AwsFaults.before(URI.create("http://127.0.0.1:1"));
   private final Ec2Client ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
   private final DryRuns dryRuns =
-      new DryRuns(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()));
+      new DryRuns(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "prod");
 
   @BeforeEach
   void permitAll() {
@@ -185,7 +185,7 @@ class DryRunsTest {
                 new DeniedCall("route", null, "ReplaceRoute of 192.168.1.1/32 in rtb-1"),
                 new DeniedCall("route", null, "ReplaceRoute of 192.168.1.1/32 in rtb-2"),
                 new DeniedCall("eip", "n2", "AssociateAddress of eipalloc-1 to n2"))),
-        dryRuns.denied(servedByN1()));
+        deniedInTheSchedule());
   }
 
   @Test
@@ -194,20 +194,26 @@ class DryRunsTest {
 
     assertEquals(
         new DeniedCall("eip", "n2", "AssociateAddress of eipalloc-1 to n2 (not found)"),
-        dryRuns.denied(servedByN1()).orElseThrow().getLast());
+        deniedInTheSchedule().orElseThrow().getLast());
   }
 
   @Test
   void aThrottledDryRunProvesNothing() {
     front.always("StopInstances", Fault.THROTTLE);
 
-    assertEquals(Optional.empty(), dryRuns.denied(servedByN1()));
+    assertEquals(Optional.empty(), deniedInTheSchedule());
+  }
+
+  private Optional<List<DeniedCall>> deniedInTheSchedule() {
+    front.always("DescribeRouteTables", Fault.EMPTY_LIST);
+    return dryRuns.denied(servedByN1());
   }
 
   private static ClusterRecord servedByN1() {
+    ClusterSpec spec =
+        everything().withEachGroup(group -> group.with(group.resources().subList(0, 2)));
     var settled = new Assignment(1, "n1", "boot-1", new Phase.Settled(), null, List.of(), null);
-    return new ClusterRecord(
-            everything(), Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())
+    return new ClusterRecord(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())
         .withEachGroup(_ -> settled);
   }
 }

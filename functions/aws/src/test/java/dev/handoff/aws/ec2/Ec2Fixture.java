@@ -62,6 +62,7 @@ public final class Ec2Fixture implements AutoCloseable {
     String vpc = ec2.createVpc(r -> r.cidrBlock(network + "0/24")).vpc().vpcId();
     subnet = ec2.createSubnet(r -> r.vpcId(vpc).cidrBlock(network + "0/24")).subnet().subnetId();
     allocation = ec2.allocateAddress(r -> r.domain(DomainType.VPC)).allocationId();
+    addInternetGateway(ec2, vpc);
     tables = List.of(table(vpc), table(vpc));
     foreign = networkInterface();
     spec =
@@ -69,6 +70,22 @@ public final class Ec2Fixture implements AutoCloseable {
             "web",
             Stream.of("n1", "n2").map(name -> launches ? launched(name) : node(name)).toList(),
             List.of(eip(), route(), privateIp()));
+  }
+
+  /** Gives a VPC's main route table a default route to an internet gateway. */
+  public static void addInternetGateway(Ec2Client ec2, String vpc) {
+    String gateway = ec2.createInternetGateway().internetGateway().internetGatewayId();
+    ec2.attachInternetGateway(r -> r.vpcId(vpc).internetGatewayId(gateway));
+    ec2
+        .describeRouteTables(r -> r.filters(Ec2Calls.filter("vpc-id", List.of(vpc))))
+        .routeTables()
+        .stream()
+        .filter(table -> table.associations().stream().anyMatch(a -> Boolean.TRUE.equals(a.main())))
+        .forEach(main ->
+            ec2.createRoute(r ->
+                r.routeTableId(main.routeTableId())
+                    .destinationCidrBlock("0.0.0.0/0")
+                    .gatewayId(gateway)));
   }
 
   /** Returns settings that point EC2 and SNS to this server. */

@@ -69,6 +69,7 @@ public final class SpecSteps {
         record
             .withSpec(spec, record.specNumber() + 1)
             .withEntered(entered(spec))
+            .withSightings(record.sightings().withPermittedRoutes(List.of()))
             .withWanted(null)
             .withEachGroup(group -> PendingProbes.afterApply(record, group))
             .withFirstStartSince(now)

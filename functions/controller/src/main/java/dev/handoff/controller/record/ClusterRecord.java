@@ -301,8 +301,18 @@ public record ClusterRecord(
     return withSightings(sightings.withPublicIps(known));
   }
 
+  /** Returns a copy with the result of a round of dry runs. A route is tried only at an owner. */
   public ClusterRecord withDeniedCalls(List<DeniedCall> next) {
-    return withSightings(sightings.withDeniedCalls(next));
+    List<String> permitted =
+        spec.groups().stream()
+            .filter(group ->
+                group(group.name()).owner() != null && group(group.name()).fallback() == null)
+            .flatMap(group -> group(group.name()).addresses(group).stream())
+            .filter(Address.Route.class::isInstance)
+            .map(Address::name)
+            .filter(route -> next.stream().noneMatch(call -> route.equals(call.address())))
+            .toList();
+    return withSightings(sightings.withDeniedCalls(next).withPermittedRoutes(permitted));
   }
 
   /** Returns the denied calls that a failover of a group from its owner to this node needs. */

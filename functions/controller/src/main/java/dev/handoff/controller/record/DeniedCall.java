@@ -4,8 +4,8 @@ import dev.handoff.events.spec.GroupSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that a failover needs, and that the cloud has denied in a dry run. Placement ignores it,
- * because the permission may be back when the call is made.
+ * A call that a failover needs, and that the cloud has denied in a dry run, or would deny for lack
+ * of a tag. Placement ignores it, because the permission may be back when the call is made.
  *
  * @param address the name of the address that it would move; null: it would power the node off
  * @param node the node that would get the address, or be powered off; null: any node

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param addressesCheckedAt when the cloud last showed where all addresses point; null: never
  * @param publicIps the IP address of each address that the spec names by an id, by that id
  * @param deniedCalls the calls of a failover that the cloud denied in the last dry runs
+ * @param permittedRoutes the routes whose dry run has passed since the last apply, by name
  * @param controllerVersion of the function that last committed a decision; null if it is unknown
  */
 @RecordBuilder
@@ -21,13 +22,15 @@ public record Sightings(
     @Nullable Instant addressesCheckedAt,
     Map<String, String> publicIps,
     List<DeniedCall> deniedCalls,
+    List<String> permittedRoutes,
     @Nullable String controllerVersion)
     implements SightingsBuilder.With {
 
-  static final Sightings NONE = new Sightings(null, Map.of(), List.of(), null);
+  static final Sightings NONE = new Sightings(null, Map.of(), List.of(), List.of(), null);
 
   public Sightings {
     publicIps = SortedCopy.of(publicIps);
     deniedCalls = List.copyOf(deniedCalls);
+    permittedRoutes = List.copyOf(permittedRoutes);
   }
 }

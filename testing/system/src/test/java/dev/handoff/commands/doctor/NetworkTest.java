@@ -14,9 +14,11 @@ import dev.handoff.commands.network.Ec2Network;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.dispatch.preflight.Preflight;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Resource;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.net.URI;
@@ -27,6 +29,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
@@ -114,6 +118,50 @@ final class NetworkTest {
 
     assertEquals(1, checks.size(), checks::toString);
     assertTrue(checks.getFirst().found().contains("of n2 drops"), checks::toString);
+  }
+
+  @Test
+  void warnsOfAnElasticIpForASubnetWithoutAnInternetGateway() {
+    tagAll();
+    spec.nodes().forEach(node -> check(node, false));
+    String subnet =
+        world
+            .ec2
+            .describeNetworkInterfaces(r -> r.networkInterfaceIds(world.foreign))
+            .networkInterfaces()
+            .getFirst()
+            .subnetId();
+    world.ec2.associateRouteTable(r -> r.subnetId(subnet).routeTableId(world.tables.getFirst()));
+
+    List<Check> checks = checks();
+
+    assertEquals(List.of(Outcome.WARN, Outcome.WARN), checks.stream().map(Check::outcome).toList());
+    assertTrue(checks.getFirst().found().contains("would serve nobody"), checks::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2, 2"})
+  void aMicroInstanceHasRoomForOnlyOneFloatingIp(int floating, int faults) {
+    try (Ec2Fixture launched = Ec2Fixture.withInstances(AwsServer.require())) {
+      for (NodeSpec node : launched.spec.nodes()) {
+        launched.ec2.modifyInstanceAttribute(
+            r -> r.instanceId(node.instance()).instanceType(type -> type.value("t3.micro")));
+      }
+      String first = launched.privateIp().address();
+      List<Resource> ips =
+          List.of(
+              launched.privateIp(),
+              new Address.PrivateIp("other", first.replaceFirst("0$", "1"), null));
+      spec = Samples.spec("web", launched.spec.nodes(), ips.subList(0, floating));
+
+      List<Check> checks = checks();
+
+      String fault = ".* may have to hold 3 IPv4 addresses on .*, but a t3.micro has room for 2.*";
+      assertEquals(
+          faults,
+          checks.stream().filter(check -> check.found().matches(fault)).count(),
+          checks::toString);
+    }
   }
 
   @Test

@@ -1,0 +1,132 @@
+package dev.handoff.commands.network;
+
+import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.dispatch.address.AddressKind.Attempts;
+import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Score;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
+
+/**
+ * Checks that each node's interface can hold and use the addresses that a failover may bring. What
+ * EC2 does not show is no fault.
+ *
+ * @param interfaces those of the nodes, by ID
+ * @param instances those of the nodes, by ID
+ */
+record AddressRoom(
+    ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
+
+  List<NetworkFinding> findings(Ec2Calls ec2) {
+    List<String> typeNames =
+        spec.addresses().noneMatch(Address.PrivateIp.class::isInstance)
+            ? List.of()
+            : instances.values().stream()
+                .flatMap(i -> Stream.ofNullable(i.instanceTypeAsString()))
+                .toList();
+    List<String> vpcs =
+        spec.addresses().noneMatch(Address.ElasticIp.class::isInstance)
+            ? List.of()
+            : interfaces.values().stream().flatMap(eni -> Stream.ofNullable(eni.vpcId())).toList();
+    Map<String, InstanceTypeInfo> types = ec2.instanceTypes(typeNames, Attempts.ONE).found();
+    List<RouteTable> tables = List.copyOf(ec2.routeTablesOf(vpcs, Attempts.ONE).found().values());
+    List<NetworkFinding> found = new ArrayList<>();
+    for (NodeSpec node : spec.nodes()) {
+      NetworkInterface eni = interfaces.get(node.networkInterface());
+      if (eni != null) {
+        Optional.ofNullable(instances.get(node.instance()))
+            .map(instance -> types.get(instance.instanceTypeAsString()))
+            .filter(type -> type.networkInfo() != null)
+            .ifPresent(type -> found.addAll(overLimits(node, eni, type)));
+        withoutGateway(node, eni, tables).ifPresent(found::add);
+      }
+    }
+    return found;
+  }
+
+  private List<NetworkFinding> overLimits(
+      NodeSpec node, NetworkInterface eni, InstanceTypeInfo type) {
+    // A delegated prefix takes the place of one address.
+    long ipv4 =
+        most(node, false, eni.privateIpAddresses().stream().map(ip -> ip.privateIpAddress()))
+            + eni.ipv4Prefixes().size();
+    long ipv6 =
+        most(node, true, eni.ipv6Addresses().stream().map(ip -> ip.ipv6Address()))
+            + eni.ipv6Prefixes().size();
+    return Stream.concat(
+            overLimit(node, type, "IPv4", ipv4, type.networkInfo().ipv4AddressesPerInterface()),
+            overLimit(node, type, "IPv6", ipv6, type.networkInfo().ipv6AddressesPerInterface()))
+        .toList();
+  }
+
+  /**
+   * Returns how many addresses of one family a node has if it owns every group that it may have.
+   */
+  private long most(NodeSpec node, boolean v6, Stream<String> present) {
+    Stream<String> floating =
+        addresses(node)
+            .flatMap(
+                a -> a instanceof Address.PrivateIp ip ? Stream.of(ip.address()) : Stream.empty())
+            .filter(ip -> ip.contains(":") == v6);
+    return Stream.concat(present, floating)
+        .map(ip -> ip.toLowerCase(Locale.ROOT))
+        .distinct()
+        .count();
+  }
+
+  private static Stream<NetworkFinding> overLimit(
+      NodeSpec node, InstanceTypeInfo type, String family, long most, @Nullable Integer limit) {
+    return limit == null || most <= limit
+        ? Stream.empty()
+        : Stream.of(
+            NetworkFinding.fail(
+                "%s may have to hold %d %s addresses on %s, but a %s has room for %d, so a failover to it would be refused"
+                    .formatted(
+                        node.name(),
+                        most,
+                        family,
+                        node.networkInterface(),
+                        type.instanceTypeAsString(),
+                        limit),
+                "use a larger instance type, or fewer private IPs; a route has no such limit"));
+  }
+
+  private Optional<NetworkFinding> withoutGateway(
+      NodeSpec node, NetworkInterface eni, List<RouteTable> tables) {
+    if (eni.subnetId() == null || addresses(node).noneMatch(Address.ElasticIp.class::isInstance)) {
+      return Optional.empty();
+    }
+    return StorePaths.tableOf(
+            eni.subnetId(),
+            tables.stream().filter(table -> table.vpcId().equals(eni.vpcId())).toList())
+        .filter(table -> table.routes().stream().noneMatch(StorePaths::isToInternetGateway))
+        .map(table ->
+            NetworkFinding.warn(
+                "an Elastic IP on %s would serve nobody: %s, the route table of its subnet, has no route to an internet gateway"
+                    .formatted(node.name(), table.routeTableId()),
+                "put the node into a public subnet, or add a route to the VPC's internet gateway"));
+  }
+
+  private Stream<Address> addresses(NodeSpec node) {
+    return spec.groups().stream()
+        .filter(group ->
+            !spec.constraints()
+                .contains(new Constraint.OnNode(group.name(), node.name(), Score.MINUS_INFINITY)))
+        .map(GroupSpec::addresses)
+        .flatMap(List::stream);
+  }
+}

@@ -1,0 +1,116 @@
+package dev.handoff.aws.ec2;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.aws.local.AwsServer;
+import dev.handoff.controller.change.SpecSteps;
+import dev.handoff.controller.port.Samples;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.DeniedCall;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import dev.handoff.testing.aws.AwsFaults;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Tag;
+
+/** What the schedule asks EC2 about private IPs and routes. n1 owns them. */
+@Requires(Tool.MOTO)
+final class ScheduledDryRunsTest {
+
+  private static final Tag TAG = Tag.builder().key("handoff").value("prod").build();
+
+  private final Ec2Fixture world = new Ec2Fixture(AwsServer.require());
+  private final AwsFaults front = AwsFaults.before(AwsServer.require());
+  private final Ec2Client ec2 = Ec2Fixture.clientOfFunction(front.endpoint(), Ec2Timeouts.DEFAULT);
+  private final DryRuns dryRuns =
+      new DryRuns(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "prod");
+
+  @AfterEach
+  void stop() {
+    ec2.close();
+    front.close();
+    world.close();
+  }
+
+  private ClusterRecord serving(Address address) {
+    front.always("ReplaceRoute", AwsFaults.Fault.DRY_RUN);
+    world.ec2.createTags(r -> r.resources(world.tables).tags(TAG));
+    world.ec2.createTags(r -> r.resources(interfaceOf("n1"), interfaceOf("n2")).tags(TAG));
+    ClusterSpec spec = Samples.spec("web", world.spec.nodes(), List.of(address));
+    var settled = new Assignment(1, "n1", "boot-1", new Phase.Settled(), null, List.of(), null);
+    return new ClusterRecord(spec, Map.of(), Map.of(), List.of(), false, null, null, 1, List.of())
+        .withEachGroup(_ -> settled);
+  }
+
+  private String interfaceOf(String node) {
+    return Objects.requireNonNull(world.spec.node(node).orElseThrow().networkInterface());
+  }
+
+  private void untag(String resource) {
+    world.ec2.deleteTags(r -> r.resources(resource).tags(TAG));
+  }
+
+  private ClusterRecord schedule(ClusterRecord record) {
+    return record.withDeniedCalls(dryRuns.denied(record).orElseThrow());
+  }
+
+  private static List<DeniedCall> towardsN2(ClusterRecord record) {
+    return record.deniedCalls(record.spec().groups().getFirst(), "n2");
+  }
+
+  @Test
+  void aPrivateIpCannotFailOverToAnInterfaceThatHasLostItsTag() {
+    ClusterRecord record = schedule(serving(world.privateIp()));
+    assertEquals(List.of(), towardsN2(record));
+
+    untag(interfaceOf("n2"));
+
+    assertTrue(towardsN2(schedule(record)).getFirst().detail().contains("has no tag handoff"));
+  }
+
+  @Test
+  void onlyAnIpv6AddressAlsoNeedsTheTagOfItsOwner() {
+    ClusterRecord v4 = serving(world.privateIp());
+    ClusterRecord v6 = serving(new Address.PrivateIp("ip", "fd00::9", null));
+
+    untag(interfaceOf("n1"));
+
+    assertEquals(List.of(), towardsN2(schedule(v4)));
+    assertEquals(1, towardsN2(schedule(v6)).size());
+  }
+
+  @Test
+  void aRouteIsTriedOnceAfterEachApply() {
+    ClusterRecord record = schedule(schedule(serving(world.route())));
+    assertEquals(world.tables.size(), front.calls("ReplaceRoute").size());
+
+    schedule(schedule(new SpecSteps(record, Instant.EPOCH).take(record.spec(), null)));
+
+    assertEquals(2 * world.tables.size(), front.calls("ReplaceRoute").size());
+  }
+
+  @Test
+  void aRouteIsTriedWhileATableLacksItsTagAndUntilItHasPassed() {
+    ClusterRecord record = schedule(serving(world.route()));
+    untag(world.tables.getFirst());
+    front.always("ReplaceRoute", AwsFaults.Fault.FORBID);
+    ClusterRecord denied = schedule(record);
+    assertEquals(1, towardsN2(denied).size());
+
+    serving(world.route());
+
+    assertEquals(List.of(), towardsN2(schedule(denied)));
+  }
+}
