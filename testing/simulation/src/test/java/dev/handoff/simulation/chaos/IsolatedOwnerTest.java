@@ -36,6 +36,7 @@ class IsolatedOwnerTest extends ScriptedCluster {
   @ParameterizedTest
   @EnumSource(names = {"REPLIES_LOST", "REPLIES_LATE"})
   void anOwnerThatGetsNoRepliesInTimeIsReplacedWithinHalfAMinute(FaultKind fault) {
+    cloud.moveWithoutLag();
     start(SPEC);
 
     begin("a", fault);
