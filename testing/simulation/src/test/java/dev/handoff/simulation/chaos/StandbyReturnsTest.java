@@ -113,10 +113,8 @@ final class StandbyReturnsTest extends ScriptedCluster {
       pass(Duration.ofMillis(10));
     }
 
-    assertInstanceOf(Phase.Starting.class, record().group("web").phase());
-    assertTrue(
-        record().group("web").phase().handoverUnderWay() instanceof Phase.Handover back
-            && back.cause() instanceof Cause.TakeoverFailed);
+    var back = assertInstanceOf(Phase.Starting.class, record().group("web").phase());
+    assertInstanceOf(Cause.TakeoverFailed.class, back.handover().cause());
   }
 
   @Test
