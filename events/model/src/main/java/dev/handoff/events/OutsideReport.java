@@ -10,16 +10,35 @@ import org.jspecify.annotations.Nullable;
  * @param peer the node whose own address was asked; null: the group's shared address
  * @param epoch of the group's order when the check began. A report says nothing about another owner
  * @param check the {@link OutsideCheck#id} of the check
+ * @param boot the {@link #bootId} of the backup that the owner has asked; null: the report is about
+ *     the owner
  * @param failure null: the check passes
  */
 public record OutsideReport(
-    String group, @Nullable String peer, long epoch, String check, @Nullable Failure failure) {
+    String group,
+    @Nullable String peer,
+    long epoch,
+    String check,
+    @Nullable String boot,
+    @Nullable Failure failure) {
+
+  /** Creates a report about a group's owner. */
+  public OutsideReport(
+      String group, @Nullable String peer, long epoch, String check, @Nullable Failure failure) {
+    this(group, peer, epoch, check, null, failure);
+  }
 
   /** Reduces each name to one plain line of at most {@value Beat#MAX_LENGTH} characters. */
   public OutsideReport {
     group = PlainText.line(group, Beat.MAX_LENGTH);
     peer = peer == null ? null : PlainText.line(peer, Beat.MAX_LENGTH);
     check = PlainText.line(check, Beat.MAX_LENGTH);
+    boot = boot == null ? null : PlainText.line(boot, Beat.MAX_LENGTH);
+  }
+
+  /** Returns a short word for a boot, because a beat should fit into one billed write unit. */
+  public static String bootId(String boot) {
+    return Integer.toHexString(boot.hashCode());
   }
 
   /**

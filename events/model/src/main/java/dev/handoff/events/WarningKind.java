@@ -131,6 +131,17 @@ public enum WarningKind {
           .withCommand("status", "shows whether the group has moved, and is reached again")
           .withCommand("move {group}", "tries another node")),
 
+  BACKUP_NOT_REACHED(
+      WarningDefinition.of(WARNING, "{node} does not answer as a backup of {group}")
+          .withCondition(
+              "a backup reports that its services run, but the owner's [check of it](monitors.md#the-backups-are-checked-too), which has passed before, has failed for a minute")
+          .withSubject("{node} does not answer as a backup")
+          .withAdvice(
+              "Clients are served, but would probably get no answer from this node. Look at its firewall and its security group, and at the way between the two nodes. A failover still tries it.")
+          .withStatusCommand()
+          .withCommand("cleanup {group} {node}", "if it is not meant to answer at its own address")
+          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
+
   CANNOT_FAIL_OVER(
       WarningDefinition.of(WARNING, "{group} is served, but cannot fail over")
           .withCondition(

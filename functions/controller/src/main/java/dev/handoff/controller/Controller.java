@@ -15,6 +15,7 @@ import dev.handoff.controller.deletion.DeletionSteps;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.liveness.BackupChecks;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
@@ -130,6 +131,7 @@ public final class Controller {
       record = ProbeChanges.apply(record, verdicts, now);
     }
     record = Standings.update(read, record, verdicts, now);
+    record = BackupChecks.update(record, verdicts, now);
     record = Reachability.update(record, verdicts, now);
     if (!record.constraints().isEmpty()) {
       record = Moves.withoutExpired(record, now);

@@ -326,6 +326,10 @@ final class TestNode {
     changed = true;
   }
 
+  String bootId() {
+    return OutsideReport.bootId(boot);
+  }
+
   void forgets(String attribute) {
     attributes.remove(attribute);
   }

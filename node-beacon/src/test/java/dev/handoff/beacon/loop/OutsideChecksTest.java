@@ -12,10 +12,13 @@ import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +35,9 @@ class OutsideChecksTest {
           OutsideCheck.OnFail.ALERT);
   private static final Address SHARED = new Address.PrivateIp("vip", "10.0.0.50", null);
   private static final String SERVICE = Action.RunMonitor.outsideName("front", null);
+
+  private static final String BACKUP = Action.RunMonitor.backupName("front", "b");
+  private static final Service PROXY = Plans.process("proxy", List.of("proxy"));
 
   private static LoopHarness standby(Address address) {
     GroupSpec group = Plans.group("front", 3, address).withOutside(CHECK);
@@ -116,5 +122,70 @@ class OutsideChecksTest {
     world.run(Duration.ofSeconds(3));
 
     assertEquals(List.of(), world.lastBeat().outside());
+  }
+
+  /** Returns the owner of a group with the link, whose only other node is b. */
+  private static LoopHarness owner(Service service) {
+    GroupSpec group = Plans.group("front", 3, SHARED, service).withOutside(CHECK);
+    LoopHarness world =
+        LoopHarness.standby(
+            Plans.of(
+                "1",
+                new BeatSpec(Plans.BEAT.interval(), Plans.BEAT.timeout(), LinkSpec.DEFAULT),
+                Isolation.IGNORE,
+                List.of(group)));
+    world.service(BACKUP).runs = true;
+    world.order(1, Role.ACTIVE);
+    learnsOf(world, "first");
+    return world;
+  }
+
+  private static void learnsOf(LoopHarness world, String boot) {
+    Orders given = Objects.requireNonNull(world.orders);
+    var backup = new LinkPeer("b", boot, new LinkEndpoint("10.0.0.12:7447", "key"), null);
+    world.orders =
+        Plans.orders(
+            given.boot(),
+            given.revision() + 1,
+            given.planVersion(),
+            given.orders(),
+            List.of(backup));
+    world.run(Duration.ofSeconds(3));
+  }
+
+  @Test
+  void theOwnerOfAProxyAsksTheBackupAtItsOwnAddress() {
+    LoopHarness world = owner(Plans.everywhere(PROXY));
+
+    assertEquals(
+        List.of("https://10.0.0.12:8443/health"),
+        asked(world).stream().map(Check::target).toList());
+    assertEquals(
+        List.of(
+            new OutsideReport("front", "b", 1, CHECK.id(), OutsideReport.bootId("first"), null)),
+        world.lastBeat().outside());
+  }
+
+  @Test
+  void aBackupWhoseServiceIsStoppedIsNotAsked() {
+    assertEquals(List.of(), asked(owner(PROXY)));
+  }
+
+  @Test
+  void aPassDoesNotCarryOverToTheBackupsNextBoot() {
+    LoopHarness world = owner(Plans.everywhere(PROXY));
+    world.service(BACKUP).health = new TaskResult.Failed("refused");
+
+    learnsOf(world, "second");
+    world.run(Duration.ofMinutes(5));
+
+    assertEquals(
+        List.of(false),
+        world.beats().stream()
+            .flatMap(beat -> beat.outside().stream())
+            .filter(report -> OutsideReport.bootId("second").equals(report.boot()))
+            .distinct()
+            .map(OutsideReport::passes)
+            .toList());
   }
 }

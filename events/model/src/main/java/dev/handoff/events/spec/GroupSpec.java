@@ -85,6 +85,22 @@ public record GroupSpec(
         .findFirst();
   }
 
+  /**
+   * Returns whether the owner runs the check from outside against each backup too. The link gives
+   * it their addresses. A backup can answer only if it runs all services, and is no replica.
+   *
+   * @param probes all probes of the cluster
+   */
+  public boolean checksBackups(BeatSpec beat, List<Probe> probes) {
+    return outside != null
+        && beat.link() != null
+        && probes.stream()
+            .noneMatch(p -> p instanceof Probe.Primary primary && primary.group().equals(name))
+        && resources.stream()
+            .noneMatch(
+                r -> r instanceof Service service && service.runs() != Service.Runs.EVERYWHERE);
+  }
+
   /** Returns the effective options of a resource of this group. */
   public ResourceOptions options(String resource) {
     ResourceOptions options = own.get(resource);

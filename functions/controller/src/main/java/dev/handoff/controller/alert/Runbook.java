@@ -102,6 +102,11 @@ final class Runbook {
       2. Kill the service there. The group then continues its move to another node:
           sudo systemctl kill --signal=KILL UNIT
       3. If you cannot log in, or the service survives even that, reboot the instance in the cloud console. If the machine does not come back, stop it there, and only then remove the node ('handoff manual replace-node', under 'If the node is dead').
+      # backup-not-reached
+      1. On the backup, look at the firewall and the security group. A rule that was never saved is lost at a reboot.
+      2. If clients do reach it, look for a fault on the way from the owner, which the mail names.
+      3. The warning ends when the check passes. If the backup is no longer meant to answer at its own address, forget that it once did:
+          handoff cleanup GROUP NODE
       # fence-unconfirmed
       Warning: Remove a node from the spec only if you know that its machine is off. Handoff takes your word for it and starts the service elsewhere, so a machine that still runs would run it a second time.
       1. Look at the instance in the cloud console, and at your provider's status page.

@@ -2,6 +2,7 @@ package dev.handoff.controller.eligibility;
 
 import dev.handoff.controller.eligibility.Obstacle.Kind;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.BackupCheck;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OperatorConstraint;
@@ -94,6 +95,21 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns why a pass of the check from outside is awaited; empty: it passes in this boot, or has
+   * never passed on the node as a backup.
+   */
+  public Optional<String> awaitedPass() {
+    BackupCheck check = record.node(node()).standing(group.name()).asBackup();
+    if (check == null || check.passes()) {
+      return Optional.empty();
+    }
+    BackupCheck.Failure failure = check.failure();
+    return Optional.of(
+        "%s has yet to pass the outside-check".formatted(node())
+            + (failure == null ? "" : "; %s finds: %s".formatted(failure.by(), failure.detail())));
   }
 
   /** Returns a service of which the node does not know yet whether it runs, or could start. */

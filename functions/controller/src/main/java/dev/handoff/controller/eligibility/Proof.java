@@ -26,8 +26,17 @@ public enum Proof {
    * In addition, no pause after a failed attempt may be running.
    */
   NOT_FAILED,
-  /** Any other move. In addition, the node must have been ready for {@code failback-delay}. */
-  STEADY;
+  /**
+   * The cloud may take the owner away. In addition, the node must have been ready for {@code
+   * failback-delay}.
+   */
+  STEADY,
+
+  /**
+   * Any other move, such as a failback. In addition, the check from outside must pass on the node,
+   * if it ever has.
+   */
+  REACHED;
 
   /** Whether the node's beat shows now all that has to last for the failback delay. */
   public static boolean isReady(Eligibility node) {
@@ -45,7 +54,8 @@ public enum Proof {
             node.neverPassed().map(service -> "%s is unproven on %s".formatted(service, name)))
         .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
         .or(() -> this == INSPECTED ? Optional.empty() : pause(node, now))
-        .or(() -> this == STEADY ? probation(node, now) : Optional.empty());
+        .or(() -> compareTo(STEADY) >= 0 ? probation(node, now) : Optional.empty())
+        .or(() -> this == REACHED ? node.awaitedPass() : Optional.empty());
   }
 
   private static Optional<String> pause(Eligibility node, Instant now) {

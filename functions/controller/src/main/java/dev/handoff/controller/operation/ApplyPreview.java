@@ -60,8 +60,9 @@ public record ApplyPreview(
   }
 
   /**
-   * Returns the served groups that {@code standby} or {@code ban} would leave nowhere to run. A
-   * move is what the operator asks for, so it does not count.
+   * Returns the served groups that {@code standby} or {@code ban} would leave nowhere to run, and
+   * those that {@code standby} would send to a backup that is not reached. Any other move is what
+   * the operator asks for, so it does not count.
    */
   public static ApplyPreview ofCommand(Evidence evidence, OperatorCommand command) {
     if (!(Operations.decide(evidence, command, null) instanceof OperationResult.Granted granted)) {
@@ -80,6 +81,16 @@ public record ApplyPreview(
         stops.add(
             "%s STOPS, because no node may run it then (%s)"
                 .formatted(name, String.join("; ", after.reasons(name, null))));
+      }
+      String to = after.node(name).orElse(null);
+      if (to != null
+          && command instanceof OperatorCommand.Standby
+          && !before.node(name).equals(after.node(name))) {
+        after
+            .unreached(name, to)
+            .ifPresent(why ->
+                stops.add(
+                    "%s goes to %s, which MAY NOT ANSWER clients: %s".formatted(name, to, why)));
       }
     }
     return new ApplyPreview(null, List.of(), stops, !stops.isEmpty());

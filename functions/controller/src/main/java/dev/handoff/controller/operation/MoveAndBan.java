@@ -107,7 +107,10 @@ final class MoveAndBan {
     ClusterRecord next = request.resetMoveLimit(group).withConstraints(constraints);
     PlacementPreview after = request.preview().with(next);
     if (request.preview().isKnown()
-        && !after.node(group).filter(n -> !n.equals(owner)).isPresent()) {
+        && after
+            .node(group)
+            .filter(n -> !n.equals(owner) && after.unreached(group, n).isEmpty())
+            .isEmpty()) {
       return new Refused(
           "no other node can run %s now: %s"
               .formatted(group, String.join(", ", after.reasons(group, owner))));
@@ -122,7 +125,8 @@ final class MoveAndBan {
   private Optional<Refused> refuseIfIneligible(ClusterRecord next, String group, String node) {
     PlacementPreview after =
         request.preview().with(settled(next, group, next.group(group).owner(), null));
-    if (after.node(group).filter(node::equals).isPresent()) {
+    if (after.node(group).filter(node::equals).isPresent()
+        && after.unreached(group, node).isEmpty()) {
       return Optional.empty();
     }
     List<String> remedies =

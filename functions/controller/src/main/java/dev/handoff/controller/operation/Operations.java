@@ -284,7 +284,7 @@ public final class Operations {
         node == null || node.equals(name)
             ? known
                 .withFailures(forgiven(known.failures(), resources))
-                .withoutSetbacks(group.name())
+                .withStanding(group.name(), known.standing(group.name()).withCleanup())
             : known);
     List<OperatorConstraint> left = new ArrayList<>(before.constraints());
     left.removeIf(c ->

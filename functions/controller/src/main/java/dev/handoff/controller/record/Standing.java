@@ -3,6 +3,7 @@ package dev.handoff.controller.record;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     since; null: it does not fail
  * @param cameFrom the node from which a planned move has brought the group, until the check passes
  *     here; otherwise null
+ * @param asBackup what the check from outside finds while the node is a backup; null: it has never
+ *     passed there in that role
  */
 @RecordBuilder
 public record Standing(
@@ -26,10 +29,11 @@ public record Standing(
     @Nullable Instant pausedUntil,
     @Nullable String reachedBy,
     @Nullable Instant unreachedSince,
-    @Nullable String cameFrom)
+    @Nullable String cameFrom,
+    @Nullable BackupCheck asBackup)
     implements StandingBuilder.With {
 
-  public static final Standing NONE = new Standing(null, 0, null, null, null, null);
+  public static final Standing NONE = new Standing(null, 0, null, null, null, null, null);
 
   /** With the default window of an hour, the longest pause is 32 hours. */
   private static final int MAX_DOUBLINGS = 5;
@@ -54,7 +58,18 @@ public record Standing(
    * successor drops clients. If the pass were forgotten, nobody would be told.
    */
   public Standing withNewBoot() {
-    return NONE.withReachedBy(reachedBy);
+    return NONE.withReachedBy(reachedBy)
+        .withAsBackup(asBackup == null ? null : asBackup.withoutResult());
+  }
+
+  /** Returns a copy without setbacks, in which a check that does not pass has to pass anew. */
+  public Standing withCleanup() {
+    return withoutSetbacks().withAsBackup(asBackup != null && asBackup.passes() ? asBackup : null);
+  }
+
+  /** Returns why the node does not answer as a backup, once that counts; otherwise empty. */
+  public Optional<String> unreachedAsBackup() {
+    return Optional.ofNullable(asBackup).flatMap(BackupCheck::finding);
   }
 
   /** Returns a copy in which this check from outside has just passed. */

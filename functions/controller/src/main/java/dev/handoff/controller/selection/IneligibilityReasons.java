@@ -8,6 +8,7 @@ import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Explanation;
 import dev.handoff.placement.Explanation.MemberExplanation;
 import dev.handoff.placement.Explanation.NodeScore;
+import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.Term;
 import dev.handoff.placement.UnitPlacement;
 import java.util.ArrayList;
@@ -115,9 +116,15 @@ public final class IneligibilityReasons {
           new Reason("on standby, because " + failed + " failed there", cleanup(failed, node)));
     }
     Set<Reason> obstacles = new LinkedHashSet<>();
+    Optional<String> unreached = record.node(node).standing(group.unit()).unreachedAsBackup();
+    unreached.ifPresent(finding -> obstacles.add(new Reason(finding, null)));
     for (MemberExplanation member : group.members()) {
       for (Term term : score(member, node).terms()) {
-        if (term.score().isMinusInfinity() && !isWithin(group, term)) {
+        boolean isSaid =
+            unreached.isPresent()
+                && term instanceof Term.Location at
+                && at.constraint().origin() == PlacementConstraint.Origin.NOT_REACHED;
+        if (term.score().isMinusInfinity() && !isWithin(group, term) && !isSaid) {
           obstacles.add(new Reason(term.describe(), remedy(group.unit(), node, term)));
         }
       }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +37,12 @@ public final class Moves {
   /**
    * Returns the record with the operator constraints that placement must follow now. Expired ones
    * are removed. A move to a node that cannot run the group becomes a preference. A move away that
-   * would stop the group is omitted, and so are a refusal by the cloud and the drain of a node.
+   * would stop the group is omitted, and so are a refusal by the cloud, the drain of a node, and
+   * the ban of a backup that is not reached.
    */
   static ClusterRecord inForce(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    ClusterRecord candidate = withDrains(withoutExpired(record, now));
+    ClusterRecord candidate = withUnreachedBackups(withDrains(withoutExpired(record, now)));
     for (Optional<OperatorConstraint> unsatisfiable = unsatisfiable(candidate, verdicts, now);
         unsatisfiable.isPresent();
         unsatisfiable = unsatisfiable(candidate, verdicts, now)) {
@@ -67,6 +69,32 @@ public final class Moves {
     }
     record.constraints().stream().filter(c -> c.kind() != Kind.DRAIN).forEach(all::add);
     return record.withConstraints(all);
+  }
+
+  /** These constraints come first, so they are the first to give way: a drain goes ahead. */
+  private static ClusterRecord withUnreachedBackups(ClusterRecord record) {
+    return record.withConstraints(
+        Stream.concat(unreachedBackups(record).stream(), record.constraints().stream())
+            .distinct()
+            .toList());
+  }
+
+  /** Returns a constraint for each backup that is not reached, unless its group is on the way. */
+  static List<OperatorConstraint> unreachedBackups(ClusterRecord record) {
+    List<OperatorConstraint> found = new ArrayList<>();
+    record
+        .nodes()
+        .forEach((node, known) ->
+            known
+                .standings()
+                .forEach((group, standing) -> {
+                  if (standing.unreachedAsBackup().isPresent()
+                      && record.spec().group(group).isPresent()
+                      && !node.equals(record.group(group).destination())) {
+                    found.add(new OperatorConstraint(group, node, Kind.NOT_REACHED, null));
+                  }
+                }));
+    return found;
   }
 
   /** Returns the record without expired operator constraints. */

@@ -22,7 +22,9 @@ record Placed(
 
   static Placed of(ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord inForce =
-        asked.constraints().isEmpty() && asked.members().isEmpty()
+        asked.constraints().isEmpty()
+                && asked.members().isEmpty()
+                && Moves.unreachedBackups(asked).isEmpty()
             ? asked
             : Moves.inForce(asked, verdicts, now);
     PlacementProblem problem = LastResort.problem(inForce, verdicts, now);

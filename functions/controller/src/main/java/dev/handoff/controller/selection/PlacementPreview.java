@@ -1,5 +1,6 @@
 package dev.handoff.controller.selection;
 
+import dev.handoff.controller.liveness.BackupChecks;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -51,8 +52,13 @@ public final class PlacementPreview {
   /** Returns the preview of the current state. */
   public static PlacementPreview of(Evidence evidence) {
     Map<String, LivenessVerdict> verdicts = Liveness.judge(evidence);
-    ClusterRecord record = NodeStatusUpdate.apply(evidence.record(), verdicts, evidence.now());
-    return new PlacementPreview(record, verdicts, evidence.now());
+    return updated(evidence.record(), verdicts, evidence.now());
+  }
+
+  private static PlacementPreview updated(
+      ClusterRecord stored, Map<String, LivenessVerdict> verdicts, Instant now) {
+    ClusterRecord record = NodeStatusUpdate.apply(stored, verdicts, now);
+    return new PlacementPreview(BackupChecks.update(record, verdicts, now), verdicts, now);
   }
 
   /** Returns why placement cannot finish in bounded time; empty if it can. */
@@ -63,7 +69,7 @@ public final class PlacementPreview {
 
   /** Returns the preview for another record of the same cluster, with the same nodes. */
   public PlacementPreview with(ClusterRecord other) {
-    return new PlacementPreview(NodeStatusUpdate.apply(other, verdicts, now), verdicts, now);
+    return updated(other, verdicts, now);
   }
 
   /** Returns the record with only the operator constraints that apply now. */
@@ -129,6 +135,9 @@ public final class PlacementPreview {
    * replica is judged as if it had been elected.
    */
   public boolean couldTake(String group, String node) {
+    if (unreached(group, node).isPresent()) {
+      return false;
+    }
     List<Probe> ordinary =
         record.spec().probes().stream().filter(probe -> !(probe instanceof Probe.Primary)).toList();
     if (ordinary.size() < record.spec().probes().size()) {
@@ -147,6 +156,14 @@ public final class PlacementPreview {
     return asked.spec().keepsTrying()
         && !passed.equals(asked)
         && new PlacementPreview(passed, verdicts, now).isAllowed(group, node);
+  }
+
+  /**
+   * Returns how the check from outside fails on a backup, once that counts. Placement still chooses
+   * such a node if no other one can run the group.
+   */
+  public Optional<String> unreached(String group, String node) {
+    return record.node(node).standing(group).unreachedAsBackup();
   }
 
   private boolean isAllowed(String group, String node) {

@@ -193,7 +193,10 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
     if (isAsked(group) || failsOver) {
       return Proof.INSPECTED;
     }
-    return notice != null && notice.isFinal() ? Proof.NOT_FAILED : Proof.STEADY;
+    if (notice == null) {
+      return Proof.REACHED;
+    }
+    return notice.isFinal() ? Proof.NOT_FAILED : Proof.STEADY;
   }
 
   /** Returns whether an operator moves the group, or one with which it is colocated. */

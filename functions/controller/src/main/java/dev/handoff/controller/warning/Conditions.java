@@ -12,6 +12,7 @@ import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.Standing;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.Beat;
@@ -83,6 +84,7 @@ public final class Conditions {
           .map(detail -> new Warning(WarningKind.NOT_REACHED, group.name(), null, null, detail))
           .ifPresent(conditions.found::add);
       Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
+      conditions.ofBackups(group);
     }
     verdicts.values().stream()
         .flatMap(verdict -> verdict.heard().stream())
@@ -94,6 +96,40 @@ public final class Conditions {
     }
     conditions.found.addAll(new FailoverWarnings(record, verdicts, now).conditions());
     return conditions.found;
+  }
+
+  private void ofBackups(GroupSpec group) {
+    for (NodeSpec node : record.spec().nodes()) {
+      String name = node.name();
+      if (record.isInTransit(name) || Eligibility.isForbidden(record, group, name)) {
+        continue;
+      }
+      Standing standing = record.node(name).standing(group.name());
+      var warning =
+          new Warning(
+              WarningKind.BACKUP_NOT_REACHED,
+              group.name(),
+              null,
+              name,
+              standing.unreachedAsBackup().orElse(""));
+      // The operator reboots the backup, which does not help. That must not be mailed as a repair.
+      boolean awaitsPass =
+          standing.asBackup() != null
+              && !standing.asBackup().passes()
+              && !name.equals(record.group(group.name()).owner());
+      if (standing.unreachedAsBackup().isPresent()) {
+        found.add(warning);
+      } else if (awaitsPass) {
+        keepIfRaised(warning);
+      }
+    }
+  }
+
+  /** Keeps a warning among the conditions as it was raised, if it was. Its detail is not used. */
+  private void keepIfRaised(Warning warning) {
+    record.warnings().stream()
+        .filter(active -> active.raised() != null && active.warning().key().equals(warning.key()))
+        .forEach(active -> found.add(active.warning()));
   }
 
   private void ofPrimaries(Primaries primaries) {

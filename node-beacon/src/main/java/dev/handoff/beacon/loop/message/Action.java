@@ -87,6 +87,8 @@ public sealed interface Action {
     /** No service of a spec can have such a name. */
     private static final String OUTSIDE = "#outside:";
 
+    private static final String BACKUP = "#backup";
+
     /**
      * Returns the name of the service that stands for an outside check, also in the metrics.
      *
@@ -94,6 +96,16 @@ public sealed interface Action {
      */
     public static String outsideName(String group, @Nullable String peer) {
       return OUTSIDE + group + (peer == null ? "" : ":" + peer);
+    }
+
+    /** Returns the name that stands for the owner's check of a backup, also in the metrics. */
+    public static String backupName(String group, String backup) {
+      return outsideName(group, backup) + BACKUP;
+    }
+
+    /** Returns whether this is the outside check that an owner runs against a backup. */
+    public boolean isBackupCheck() {
+      return isOutsideCheck() && service.name().endsWith(BACKUP);
     }
 
     /** Returns whether this is the outside check of a group. */

@@ -28,11 +28,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link OutsideCheck} of each group for which this node is a standby, and reports the
- * results.
+ * Runs the {@link OutsideCheck} of each group, and reports the results. A standby asks the owner.
+ * The owner asks each backup at its own address, if the group {@linkplain GroupSpec#checksBackups
+ * allows that}.
  *
- * <p>A node does not know who owns a group. So without a shared address it asks each peer that it
- * watches, and the controller takes the result that is about the owner.
+ * <p>A standby does not know who owns a group. So without a shared address it asks each peer that
+ * it watches, and the controller takes the result that is about the owner.
  */
 public final class OutsideChecks {
 
@@ -45,21 +46,44 @@ public final class OutsideChecks {
   private List<GroupSpec> groups = List.of();
   private List<String> watched = List.of();
 
+  /** The names of the groups whose owner asks the backups. */
+  private List<String> checkingBackups = List.of();
+
+  /** What the present targets were found from; null: the plan has changed since. */
+  private @Nullable Given given;
+
+  private record Given(List<Order> orders, List<LinkPeer> peers) {}
+
   /**
    * One address to ask, under one epoch of the group.
    *
    * @param peer the node that has this address; null: it is the group's shared address
+   * @param boot that peer's boot, if it is asked as a backup. A pass from before its reboot says
+   *     nothing about the firewall that it has now. Null: the owner is asked
    */
   private record Target(
-      String group, @Nullable String peer, long epoch, OutsideCheck check, String address) {
+      String group,
+      @Nullable String peer,
+      long epoch,
+      OutsideCheck check,
+      String address,
+      @Nullable String boot) {
     String name() {
-      return Action.RunMonitor.outsideName(group, peer);
+      return peer != null && boot != null
+          ? Action.RunMonitor.backupName(group, peer)
+          : Action.RunMonitor.outsideName(group, peer);
     }
   }
 
   public void follow(Plan plan) {
     groups = plan.groups().stream().filter(group -> group.outside() != null).toList();
     watched = plan.watch().stream().map(Plan.Peer::node).toList();
+    checkingBackups =
+        groups.stream()
+            .filter(group -> group.checksBackups(plan.beat(), plan.probes()))
+            .map(GroupSpec::name)
+            .toList();
+    given = null;
   }
 
   /** Begins and ends checks as the orders have changed, and runs those that are due. */
@@ -67,6 +91,17 @@ public final class OutsideChecks {
     if (groups.isEmpty() && watches.isEmpty()) {
       return;
     }
+    var current = new Given(orders.all().toList(), peers);
+    if (!current.equals(given)) {
+      given = current;
+      aim(orders, peers, nowNanos, out);
+    }
+    for (Watch watch : watches.values()) {
+      watch.advance(nowNanos, out);
+    }
+  }
+
+  private void aim(AcceptedOrders orders, List<LinkPeer> peers, long nowNanos, Outbox out) {
     List<Target> wanted =
         groups.stream().flatMap(group -> targets(group, orders.of(group.name()), peers)).toList();
     for (Target old : List.copyOf(watches.keySet())) {
@@ -75,28 +110,58 @@ public final class OutsideChecks {
       }
     }
     for (Target target : wanted) {
-      watches.computeIfAbsent(target, _ -> new Watch(target, nowNanos)).advance(nowNanos, out);
+      watches.computeIfAbsent(target, _ -> new Watch(target, nowNanos));
     }
   }
 
   private Stream<Target> targets(GroupSpec group, @Nullable Order order, List<LinkPeer> peers) {
-    if (order == null || order.role() != Role.STANDBY || order.epoch() == 0) {
+    if (order == null || order.epoch() == 0) {
       return Stream.empty();
     }
+    if (order.role() == Role.STANDBY) {
+      return owners(group, order, peers);
+    }
+    return order.role() == Role.ACTIVE && checkingBackups.contains(group.name())
+        ? backups(group, order, peers)
+        : Stream.empty();
+  }
+
+  private static Stream<Target> backups(GroupSpec group, Order order, List<LinkPeer> peers) {
+    OutsideCheck check = Objects.requireNonNull(group.outside());
+    return peers.stream()
+        .filter(peer -> peer.lost() == null)
+        .flatMap(peer ->
+            ip(peer)
+                .map(ip ->
+                    new Target(
+                        group.name(),
+                        peer.node(),
+                        order.epoch(),
+                        check,
+                        ip,
+                        OutsideReport.bootId(peer.boot())))
+                .stream());
+  }
+
+  private static Optional<String> ip(LinkPeer peer) {
+    return Optional.ofNullable(peer.endpoint()).flatMap(LinkEndpoint::ip);
+  }
+
+  private Stream<Target> owners(GroupSpec group, Order order, List<LinkPeer> peers) {
     OutsideCheck check = Objects.requireNonNull(group.outside());
     Optional<String> shared = group.sharedAddress();
     if (shared.isPresent()) {
-      return Stream.of(new Target(group.name(), null, order.epoch(), check, shared.get()));
+      return Stream.of(new Target(group.name(), null, order.epoch(), check, shared.get(), null));
     }
     Map<String, String> addresses = new TreeMap<>();
     for (LinkPeer peer : peers) {
-      Optional.ofNullable(peer.endpoint())
-          .flatMap(LinkEndpoint::ip)
+      ip(peer)
           .filter(_ -> watched.contains(peer.node()))
           .ifPresent(ip -> addresses.put(peer.node(), ip));
     }
     return addresses.entrySet().stream()
-        .map(at -> new Target(group.name(), at.getKey(), order.epoch(), check, at.getValue()));
+        .map(
+            at -> new Target(group.name(), at.getKey(), order.epoch(), check, at.getValue(), null));
   }
 
   /** Records a result. Ignores those of other checks. */
@@ -117,7 +182,12 @@ public final class OutsideChecks {
         reports.put(
             watch.service.name(),
             new OutsideReport(
-                target.group(), target.peer(), target.epoch(), target.check().id(), watch.failure));
+                target.group(),
+                target.peer(),
+                target.epoch(),
+                target.check().id(),
+                target.boot(),
+                watch.failure));
       }
     });
     return List.copyOf(reports.values());
@@ -136,12 +206,16 @@ public final class OutsideChecks {
     final MonitorSet monitors = new MonitorSet();
     final Service service;
 
+    /** A failure of a backup moves nothing, so the schedule is soon enough to look at it again. */
+    final int maxReports;
+
     /** The present failure as it was last reported; null: there is none. */
     OutsideReport.@Nullable Failure failure;
 
     long repeatNanos = Nanos.NEVER;
 
     Watch(Target target, long nowNanos) {
+      maxReports = target.boot() == null ? MAX_REPORTS : 1;
       List<Monitor> monitor = List.of(target.check().at(target.address()));
       service =
           new Service(
@@ -164,7 +238,7 @@ public final class OutsideChecks {
       } else if (failure == null || nowNanos >= repeatNanos) {
         int reports = failure == null ? 1 : failure.reports() + 1;
         failure = new OutsideReport.Failure(reports, failed.detail());
-        repeatNanos = reports < MAX_REPORTS ? nowNanos + REPEAT_NANOS : Nanos.NEVER;
+        repeatNanos = reports < maxReports ? nowNanos + REPEAT_NANOS : Nanos.NEVER;
       }
     }
   }

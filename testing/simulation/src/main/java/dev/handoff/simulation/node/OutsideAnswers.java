@@ -36,7 +36,7 @@ final class OutsideAnswers {
     String group = action.service().name().split(":", -1)[1];
     String ip = ((Monitor.Check.Tcp) action.monitor().check()).host();
     Machine target = machineAt(ip);
-    boolean serves = target != null && serves(target, group);
+    boolean serves = target != null && serves(target, group, action.isBackupCheck());
     if (isOnOwnInterface(ip)) { // The real host refuses this too.
       asker.feed(new Event.Monitored(action.task(), new TaskResult.Unknown("its own address")));
       return;
@@ -44,13 +44,16 @@ final class OutsideAnswers {
     boolean open =
         target != null && target.health().isReachable() && !target.health().dropsClients();
     boolean arrives = open && hasWayTo(Objects.requireNonNull(target));
-    history.emit(
-        new Fact.CheckedFromOutside(
-            truth.spec().cluster(),
-            group,
-            target == null ? null : target.name(),
-            open && serves,
-            arrives && serves));
+    // What a backup answers is no reason for a group to leave its owner.
+    if (!action.isBackupCheck()) {
+      history.emit(
+          new Fact.CheckedFromOutside(
+              truth.spec().cluster(),
+              group,
+              target == null ? null : target.name(),
+              open && serves,
+              arrives && serves));
+    }
     if (arrives) {
       TaskResult result = serves ? TaskResult.OK : new TaskResult.Failed("connection refused");
       asker.feed(new Event.Monitored(action.task(), result));
@@ -89,10 +92,12 @@ final class OutsideAnswers {
   }
 
   /** A machine may run the group as the first spec has it, or as the present one does. */
-  private boolean serves(Machine target, String group) {
+  private boolean serves(Machine target, String group, boolean asBackup) {
     return Stream.concat(
             Stream.of(truth.spec()), Stream.ofNullable(truth.intent()).map(Intent::spec))
         .flatMap(spec -> spec.group(group).stream())
+        .map(its ->
+            asBackup ? its.without(its.addresses().stream().map(Address::name).toList()) : its)
         .anyMatch(its -> target.health().serves(its.services()));
   }
 }

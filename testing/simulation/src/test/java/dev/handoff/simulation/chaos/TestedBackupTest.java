@@ -1,0 +1,187 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.controller.serving.Takeover;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.WarningKind;
+import dev.handoff.events.json.Json;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Faults of a proxy's backup that its own monitors cannot see. */
+class TestedBackupTest extends ScriptedCluster {
+  private static final String PRIVATE = "type: private-ip, address: 10.0.0.50, prefix: 24";
+  private static final String UNCHECKED =
+      ProxyPairTest.SPEC.replace("ADDRESS", ProxyPairTest.ELASTIC)
+          + "alerts: {topic: \"arn:aws:sns:eu-central-1:123456789012:c\"}\n";
+
+  /** What {@code init} writes for HAProxy. */
+  private static final String SPEC =
+      UNCHECKED.replace("    resources:", "    outside-check: {tcp: 80}\n    resources:");
+
+  private final List<String> mails = new ArrayList<>();
+  private long otherWrites;
+
+  @Override
+  void observe(Fact fact) {
+    if (fact instanceof Fact.Received received) {
+      mails.add(received.alert().subject());
+    } else if (fact instanceof Fact.Stored || fact instanceof Fact.Ordered) {
+      otherWrites++;
+    }
+  }
+
+  private void serve(String spec) {
+    apply(boot(spec));
+    pass(Duration.ofMinutes(3));
+    assertEquals("a", owner());
+    mails.clear();
+  }
+
+  private @Nullable String owner() {
+    return record().group("web").owner();
+  }
+
+  private Beat beat(String node) {
+    return assertInstanceOf(NodeReading.Heard.class, readings().get(node)).beat();
+  }
+
+  private Takeover takeover() {
+    return new Serving(record(), readings(), Map.of(), beat("a").sent())
+        .takeover(record().spec().groups().getFirst());
+  }
+
+  private List<WarningKind> raised() {
+    return events(ClusterEvent.WarningRaised.class).stream()
+        .map(each -> each.warning().kind())
+        .toList();
+  }
+
+  private void reboot(String node) {
+    Runnable boot = begin(node, FaultKind.NODE_LEAVE);
+    pass(Duration.ofSeconds(40));
+    boot.run();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ProxyPairTest.ELASTIC, PRIVATE})
+  void aClosedPortIsOneMailAndItsRepairAnother(String address) {
+    serve(SPEC.replace(ProxyPairTest.ELASTIC, address));
+
+    Runnable repair = begin("b", FaultKind.DROPS_CLIENTS);
+    pass(Duration.ofSeconds(80));
+    String obstacle = takeover().obstacle();
+    pass(Duration.ofMinutes(10));
+    repair.run();
+    pass(Duration.ofSeconds(10));
+
+    assertEquals(Takeover.NO_CANDIDATE, obstacle);
+    assertEquals(List.of("b"), takeover().candidates());
+    assertEquals(2, mails.size(), mails::toString);
+    assertTrue(mails.getFirst().contains("b does not answer as a backup"), mails::toString);
+    assertTrue(mails.getLast().contains("warning cleared"), mails::toString);
+  }
+
+  @Test
+  void aRebootOfTheBackupRaisesNothing() {
+    serve(SPEC);
+
+    reboot("b");
+    pass(Duration.ofMinutes(20));
+
+    assertEquals(List.of(), raised());
+  }
+
+  @Test
+  void aRebootThatDoesNotHelpIsNoRepair() {
+    serve(SPEC);
+    fault("b", FaultKind.DROPS_CLIENTS);
+    pass(Duration.ofMinutes(1));
+
+    reboot("b");
+    pass(Duration.ofMinutes(5));
+
+    assertEquals(List.of(WarningKind.BACKUP_NOT_REACHED), raised());
+    assertEquals(List.of(), events(ClusterEvent.WarningCleared.class));
+  }
+
+  @Test
+  void aFailoverStillTriesTheBackup() {
+    serve(SPEC);
+    fault("b", FaultKind.DROPS_CLIENTS);
+
+    fault("a", FaultKind.NODE_CRASH);
+
+    assertEquals("b", owner());
+  }
+
+  @Test
+  void aFailoverPrefersABackupThatAnswers() {
+    serve(SPEC.replace("eni-2}}", "eni-2}, c: {instance: i-3, interface: eni-3}}"));
+    fault("b", FaultKind.DROPS_CLIENTS);
+    pass(Duration.ofMinutes(1));
+
+    fault("a", FaultKind.NODE_CRASH);
+
+    assertEquals("c", owner());
+  }
+
+  @Test
+  void aFailbackWaitsForAPassInTheNewBoot() {
+    serve(
+        SPEC
+            + "limits: {failback-delay: 5s}\nconstraints: [{type: location, group: web, node: a, score: INFINITY}]");
+    operate(new OperatorCommand.Standby("a"));
+    pass(Duration.ofMinutes(1));
+    operate(new OperatorCommand.Online("a"));
+    pass(Duration.ofMinutes(2));
+
+    Runnable boot = fault("a", FaultKind.NODE_LEAVE);
+    Runnable repair = begin("a", FaultKind.DROPS_CLIENTS);
+    boot.run();
+    pass(Duration.ofMinutes(5));
+    String meanwhile = owner();
+    repair.run();
+    pass(Duration.ofMinutes(2));
+
+    assertEquals("b", meanwhile);
+    assertEquals("a", owner());
+  }
+
+  /** Returns how many beats, orders and records are written in ten minutes. */
+  private long writes() {
+    long before = otherWrites + beat("a").sequence() + beat("b").sequence();
+    pass(Duration.ofMinutes(10));
+    return otherWrites + beat("a").sequence() + beat("b").sequence() - before;
+  }
+
+  @Test
+  void theChecksWriteNothingToTheStoreAtRest() {
+    serve(UNCHECKED);
+    long without = writes();
+
+    apply(SPEC);
+    pass(Duration.ofMinutes(3));
+    long with = writes();
+
+    assertEquals(1, beat("a").outside().size());
+    // The rest of the item, a real boot id and a real key need about 300 of a write unit's bytes.
+    assertTrue(Json.write(beat("a")).length() < 1024 - 300, () -> Json.write(beat("a")));
+    assertEquals(without, with, 2, "the period may begin just before a beat of each node");
+  }
+}
