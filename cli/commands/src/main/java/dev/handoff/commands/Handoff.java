@@ -13,9 +13,11 @@ import dev.handoff.ui.help.CommandIndex;
 import dev.handoff.ui.help.HelpPage;
 import dev.handoff.ui.help.HelpText;
 import dev.handoff.ui.operator.MoveOutcome;
+import dev.handoff.ui.operator.NodeReadiness;
 import dev.handoff.ui.operator.OperatorVerb;
 import dev.handoff.ui.run.Commands;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +134,12 @@ public final class Handoff implements CommandIndex {
         leaf.commandLine().getOut().println(controller.operate(wanted));
         leaf.commandLine().getOut().flush();
         MoveOutcome.await(controller::record, wanted, new SystemTime());
+        Duration timeout = verb.readyWithin().orElse(null);
+        if (timeout != null && wanted instanceof OperatorCommand.Online(String node)) {
+          new NodeReadiness(controller, node, new SystemTime()).await(timeout);
+          leaf.commandLine().getOut().println(node + " is ready for each group that it may have");
+          leaf.commandLine().getOut().flush();
+        }
       }
       return ExitCode.DONE;
     } catch (InvalidInputException

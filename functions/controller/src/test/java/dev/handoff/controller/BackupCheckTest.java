@@ -34,15 +34,22 @@ class BackupCheckTest {
   private static final String FINDING =
       "its services run, but the outside-check from node-a finds: no answer";
 
-  private final TestCluster cluster =
-      TestCluster.serving(
-          Specs.twoNodes()
-              .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
-              .spec()
-              .withEachGroup(group -> group.withOutside(CHECK))
-              .withLink(LinkSpec.DEFAULT));
+  private final TestCluster cluster = pair();
+
+  static TestCluster pair() {
+    return TestCluster.serving(
+        Specs.twoNodes()
+            .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
+            .spec()
+            .withEachGroup(group -> group.withOutside(CHECK))
+            .withLink(LinkSpec.DEFAULT));
+  }
 
   private void ownerFinds(boolean passes) {
+    ownerFinds(cluster, passes);
+  }
+
+  static void ownerFinds(TestCluster cluster, boolean passes) {
     cluster
         .node("node-a")
         .findsOutside(

@@ -33,6 +33,7 @@ public final class SimulatedCluster {
           case "standby-check-failed" -> withStandbyCheck("exit status 1", null);
           case "outside-check-passed" -> checkedFromOutside(true);
           case "outside-check-blocked" -> checkedFromOutside(false);
+          case "backup-checked" -> withCheckedBackup();
           case "stopped-everywhere" -> failedOnAllNodes(Service.Runs.ACTIVE);
           case "blocked-everywhere" -> failedOnAllNodes(Service.Runs.EVERYWHERE);
           default ->
@@ -65,6 +66,31 @@ public final class SimulatedCluster {
     TestCluster cluster = OutsideCheckTest.cluster(OutsideCheck.OnFail.ALERT);
     OutsideCheckTest.finds(cluster, passes);
     return cluster;
+  }
+
+  private static TestCluster withCheckedBackup() {
+    TestCluster cluster = BackupCheckTest.pair();
+    BackupCheckTest.ownerFinds(cluster, true);
+    return cluster;
+  }
+
+  /** The owner reports this about the present boot of its backup, node-b. */
+  public void ownerFinds(boolean passes) {
+    BackupCheckTest.ownerFinds(cluster, passes);
+  }
+
+  /** Ends a node without a goodbye. */
+  public void crash(String node) {
+    cluster.node(node).die();
+  }
+
+  public void reboot(String node) {
+    cluster.node(node).reboot();
+  }
+
+  /** Lets one beat interval pass. */
+  public void passABeat() {
+    cluster.advance(1);
   }
 
   static TestCluster failedOnAllNodes(Service.Runs runs) {

@@ -266,6 +266,7 @@ class DrillTest {
               true,
               reserve,
               ineligible,
+              Map.of(),
               web.service());
       return new ClusterView(
           calm.cluster(),

@@ -174,6 +174,8 @@ final class StepReader {
           problems.add(place, "cannot run " + Problems.quoted(line), no.why());
       case OperatorLine.Result.Understood yes when yes.verb().isDryRun() ->
           problems.add(place, "cannot run " + Problems.quoted(line), "a command without --dry-run");
+      case OperatorLine.Result.Understood yes when yes.verb().readyWithin().isPresent() ->
+          problems.add(place, "cannot run " + Problems.quoted(line), "a command without --wait");
       case OperatorLine.Result.Understood yes -> {
         try {
           return new ScenarioStep.Run(line, yes.verb().command(directory));

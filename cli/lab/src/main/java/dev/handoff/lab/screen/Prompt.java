@@ -135,6 +135,9 @@ final class Prompt {
     ownVerbs.addAll(List.of("status", "explain", "history", "mail", "help", "quit"));
     switch (OperatorLine.read(line, ownVerbs)) {
       case OperatorLine.Result.ParseError no -> out.accept(no.why());
+      case OperatorLine.Result.Understood yes when yes.verb().readyWithin().isPresent() ->
+          out.accept(
+              "this prompt does not wait; leave out --wait, or run the command in another terminal");
       case OperatorLine.Result.Understood yes -> {
         try {
           OperatorCommand command = yes.verb().command(Path.of(""));

@@ -3,6 +3,8 @@ package dev.handoff.ui.operator;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.InvalidInputException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /** A parsed operator command. */
 public interface OperatorVerb {
@@ -14,6 +16,11 @@ public interface OperatorVerb {
    * @throws InvalidInputException if a named file cannot be used
    */
   OperatorCommand command(Path directory) throws InvalidInputException;
+
+  /** Returns how long to wait until the command's node is ready; empty: not at all. */
+  default Optional<Duration> readyWithin() {
+    return Optional.empty();
+  }
 
   /** Whether the operator only wants to see what the command would do. */
   default boolean isDryRun() {

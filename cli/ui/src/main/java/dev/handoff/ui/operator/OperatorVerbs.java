@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -235,14 +236,39 @@ public final class OperatorVerbs {
 
   @Command(
       name = "online",
-      description = "Return a node to service after a standby.",
-      footer = "handoff online node-a")
+      description = {
+        "Return a node to service after a standby.",
+        "With --wait, the command ends when the node could take over each group that it may have, and has stayed so for at least 10 s. After the timeout it fails and says why, and the node stays online."
+      },
+      footer = "handoff online node-a --wait")
   static final class Online implements OperatorVerb {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+
     @Parameters(paramLabel = "NODE", description = "The node that is on standby.")
     private String node = "";
 
+    @Option(names = "--wait", description = "Wait until the node could take over.")
+    private boolean waits;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "DURATION",
+        converter = DurationWithUnit.class,
+        description = "With --wait: how long to wait. Default: 5m.")
+    private @Nullable Duration timeout;
+
     @Override
-    public OperatorCommand command(Path directory) {
+    public Optional<Duration> readyWithin() {
+      return waits
+          ? Optional.of(Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT))
+          : Optional.empty();
+    }
+
+    @Override
+    public OperatorCommand command(Path directory) throws InvalidInputException {
+      if (timeout != null && !waits) {
+        throw new InvalidInputException("--timeout needs --wait");
+      }
       return new OperatorCommand.Online(node);
     }
   }

@@ -90,6 +90,7 @@ public record ClusterView(
    * @param managed whether the controller moves it
    * @param standbyCandidates the other nodes that can take over the whole group now
    * @param ineligible the other nodes that cannot, and why
+   * @param unready by node, what it has yet to show before the group may depend on it
    * @param service whether it is served
    */
   public record GroupView(
@@ -104,8 +105,10 @@ public record ClusterView(
       boolean managed,
       List<String> standbyCandidates,
       List<IneligibleNode> ineligible,
+      Map<String, String> unready,
       ServiceStatus service) {
     public GroupView {
+      unready = SortedCopy.of(unready);
       reasons = List.copyOf(reasons);
       members = List.copyOf(members);
       services = List.copyOf(services);
@@ -127,6 +130,7 @@ public record ClusterView(
           managed,
           standbyCandidates,
           ineligible,
+          unready,
           new ServiceStatus(service.state(), service.node(), null, null, service.outage()));
     }
   }

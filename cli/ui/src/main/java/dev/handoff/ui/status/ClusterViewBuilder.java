@@ -239,6 +239,7 @@ final class ClusterViewBuilder {
         takeover.barred().stream()
             .map(bar -> new IneligibleNode(bar.node(), bar.why(), bar.remedies()))
             .toList(),
+        serving.unready(group),
         serving.of(group));
   }
 

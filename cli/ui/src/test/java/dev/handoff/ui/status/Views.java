@@ -125,6 +125,7 @@ public enum Views {
                           "httpd failed 2 of 2",
                           List.of("handoff cleanup front srv-lb01")),
                       new IneligibleNode("srv-lb02", "shut down", List.of())),
+                  Map.of(),
                   ServiceStatus.notServed(null, "eip points to no node"))),
           null,
           List.of(),
@@ -217,6 +218,7 @@ public enum Views {
         true,
         reserve,
         ineligible,
+        Map.of(),
         switch (service) {
           case RUNNING -> ServiceStatus.served(owner);
           case STARTING ->
@@ -241,6 +243,7 @@ public enum Views {
         group.managed(),
         group.standbyCandidates(),
         group.ineligible(),
+        Map.of(),
         group.service());
   }
 

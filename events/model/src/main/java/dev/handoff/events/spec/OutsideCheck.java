@@ -28,6 +28,12 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
     MOVE
   }
 
+  /** Returns the longest time from a fault until the node that checks reports it. */
+  public Duration timeToFail() {
+    Duration attempt = timeout.compareTo(RETRY.interval()) > 0 ? timeout : RETRY.interval();
+    return interval.plus(attempt.multipliedBy(RETRY.fall()));
+  }
+
   /** Returns a short word that changes with {@link #check}. A changed check has to pass anew. */
   public String id() {
     return Integer.toHexString(check.toString().hashCode());

@@ -8,12 +8,15 @@ import dev.handoff.controller.liveness.NodeStatusUpdate;
 import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.placement.Explanation;
 import dev.handoff.placement.Placement;
+import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
+import dev.handoff.placement.Term;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -164,6 +167,48 @@ public final class PlacementPreview {
    */
   public Optional<String> unreached(String group, String node) {
     return record.node(node).standing(group).unreachedAsBackup();
+  }
+
+  /**
+   * Returns whether the spec or a ban keeps a group off a node, so that no repair of the node would
+   * let it run there. A rule that tests probes is about the node's health, and does not count.
+   */
+  public boolean isNotMeantFor(GroupSpec group, String node) {
+    boolean failsProbe =
+        Optional.ofNullable(verdicts.get(node))
+            .flatMap(LivenessVerdict::heard)
+            .filter(new ProbeBans(record.spec(), group)::mayExclude)
+            .isPresent();
+    return exclusions(group.name(), node)
+        .anyMatch(term ->
+            switch (term) {
+              case Term.Location at ->
+                  at.constraint().origin() == PlacementConstraint.Origin.CONFIGURED
+                      || at.constraint().origin() == PlacementConstraint.Origin.BAN;
+              case Term.RuleHolds _ ->
+                  absence(node).isEmpty()
+                      && !failsProbe
+                      && record.spec().followedBy(group.name()).isEmpty();
+              default -> term instanceof Term.NotNamed;
+            });
+  }
+
+  /** Returns whether nothing but the place of other groups keeps a group off a node. */
+  public boolean isOnlyHeldByColocation(String group, String node) {
+    List<Term> terms = exclusions(group, node).toList();
+    return !terms.isEmpty()
+        && terms.stream()
+            .allMatch(term -> term instanceof Term.Follows || term instanceof Term.Pulled);
+  }
+
+  private Stream<Term> exclusions(String group, String node) {
+    Explanation explanation = explain(group);
+    return explanation.members().stream()
+        .flatMap(member -> member.nodes().stream())
+        .filter(score -> score.node().equals(node))
+        .flatMap(score -> score.terms().stream())
+        .filter(term ->
+            term.score().isMinusInfinity() && !IneligibilityReasons.isWithin(explanation, term));
   }
 
   private boolean isAllowed(String group, String node) {

@@ -19,6 +19,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,10 +84,33 @@ public final class Serving {
 
   /** Returns whether a group of the spec can fail over, and to which nodes. */
   public Takeover takeover(GroupSpec group) {
+    return takeovers().of(group);
+  }
+
+  /**
+   * Returns, by node, what each one has yet to show before the group may depend on it. A node is
+   * absent if it serves the group, has shown that it could take over, or is not meant to have it.
+   */
+  public Map<String, String> unready(GroupSpec group) {
+    Map<String, String> lacks = new TreeMap<>();
+    String owner = record.group(group.name()).owner();
+    for (NodeSpec node : record.spec().nodes()) {
+      Optional<String> lack =
+          node.name().equals(owner)
+              ? Optional.of(of(group))
+                  .filter(status -> !status.isServed() && takeovers().isPlaced(group))
+                  .map(_ -> owner + " owns it, and is not known to serve it")
+              : takeovers().lack(group, node.name());
+      lack.ifPresent(why -> lacks.put(node.name(), why));
+    }
+    return lacks;
+  }
+
+  private Takeovers takeovers() {
     if (takeovers == null) {
       takeovers = new Takeovers(record, PlacementPreview.of(evidence()), this::isOverdue);
     }
-    return takeovers.of(group);
+    return takeovers;
   }
 
   /** Whether the group's check from outside has ever passed on its present owner. */

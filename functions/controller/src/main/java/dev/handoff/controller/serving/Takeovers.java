@@ -1,11 +1,14 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Takeover.Barred;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
@@ -32,12 +35,50 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
         bar(group, node.name()).ifPresentOrElse(barred::add, () -> candidates.add(node.name()));
       }
     }
-    boolean expected =
-        group.managed()
-            && !record.spec().stopsAll()
-            && !RequiredResources.isStoppedBySpec(group)
-            && candidates.size() + barred.size() > 0;
+    boolean expected = isPlaced(group) && candidates.size() + barred.size() > 0;
     return new Takeover(candidates, barred, expected ? obstacle(candidates) : null);
+  }
+
+  /**
+   * Returns what a backup still lacks before the owner may be taken down, as a sentence about it;
+   * empty: nothing, or the group is not meant for it.
+   *
+   * <p>This asks more than {@link #of}, which believes in a node until something speaks against it.
+   * For example, a node has just booted, and the owner has not checked it from outside yet.
+   */
+  Optional<String> lack(GroupSpec group, String node) {
+    if (!isPlaced(group) || preview.isNotMeantFor(group, node)) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(obstacle(List.of(node)))
+        .or(() ->
+            bar(group, node)
+                .filter(_ ->
+                    isOverdue.test(node) || !preview.isOnlyHeldByColocation(group.name(), node))
+                .map(Barred::why)
+                .or(() -> byCloud(group, node))
+                .map(why -> node + " cannot take it: " + why))
+        .or(() -> doubt(group, node));
+  }
+
+  private Optional<String> doubt(GroupSpec group, String node) {
+    Beat beat =
+        Optional.ofNullable(preview.verdicts().get(node))
+            .flatMap(LivenessVerdict::heard)
+            .orElse(null);
+    if (beat == null) {
+      return Optional.of(node + " does not report");
+    }
+    var there = new Eligibility(preview.record(), group, beat);
+    return there.doubt(preview.now()).map(why -> "on " + node + ", " + why).or(there::awaitedPass);
+  }
+
+  /** Returns whether the spec asks the controller to run the whole group on some node. */
+  boolean isPlaced(GroupSpec group) {
+    return group.managed()
+        && !record.spec().stopsAll()
+        && !RequiredResources.isStoppedBySpec(group)
+        && RequiredResources.of(group).size() == group.resources().size();
   }
 
   private @Nullable String obstacle(List<String> candidates) {

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,5 +185,40 @@ class TestedBackupTest extends ScriptedCluster {
     // The rest of the item, a real boot id and a real key need about 300 of a write unit's bytes.
     assertTrue(Json.write(beat("a")).length() < 1024 - 300, () -> Json.write(beat("a")));
     assertEquals(without, with, 2, "the period may begin just before a beat of each node");
+  }
+
+  @Test
+  void aRebootedBackupIsNotReadyUntilItAnswers() {
+    serve(SPEC);
+    Runnable boot = fault("b", FaultKind.NODE_CRASH);
+    Runnable repair = begin("b", FaultKind.DROPS_CLIENTS);
+    boot.run();
+
+    for (int tenth = 0; tenth < 1200; tenth++) {
+      pass(Duration.ofMillis(100));
+      assertEquals(Set.of("b"), unready().keySet());
+    }
+    repair.run();
+    pass(Duration.ofSeconds(10));
+
+    assertEquals(Map.of(), unready());
+  }
+
+  @Test
+  void aColocationDoesNotKeepAHealthyBackupFromBeingReady() {
+    serve(
+        SPEC.replace(
+                "groups:\n",
+                "groups:\n  relay: {resources: {relayd: {type: systemd, unit: relayd}}}\n")
+            + "constraints: [{type: colocation, group: relay, with: web, score: INFINITY}]");
+
+    assertEquals(Map.of(), unready());
+  }
+
+  private Map<String, String> unready() {
+    Serving serving = new Serving(record(), readings(), Map.of(), beat("a").sent());
+    Map<String, String> all = new TreeMap<>();
+    record().spec().groups().forEach(group -> all.putAll(serving.unready(group)));
+    return all;
   }
 }
