@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  *     mails
  * @param aftermath the on-fail action of a failure that still counts; null: at most a restart
  * @param obstacle why this stopped service could not be started here, for example a missing unit;
- *     null: none is known
- * @param unchecked why the standby check of this stopped service was not made; null: it was, or
- *     there is none
+ *     or how the standby check of a running one fails; null: none is known
+ * @param unchecked why the standby check of this service was not made; null: it was, or there is
+ *     none
  * @param neverPassed how an {@link Unproven} definition has failed, which does not count as a
  *     failure; null: none has
  * @param proving whether an unproven definition has neither passed nor failed here yet

@@ -55,6 +55,11 @@ public record WarningDefinition(
   public enum Trait {
     /** {@code status} lists it. Without this, the line of its group or node already shows it. */
     LISTED_IN_STATUS,
+
+    /**
+     * The condition is normal during its delay, so {@code status} shows it only once it is raised.
+     */
+    NORMAL_AT_FIRST,
     /** The delay begins after the time that a restart of the group may take. */
     ALLOWS_A_RESTART,
     /** Nodes keep calling the controller until it is raised, so it need not await the schedule. */

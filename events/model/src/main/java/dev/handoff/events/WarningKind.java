@@ -5,6 +5,7 @@ import static dev.handoff.events.Severity.INFO;
 import static dev.handoff.events.Severity.WARNING;
 import static dev.handoff.events.WarningDefinition.Trait.ALLOWS_A_RESTART;
 import static dev.handoff.events.WarningDefinition.Trait.LISTED_IN_STATUS;
+import static dev.handoff.events.WarningDefinition.Trait.NORMAL_AT_FIRST;
 import static dev.handoff.events.WarningDefinition.Trait.OUTLASTS_SILENCE;
 import static dev.handoff.events.WarningDefinition.Trait.REMINDER;
 import static dev.handoff.events.WarningDefinition.Trait.URGENT;
@@ -50,6 +51,16 @@ public enum WarningKind {
               "The group does not move to this node. Fix the node; it checks again by itself.")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, OUTLASTS_SILENCE)),
+
+  CANNOT_RESTART(
+      WarningDefinition.of(WARNING, "{resource} runs on {node}, but its standby-check fails")
+          .withCondition(
+              "the `standby-check` of a service with `runs: everywhere` fails while that service runs")
+          .withDelay(ofSeconds(30))
+          .withAdvice(
+              "The server still serves, and the node can still take over. But it would probably not survive a restart or a reboot. Fix the node; it checks again by itself.")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
 
   FAILURE_NOT_HANDLED(
       WarningDefinition.of(WARNING, "{resource} is down on {node} and is not restarted")
@@ -130,6 +141,17 @@ public enum WarningKind {
               "Clients probably get no answer. Look at the owner's firewall, its security group, and the address that the service listens on.")
           .withCommand("status", "shows whether the group has moved, and is reached again")
           .withCommand("move {group}", "tries another node")),
+
+  NEVER_REACHED(
+      WarningDefinition.of(WARNING, "the outside-check of {group} has never passed")
+          .withCondition(
+              "another node runs the [check from outside](monitors.md#the-check-from-outside) against a served group, and it has never passed")
+          .withDelay(ofMinutes(10))
+          .withSubject("its outside-check has never passed")
+          .withAdvice(
+              "Until this check has passed once, it protects nothing. Correct its port or URL in the spec, or allow that port between the nodes, in the cloud and on the hosts.")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, NORMAL_AT_FIRST)),
 
   BACKUP_NOT_REACHED(
       WarningDefinition.of(WARNING, "{node} does not answer as a backup of {group}")

@@ -9,6 +9,7 @@ import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeover;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.ResourceReport;
@@ -183,5 +184,23 @@ class BackupCheckTest {
     cluster.advance(5);
 
     assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
+  void aFailedStandbyCheckOfARunningServiceWarnsAndBarsNothing() {
+    cluster
+        .node("node-b")
+        .reports(
+            new ResourceReport(
+                "httpd", ResourceReport.State.RUNNING, 0, null, null, "unknown keyword"));
+    cluster.schedule();
+    cluster.schedule();
+
+    assertEquals(
+        List.of("httpd runs on node-b, but its standby-check fails: unknown keyword"),
+        cluster.events(ClusterEvent.WarningRaised.class).stream()
+            .map(raised -> raised.warning().describe())
+            .toList());
+    assertEquals(List.of("node-b"), takeover().candidates());
   }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param port where the lab's forwarder points an address of the same group; null: not a network
  *     service
  * @param standbyCheck a command that must exit with 0 while the service is stopped, or else the
- *     node may not take its group; empty: none
+ *     node may not take its group. If the service runs everywhere, the command also runs beside it,
+ *     and a failure then only warns. Empty: none
  */
 public record Service(
     String name,

@@ -63,6 +63,11 @@ final class Runbook {
       2. If the service has failed, read its log on a node with 'journalctl -u UNIT', and fix the cause.
       3. After a failure of the service, let Handoff start it again:
           handoff cleanup GROUP
+      # never-reached
+      1. Try the address as a client, to see whether the group is served at all.
+      2. Compare the port or the URL in the mail with what the service listens on, and correct the spec.
+      3. If they are right, allow that port between the nodes, in security groups and host firewalls. This then no longer says that the check has never passed:
+          handoff doctor
       # record-behind
       1. Apply your current spec, which is the file 'cluster.yaml'. Handoff then creates a new record and accepts the services where they are running, without stopping any of them:
           handoff apply cluster.yaml
@@ -171,6 +176,10 @@ final class Runbook {
       3. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
       4. After the fix, clear the failures, so that the group can fail over again:
           handoff cleanup GROUP
+      # cannot-restart
+      1. Read the reason under 'Why' in the mail, and repair the configuration on that node. Do not restart the service before that.
+      2. The node checks again within a minute. To confirm your fix:
+          handoff status
       # drift-found
       1. Ask who has just run 'terraform apply' or used the cloud console. The cloud's audit log has the call.
       2. If it was Terraform, tell it to ignore the address ('handoff manual settings', under 'Keep Terraform from undoing a failover').

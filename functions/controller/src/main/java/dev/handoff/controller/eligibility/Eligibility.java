@@ -226,7 +226,12 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
 
   private Optional<Obstacle> notReady(Service service) {
     String name = service.name();
-    String obstacle = beat.resource(name).map(ResourceReport::obstacle).orElse(null);
+    // A server that runs needs no start to take over, whatever its standby-check says.
+    String obstacle =
+        beat.resource(name)
+            .filter(r -> r.state() != State.RUNNING)
+            .map(ResourceReport::obstacle)
+            .orElse(null);
     if (record.trials().isAdded(name)) {
       return Optional.empty(); // The group has done without it so far.
     }

@@ -158,6 +158,16 @@ public record Reachability(
     return owner != null && hasLasted(record, group, owner, now) ? failure() : Optional.empty();
   }
 
+  /** Returns whether the group has a check that has not passed on any owner yet. */
+  public boolean isUnproven() {
+    return group.outside() != null && !hasEverPassed();
+  }
+
+  /** Returns how a check that has never passed fails now; otherwise empty. */
+  public Optional<String> unprovenFailure() {
+    return isUnproven() ? reportedFailure() : Optional.empty();
+  }
+
   private boolean hasEverPassed() {
     return record.spec().nodes().stream().anyMatch(node -> hasPassed(record, group, node.name()));
   }
@@ -171,7 +181,11 @@ public record Reachability(
   }
 
   private Optional<String> failure() {
-    if (!hasEverPassed() || passes()) {
+    return hasEverPassed() ? reportedFailure() : Optional.empty();
+  }
+
+  private Optional<String> reportedFailure() {
+    if (passes()) {
       return Optional.empty();
     }
     return reports().entrySet().stream()

@@ -19,6 +19,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningDefinition;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
@@ -56,8 +57,12 @@ public final class Conditions {
         record.warnings().stream()
             .filter(active -> active.raised() != null && !active.occurrences().isEmpty())
             .map(ActiveWarning::warning);
-    return Stream.concat(of(record, preview.verdicts(), Map.of(), preview.now()).stream(), series)
-        .toList();
+    Stream<Warning> present =
+        of(record, preview.verdicts(), Map.of(), preview.now()).stream()
+            .filter(warning ->
+                !warning.kind().has(WarningDefinition.Trait.NORMAL_AT_FIRST)
+                    || asRaised(record, warning).isPresent());
+    return Stream.concat(present, series).toList();
   }
 
   /**
@@ -79,10 +84,7 @@ public final class Conditions {
     }
     record.spec().groups().forEach(group -> conditions.ofAddresses(group, places));
     for (GroupSpec group : record.spec().groups()) {
-      new Reachability(record, group, verdicts, now)
-          .finding()
-          .map(detail -> new Warning(WarningKind.NOT_REACHED, group.name(), null, null, detail))
-          .ifPresent(conditions.found::add);
+      conditions.ofOutsideCheck(new Reachability(record, group, verdicts, now));
       Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
       conditions.ofBackups(group);
     }
@@ -96,6 +98,21 @@ public final class Conditions {
     }
     conditions.found.addAll(new FailoverWarnings(record, verdicts, now).conditions());
     return conditions.found;
+  }
+
+  private void ofOutsideCheck(Reachability check) {
+    String group = check.group().name();
+    check
+        .finding()
+        .ifPresent(
+            detail -> found.add(new Warning(WarningKind.NOT_REACHED, group, null, null, detail)));
+    Optional<String> failure = check.unprovenFailure();
+    var warning = new Warning(WarningKind.NEVER_REACHED, group, null, null, failure.orElse(""));
+    if (failure.isPresent()) {
+      found.add(warning);
+    } else if (check.isUnproven()) {
+      keepIfRaised(warning); // A move, or a reboot of the node that checks, is no repair.
+    }
   }
 
   private void ofBackups(GroupSpec group) {
@@ -127,9 +144,14 @@ public final class Conditions {
 
   /** Keeps a warning among the conditions as it was raised, if it was. Its detail is not used. */
   private void keepIfRaised(Warning warning) {
-    record.warnings().stream()
+    asRaised(record, warning).ifPresent(found::add);
+  }
+
+  private static Optional<Warning> asRaised(ClusterRecord record, Warning warning) {
+    return record.warnings().stream()
         .filter(active -> active.raised() != null && active.warning().key().equals(warning.key()))
-        .forEach(active -> found.add(active.warning()));
+        .map(ActiveWarning::warning)
+        .findFirst();
   }
 
   private void ofPrimaries(Primaries primaries) {
@@ -370,6 +392,9 @@ public final class Conditions {
               "on " + node + ": " + failure));
     } else if (report.state() == State.UNKNOWN) {
       found.add(new Warning(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
+    } else if (report.state() == State.RUNNING && report.obstacle() != null) {
+      found.add(
+          new Warning(WarningKind.CANNOT_RESTART, group.name(), service, node, report.obstacle()));
     } else if (report.unchecked() != null
         && report.obstacle() == null
         && !node.equals(now.owner())) {

@@ -80,7 +80,11 @@ record Patience(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Ins
         Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);
     if (beat == null
         || record.isInTransit(node)
-        || record.warnings().stream().anyMatch(other -> node.equals(other.warning().node()))) {
+        || record.warnings().stream()
+            .map(ActiveWarning::warning)
+            // That one has said that the node can still take over.
+            .filter(other -> other.kind() != WarningKind.CANNOT_RESTART)
+            .anyMatch(other -> node.equals(other.node()))) {
       return true;
     }
     List<Obstacle.Kind> kinds =

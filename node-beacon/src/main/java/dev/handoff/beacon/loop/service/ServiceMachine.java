@@ -31,6 +31,7 @@ public final class ServiceMachine {
   private final Definition definition;
   private final Health health;
   private final Recheck recheck = new Recheck();
+  private final RestartCheck restartCheck = new RestartCheck();
   private final Inspections inspections;
   private final Starts starts;
   private final Monitoring monitoring;
@@ -125,7 +126,7 @@ public final class ServiceMachine {
 
   /** Returns the service's report for a beat. */
   ResourceReport report() {
-    return new ServiceReport(definition, phase, health, recheck).get();
+    return new ServiceReport(definition, phase, health, recheck, restartCheck).get();
   }
 
   /** Applies a new definition, as {@link Kind#changeTo} says. */
@@ -248,6 +249,7 @@ public final class ServiceMachine {
   }
 
   public void monitored(long task, TaskResult outcome, long nowNanos, Outbox out) {
+    restartCheck.finished(task, outcome, nowNanos);
     phase = monitoring.finished(phase, task, outcome, nowNanos, out);
   }
 
@@ -294,6 +296,7 @@ public final class ServiceMachine {
             case Phase.Stopping p -> stops.timedOut(p, nowNanos, out);
           };
     }
+    restartCheck.advance(spec(), isRunning(), nowNanos, out);
   }
 
   /** Excludes a pause from start, stop and monitor timeouts. */
@@ -324,7 +327,8 @@ public final class ServiceMachine {
       case Phase.Removed _ -> failures().nextTryNanos(nowNanos);
       case Phase.Verifying p ->
           Math.min(p.nextPollNanos(spec(), nowNanos), health.monitors().nextWakeNanos());
-      case Phase.Running _ -> health.monitors().nextWakeNanos();
+      case Phase.Running _ ->
+          Math.min(health.monitors().nextWakeNanos(), restartCheck.nextWakeNanos());
       case Phase.Unhealthy _ ->
           Math.min(failures().nextTryNanos(nowNanos), health.monitors().nextWakeNanos());
       case Phase.Broken _ -> Nanos.NEVER;

@@ -7,7 +7,8 @@ import dev.handoff.events.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one service's report for a beat. */
-record ServiceReport(Definition definition, Phase phase, Health health, Recheck recheck) {
+record ServiceReport(
+    Definition definition, Phase phase, Health health, Recheck recheck, RestartCheck restartCheck) {
 
   /** A beat should fit into one billed write unit of 1 KB. */
   private static final int DETAIL_LENGTH = 160;
@@ -18,6 +19,7 @@ record ServiceReport(Definition definition, Phase phase, Health health, Recheck 
         detail == null || detail.length() <= DETAIL_LENGTH
             ? detail
             : detail.substring(0, DETAIL_LENGTH - 1) + "…";
+    boolean runs = state() == State.RUNNING;
     String neverPassed = isAtRest() ? null : health.neverPassed();
     return new ResourceReport(
         definition.current().name(),
@@ -25,8 +27,10 @@ record ServiceReport(Definition definition, Phase phase, Health health, Recheck 
         health.failures().record().failures(),
         brief,
         health.failures().onFailAction(),
-        phase instanceof Phase.Stopped ? recheck.obstacle() : null,
-        phase instanceof Phase.Stopped ? recheck.unchecked() : null,
+        phase instanceof Phase.Stopped ? recheck.obstacle() : runs ? restartCheck.failure() : null,
+        phase instanceof Phase.Stopped
+            ? recheck.unchecked()
+            : runs ? restartCheck.unchecked() : null,
         neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH),
         neverPassed == null && isProving(),
         health.failingFor());
@@ -85,8 +89,10 @@ record ServiceReport(Definition definition, Phase phase, Health health, Recheck 
     if (problem != null) {
       return problem;
     }
-    return phase instanceof Phase.Idle || phase instanceof Phase.Stopping
-        ? recheck.warning()
-        : health.monitors().warning();
+    if (phase instanceof Phase.Idle || phase instanceof Phase.Stopping) {
+      return recheck.warning();
+    }
+    String warning = health.monitors().warning();
+    return warning == null ? restartCheck.warning() : warning;
   }
 }

@@ -47,6 +47,7 @@ public final class Machine {
 
   private static final Action.SaveLease NO_LEASE = new Action.SaveLease(null, List.of());
 
+  private final MachineFiles files = new MachineFiles();
   private final Cloud cloud;
   private final EventQueue queue;
   private final String cluster;
@@ -583,5 +584,9 @@ public final class Machine {
 
   void log(String message) {
     cloud.history().emit(new Fact.MachineLogged(cluster, name, message));
+  }
+
+  public MachineFiles files() {
+    return files;
   }
 }

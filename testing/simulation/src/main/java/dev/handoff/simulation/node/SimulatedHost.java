@@ -303,6 +303,10 @@ final class SimulatedHost {
   }
 
   void monitor(Action.RunMonitor action) {
+    if (action.isStandbyCheck()) {
+      answerAtOnce(action.task(), new Event.Monitored(action.task(), machine.files().check()));
+      return;
+    }
     if (action.isOutsideCheck()) {
       begin(action.task(), STEP.toNanos(), () -> outside.answer(action), () -> {});
       return;

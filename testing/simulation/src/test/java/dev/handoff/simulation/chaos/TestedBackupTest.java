@@ -12,12 +12,15 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.node.MachineFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -94,9 +97,7 @@ class TestedBackupTest extends ScriptedCluster {
 
     assertEquals(Takeover.NO_CANDIDATE, obstacle);
     assertEquals(List.of("b"), takeover().candidates());
-    assertEquals(2, mails.size(), mails::toString);
-    assertTrue(mails.getFirst().contains("b does not answer as a backup"), mails::toString);
-    assertTrue(mails.getLast().contains("warning cleared"), mails::toString);
+    assertMailedAndCleared("b does not answer as a backup");
   }
 
   @Test
@@ -220,5 +221,49 @@ class TestedBackupTest extends ScriptedCluster {
     Map<String, String> all = new TreeMap<>();
     record().spec().groups().forEach(group -> all.putAll(serving.unready(group)));
     return all;
+  }
+
+  @Test
+  void aBrokenConfigurationIsOneMailAndItsRepairAnother() {
+    serve(SPEC.replace("unit: httpd", "unit: httpd\n        standby-check: [httpd, -t]"));
+
+    files("b").breakConfiguration(true);
+    pass(Duration.ofMinutes(30));
+    List<String> candidates = takeover().candidates();
+    files("b").breakConfiguration(false);
+    pass(Duration.ofMinutes(3));
+
+    assertEquals(List.of("b"), candidates);
+    assertMailedAndCleared("httpd runs on b, but its standby-check fails");
+  }
+
+  @Test
+  void aCheckThatNeverPassesIsOneMailAfterTenMinutes() {
+    ClusterSpec spec = boot(SPEC);
+    Runnable repair = begin("a", FaultKind.PORT_BLOCKED);
+    apply(spec);
+    pass(Duration.ofMinutes(10));
+    List<WarningKind> early = raised();
+    mails.clear();
+
+    pass(Duration.ofMinutes(2));
+    reboot("b");
+    pass(Duration.ofMinutes(20));
+    repair.run();
+    pass(Duration.ofSeconds(10));
+
+    assertEquals(List.of(), early);
+    mails.removeIf(subject -> !subject.contains("outside-check"));
+    assertMailedAndCleared("its outside-check has never passed");
+  }
+
+  private MachineFiles files(String node) {
+    return Objects.requireNonNull(machines.get(node)).files();
+  }
+
+  private void assertMailedAndCleared(String subject) {
+    assertEquals(2, mails.size(), mails::toString);
+    assertTrue(mails.getFirst().contains(subject), mails::toString);
+    assertTrue(mails.getLast().contains("warning cleared"), mails::toString);
   }
 }

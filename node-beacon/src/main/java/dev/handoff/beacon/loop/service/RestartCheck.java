@@ -1,0 +1,91 @@
+package dev.handoff.beacon.loop.service;
+
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Outbox;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@code standby-check} of a service that runs everywhere, while it runs. Such a service
+ * is never stopped on a backup, so no {@link Recheck} would find that its configuration is broken.
+ * A failure is only reported, because the running server still serves.
+ */
+final class RestartCheck {
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** One failure may have met a file that was being written. */
+  private static final Monitor.Retry RETRY = new Monitor.Retry(2, Duration.ofSeconds(10));
+
+  private final MonitorSet monitors = new MonitorSet();
+  private List<String> command = List.of();
+
+  /** To the host, the check is the monitor of this external service; null: there is no check. */
+  private @Nullable Service standIn;
+
+  /** Begins or ends the check as the service has changed, and runs it when it is due. */
+  void advance(Service spec, boolean isRunning, long nowNanos, Outbox out) {
+    List<String> wanted =
+        isRunning && spec.runs() == Service.Runs.EVERYWHERE ? spec.standbyCheck() : List.of();
+    if (!wanted.equals(command)) {
+      command = wanted;
+      monitors.end(out);
+      standIn = wanted.isEmpty() ? null : begin(spec.name(), nowNanos);
+    }
+    if (standIn != null) {
+      monitors.advance(standIn, nowNanos, out);
+    }
+  }
+
+  private Service begin(String service, long nowNanos) {
+    List<Monitor> check =
+        List.of(
+            new Monitor(
+                new Monitor.Check.Command(command),
+                INTERVAL,
+                TIMEOUT,
+                Monitor.OnFail.IGNORE,
+                null,
+                RETRY));
+    monitors.beginWatching(check, nowNanos);
+    return new Service(
+        Action.RunMonitor.standbyName(service),
+        new Kind.External(),
+        check,
+        Duration.ZERO,
+        Duration.ZERO,
+        Service.Runs.EVERYWHERE,
+        null);
+  }
+
+  /** Records a result. Ignores that of any other task. */
+  void finished(long task, TaskResult outcome, long nowNanos) {
+    monitors.finished(task, outcome, nowNanos);
+  }
+
+  /** Returns how the check fails; null: it does not. */
+  @Nullable String failure() {
+    TaskResult.Failed failed = monitors.failure();
+    return failed == null ? null : failed.detail();
+  }
+
+  /** Returns why the check could not be made, or null. */
+  @Nullable String unchecked() {
+    TaskResult.Unknown unknown = monitors.unknown();
+    return unknown == null ? null : unknown.detail();
+  }
+
+  /** Returns what the check warned of although it passed, or null. */
+  @Nullable String warning() {
+    return monitors.warning();
+  }
+
+  long nextWakeNanos() {
+    return monitors.nextWakeNanos();
+  }
+}

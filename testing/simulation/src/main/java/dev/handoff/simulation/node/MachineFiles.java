@@ -1,0 +1,18 @@
+package dev.handoff.simulation.node;
+
+import dev.handoff.beacon.loop.message.TaskResult;
+
+/** What the files of a machine's services look like to its checks. They outlast a reboot. */
+public final class MachineFiles {
+  private boolean broken;
+
+  /** Breaks or repairs the configuration. A server that runs does not notice. */
+  public void breakConfiguration(boolean isBroken) {
+    broken = isBroken;
+  }
+
+  /** Returns the result of a standby check. */
+  TaskResult check() {
+    return broken ? new TaskResult.Failed("simulated: unknown keyword") : TaskResult.OK;
+  }
+}
