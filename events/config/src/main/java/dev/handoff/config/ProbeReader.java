@@ -59,7 +59,8 @@ final class ProbeReader {
                   entry.key(),
                   fields.command("command"),
                   timing(fields),
-                  fields.choice("result", Probe.Command.Result.OUTPUT));
+                  fields.choice("result", Probe.Command.Result.OUTPUT),
+                  fields.bool("same-everywhere", false));
           case "disk" -> new Probe.Disk(entry.key(), path(fields), timing(fields));
           case "load" ->
               new Probe.Load(

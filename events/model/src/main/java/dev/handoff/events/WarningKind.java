@@ -194,6 +194,16 @@ public enum WarningKind {
           .withCommand("explain {group}", "shows why no other node takes it")
           .withTraits(LISTED_IN_STATUS)),
 
+  NODES_DIFFER(
+      WarningDefinition.of(WARNING, "the nodes differ in {resource}")
+          .withCondition(
+              "a probe with [`same-everywhere`](monitors.md#the-same-value-on-all-nodes) has different values on the nodes")
+          .withDelay(ofMinutes(10))
+          .withAdvice(
+              "After a failover, clients may get another configuration or certificate than now. Bring the change to all nodes. Handoff moves and bars nothing for this.")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS, NORMAL_AT_FIRST)),
+
   FAILSAFE(
       WarningDefinition.of(WARNING, "{node} cannot reach the store and keeps its groups")
           .withCondition(

@@ -1,5 +1,6 @@
 package dev.handoff.events.spec;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,12 +80,23 @@ public sealed interface Probe {
    * Publishes the result of a command.
    *
    * @param result what is published; null stands for {@link Result#OUTPUT}
+   * @param sameEverywhere whether all nodes should publish the same value. A difference only warns
    */
-  record Command(String name, List<String> command, Timing timing, @Nullable Result result)
+  record Command(
+      String name,
+      List<String> command,
+      Timing timing,
+      @Nullable Result result,
+      @OmittedIfFalse boolean sameEverywhere)
       implements Probe {
     public Command {
       command = List.copyOf(command);
       result = result == Result.OUTPUT ? null : result;
+    }
+
+    /** Creates a probe whose value may differ between the nodes. */
+    public Command(String name, List<String> command, Timing timing, @Nullable Result result) {
+      this(name, command, timing, result, false);
     }
 
     /** Creates a probe that publishes the command's output. */

@@ -233,6 +233,11 @@ final class Runbook {
       3. Correct the launch template, or go back to its former version.
       4. The next launch ends the alert. To watch for it:
           handoff status --watch
+      # nodes-differ
+      1. Read each node's value under 'Why' in the mail. On a node with 'no value', the probe's command fails.
+      2. Find out which node has the right files, copy them to the others, and reload the service there.
+      3. The warning ends when the values agree. To see them:
+          handoff status
       # link-down
       1. Allow UDP port 7447 ('handoff manual peer-link', under 'Open the port') between the nodes, in their security groups and in their own firewalls.
       2. The alert ends by itself. To check each pair of nodes:

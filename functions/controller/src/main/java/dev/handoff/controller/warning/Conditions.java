@@ -12,6 +12,7 @@ import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.Standing;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Reachability;
@@ -25,16 +26,19 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the conditions for a warning in the record and in the newest beats. */
@@ -93,6 +97,11 @@ public final class Conditions {
         .filter(beat -> !record.isInTransit(beat.node()))
         .forEach(conditions::ofNode);
     conditions.untilPassed();
+    for (Probe probe : record.spec().probes()) {
+      if (probe instanceof Probe.Command command && command.sameEverywhere()) {
+        conditions.ofDifferences(probe.name(), verdicts);
+      }
+    }
     if (record.spec().beat().link() != null) {
       conditions.ofLink(verdicts);
     }
@@ -152,6 +161,36 @@ public final class Conditions {
         .filter(active -> active.raised() != null && active.warning().key().equals(warning.key()))
         .map(ActiveWarning::warning)
         .findFirst();
+  }
+
+  /** A node on which the probe cannot run differs too: its certificate may be missing. */
+  private void ofDifferences(String probe, Map<String, LivenessVerdict> verdicts) {
+    List<Beat> measured =
+        verdicts.values().stream()
+            .flatMap(verdict -> verdict.heard().stream())
+            .filter(beat -> !record.isInTransit(beat.node()))
+            .filter(beat ->
+                beat.attributes().containsKey(probe)
+                    || (!beat.beacon().measuring()
+                        && PlanVersions.isCurrent(record, beat.planVersion())))
+            .toList();
+    Map<String, List<String>> nodes = new LinkedHashMap<>();
+    for (Beat beat : measured) {
+      nodes
+          .computeIfAbsent(
+              beat.attributes().getOrDefault(probe, "no value"), _ -> new ArrayList<>())
+          .add(beat.node());
+    }
+    String detail =
+        nodes.entrySet().stream()
+            .map(same -> same.getKey() + " on " + String.join(" and ", same.getValue()))
+            .collect(Collectors.joining(", "));
+    var warning = new Warning(WarningKind.NODES_DIFFER, null, probe, null, detail);
+    if (nodes.size() > 1) {
+      found.add(warning);
+    } else if (measured.size() < Math.min(2, record.spec().nodes().size())) {
+      keepIfRaised(warning); // One node of a pair reboots. That does not make them alike.
+    }
   }
 
   private void ofPrimaries(Primaries primaries) {

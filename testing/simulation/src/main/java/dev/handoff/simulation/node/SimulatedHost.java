@@ -8,6 +8,7 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
@@ -349,10 +350,17 @@ final class SimulatedHost {
           Measurement measured =
               probesBlind > 0
                   ? new Measurement.Unknown("simulated: no permission")
-                  : new Measurement.Value(gatewaysLost > 0 ? "0" : "1000");
+                  : new Measurement.Value(value(action.probe()));
           machine.feed(new Event.Probed(task, measured));
         },
         () -> {});
+  }
+
+  private String value(Probe probe) {
+    if (probe instanceof Probe.Command command && command.sameEverywhere()) {
+      return machine.files().digest();
+    }
+    return gatewaysLost > 0 ? "0" : "1000";
   }
 
   private static TaskResult outcome(SimulatedService service) {

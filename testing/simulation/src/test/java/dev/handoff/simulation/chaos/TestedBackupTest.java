@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeover;
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
@@ -38,6 +42,10 @@ class TestedBackupTest extends ScriptedCluster {
   /** What {@code init} writes for HAProxy. */
   private static final String SPEC =
       UNCHECKED.replace("    resources:", "    outside-check: {tcp: 80}\n    resources:");
+
+  private static final String COMPARED =
+      SPEC
+          + "probes: {certificate: {type: command, command: [digest], interval: 1m, same-everywhere: true}}";
 
   private final List<String> mails = new ArrayList<>();
   private long otherWrites;
@@ -102,7 +110,7 @@ class TestedBackupTest extends ScriptedCluster {
 
   @Test
   void aRebootOfTheBackupRaisesNothing() {
-    serve(SPEC);
+    serve(COMPARED);
 
     reboot("b");
     pass(Duration.ofMinutes(20));
@@ -255,6 +263,45 @@ class TestedBackupTest extends ScriptedCluster {
     assertEquals(List.of(), early);
     mails.removeIf(subject -> !subject.contains("outside-check"));
     assertMailedAndCleared("its outside-check has never passed");
+  }
+
+  @Test
+  void aDifferentCertificateIsOneMailAndItsRepairAnother() {
+    serve(COMPARED);
+
+    files("a").renewCertificate();
+    pass(Duration.ofMinutes(13));
+    List<String> listed = listed();
+    List<String> candidates = takeover().candidates();
+    reboot("b");
+    pass(Duration.ofMinutes(20));
+    files("b").renewCertificate();
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(List.of("the nodes differ in certificate: digest-1 on a, digest-0 on b"), listed);
+    assertEquals(List.of("b"), candidates);
+    mails.removeIf(subject -> !subject.contains("certificate"));
+    assertMailedAndCleared("the nodes differ in certificate");
+  }
+
+  @Test
+  void aChangeThatReachesBothNodesWithinFiveMinutesShowsNowhere() {
+    serve(COMPARED);
+
+    files("a").renewCertificate();
+    pass(Duration.ofMinutes(5));
+    List<String> listed = listed();
+    files("b").renewCertificate();
+    pass(Duration.ofMinutes(20));
+
+    assertEquals(List.of(), listed);
+    assertEquals(List.of(), mails);
+  }
+
+  /** Returns the conditions from which {@code status} takes its warnings. */
+  private List<String> listed() {
+    var evidence = new Evidence(record(), readings(), Map.of(), Duration.ZERO, beat("a").sent());
+    return Conditions.of(PlacementPreview.of(evidence)).stream().map(Warning::describe).toList();
   }
 
   private MachineFiles files(String node) {
