@@ -3,6 +3,7 @@ package dev.handoff.controller;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Service;
@@ -34,6 +35,7 @@ public final class SimulatedCluster {
           case "outside-check-passed" -> checkedFromOutside(true);
           case "outside-check-blocked" -> checkedFromOutside(false);
           case "backup-checked" -> withCheckedBackup();
+          case "backup-has-recovered" -> withRecoveredBackup();
           case "stopped-everywhere" -> failedOnAllNodes(Service.Runs.ACTIVE);
           case "blocked-everywhere" -> failedOnAllNodes(Service.Runs.EVERYWHERE);
           default ->
@@ -65,6 +67,22 @@ public final class SimulatedCluster {
   private static TestCluster checkedFromOutside(boolean passes) {
     TestCluster cluster = OutsideCheckTest.cluster(OutsideCheck.OnFail.ALERT);
     OutsideCheckTest.finds(cluster, passes);
+    return cluster;
+  }
+
+  /** The proxy on node-b has reached its threshold, and has run again for over a minute. */
+  private static TestCluster withRecoveredBackup() {
+    TestCluster cluster =
+        TestCluster.serving(
+            Specs.twoNodes()
+                .meta(Specs.failing(1, Duration.ofMinutes(10)))
+                .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
+                .with(ClusterOption.KEEP_TRYING));
+    cluster
+        .node("node-b")
+        .reports(new ResourceReport("httpd", ResourceReport.State.RUNNING, 1, null));
+    cluster.schedule();
+    cluster.schedule();
     return cluster;
   }
 

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,9 +94,11 @@ public final class Drill {
                 "it was manually moved to %s ('%s' undoes that)"
                     .formatted(manualMove.node(), manualMove.lift())));
     String to =
-        node == null && !group.standbyCandidates().isEmpty()
-            ? group.standbyCandidates().getFirst()
-            : node;
+        node != null
+            ? node
+            : Stream.concat(group.freeCandidates().stream(), group.standbyCandidates().stream())
+                .findFirst()
+                .orElse(null);
     if (record.spec().followedBy(group.name()).isPresent()) {
       reasons.add(
           group.name() + " follows a primary, so ask the database for a switchover instead");
@@ -103,6 +106,8 @@ public final class Drill {
       reasons.add("no other node could take " + group.name() + ineligibleReasons(group));
     } else if (to.equals(group.owner())) {
       reasons.add(group.name() + " is on " + to + " already");
+    } else if (group.lastResort().containsKey(to)) {
+      reasons.add(group.lastResort().get(to));
     } else if (!group.standbyCandidates().contains(to)) {
       reasons.add(to + " could not take " + group.name() + ineligibleReasons(group, to));
     }

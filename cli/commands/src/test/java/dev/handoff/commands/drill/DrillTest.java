@@ -140,6 +140,13 @@ class DrillTest {
   }
 
   @Test
+  void refusesANodeThatOnlyTheLastResortWouldChoose() {
+    cluster.lastResort = Map.of("b", "b takes over if a fails");
+
+    refused("b takes over if a fails");
+  }
+
+  @Test
   void refusesIfGroupIsNotServed() {
     cluster.state = GroupState.MOVING;
 
@@ -212,6 +219,7 @@ class DrillTest {
     boolean obeys = true;
     boolean starts = true;
     List<String> reserve = List.of("b");
+    Map<String, String> lastResort = Map.of();
     List<IneligibleNode> ineligible = List.of();
     List<OperatorConstraint> constraints = List.of();
 
@@ -265,6 +273,7 @@ class DrillTest {
               web.services(),
               true,
               reserve,
+              lastResort,
               ineligible,
               Map.of(),
               web.service());

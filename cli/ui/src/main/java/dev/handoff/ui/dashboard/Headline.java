@@ -77,14 +77,20 @@ record Headline(Level level, String title, List<String> notes) {
 
   /** Lists counted failures that no remedy mentions. */
   private static List<String> failures(ClusterView view) {
-    return view.groups().stream()
-        .flatMap(group ->
-            group.services().stream()
-                .filter(service -> service.failCount() > 0)
-                .filter(
-                    service -> fixable(group).noneMatch(bar -> bar.node().equals(service.node()))))
-        .map(Headline::failed)
-        .toList();
+    Stream<String> lastResorts =
+        view.groups().stream()
+            .flatMap(group -> group.lastResort().values().stream())
+            .map(sentence -> sentence + ".");
+    Stream<String> others =
+        view.groups().stream()
+            .flatMap(group ->
+                group.services().stream()
+                    .filter(service ->
+                        service.failCount() > 0 && !group.lastResort().containsKey(service.node()))
+                    .filter(service ->
+                        fixable(group).noneMatch(bar -> bar.node().equals(service.node()))))
+            .map(Headline::failed);
+    return Stream.concat(lastResorts, others).toList();
   }
 
   private static String failed(ServiceView service) {

@@ -89,6 +89,7 @@ public record ClusterView(
    * @param members names of its addresses and services, in start order
    * @param managed whether the controller moves it
    * @param standbyCandidates the other nodes that can take over the whole group now
+   * @param lastResort for each of those that a planned move may not use, a sentence that says so
    * @param ineligible the other nodes that cannot, and why
    * @param unready by node, what it has yet to show before the group may depend on it
    * @param service whether it is served
@@ -104,6 +105,7 @@ public record ClusterView(
       List<ServiceView> services,
       boolean managed,
       List<String> standbyCandidates,
+      Map<String, String> lastResort,
       List<IneligibleNode> ineligible,
       Map<String, String> unready,
       ServiceStatus service) {
@@ -113,7 +115,13 @@ public record ClusterView(
       members = List.copyOf(members);
       services = List.copyOf(services);
       standbyCandidates = List.copyOf(standbyCandidates);
+      lastResort = SortedCopy.of(lastResort);
       ineligible = List.copyOf(ineligible);
+    }
+
+    /** Returns the nodes that can take over, and that a planned move may use too. */
+    public List<String> freeCandidates() {
+      return standbyCandidates.stream().filter(node -> !lastResort.containsKey(node)).toList();
     }
 
     /** Returns the group without the texts that count seconds. */
@@ -129,6 +137,7 @@ public record ClusterView(
           services,
           managed,
           standbyCandidates,
+          lastResort,
           ineligible,
           unready,
           new ServiceStatus(service.state(), service.node(), null, null, service.outage()));

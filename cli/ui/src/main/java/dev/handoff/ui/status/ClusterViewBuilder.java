@@ -236,6 +236,7 @@ final class ClusterViewBuilder {
         services,
         group.managed(),
         takeover.candidates(),
+        takeover.lastResort(),
         takeover.barred().stream()
             .map(bar -> new IneligibleNode(bar.node(), bar.why(), bar.remedies()))
             .toList(),

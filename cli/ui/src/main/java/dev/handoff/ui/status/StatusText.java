@@ -221,10 +221,14 @@ public final class StatusText {
     if (group.standbyCandidates().isEmpty()) {
       String none = others == 0 ? "none: there is no other node" : "none";
       all.add(named(others == 0 ? Mark.NONE : Mark.WARNING, "  backup", none));
-    } else {
-      String names = String.join(", ", group.standbyCandidates());
+    } else if (!group.freeCandidates().isEmpty()) {
+      String names = String.join(", ", group.freeCandidates());
       all.add(named(Mark.HEALTHY, "  backup", names + " can take over"));
     }
+    group
+        .lastResort()
+        .values()
+        .forEach(sentence -> all.add(named(Mark.HEALTHY, "  backup", sentence)));
     group.ineligible().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + ineligible(bar))));
     return all;
   }

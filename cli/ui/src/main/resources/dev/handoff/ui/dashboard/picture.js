@@ -179,7 +179,9 @@ function standing(node, view) {
   if (node.member) return node.member.replace(/^draining: /, "").split(":")[0];
   const ineligible = (view.groups ?? []).flatMap((g) => (g.ineligible ?? [])
     .filter((bar) => bar.node === node.name).map((bar) => `not ${g.name}: ${bar.why}`));
-  return ineligible.length ? ineligible.join(", ") : "ready to take over";
+  if (ineligible.length) return ineligible.join(", ");
+  const lastResort = (view.groups ?? []).find((g) => g.lastResort?.[node.name]);
+  return lastResort ? `takes over if ${lastResort.owner} fails` : "ready to take over";
 }
 
 function createGroup({group}, choose) {

@@ -94,6 +94,7 @@ public final class SampleViews {
         List.of(service("a", owner, failures), service("b", owner, 0)),
         true,
         failures >= 2 || owner == null ? List.of() : List.of(owner.equals("a") ? "b" : "a"),
+        Map.of(),
         failures < 2
             ? List.of()
             : List.of(

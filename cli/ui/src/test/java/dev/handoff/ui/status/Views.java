@@ -119,6 +119,7 @@ public enum Views {
                   services(State.STOPPED),
                   true,
                   List.of(),
+                  Map.of(),
                   List.of(
                       new IneligibleNode(
                           "srv-lb01",
@@ -217,6 +218,7 @@ public enum Views {
         services(service).stream().map(s -> s.node().equals(owner) ? s : stopped(s)).toList(),
         true,
         reserve,
+        Map.of(),
         ineligible,
         Map.of(),
         switch (service) {
@@ -242,6 +244,7 @@ public enum Views {
         group.services().stream().map(Views::forgiven).toList(),
         group.managed(),
         group.standbyCandidates(),
+        Map.of(),
         group.ineligible(),
         Map.of(),
         group.service());

@@ -171,9 +171,12 @@ public final class Explain {
             .formatted(name, owner == null ? "runs nowhere" : "is on " + owner, belongs, because);
   }
 
-  private static String because(NodeScore score) {
+  private String because(NodeScore score) {
     if (score.verdict() == Verdict.Chosen.ONLY_ONE_LEFT) {
-      return "No other node can run it.";
+      List<String> lastResorts = preview.lastResorts(group.name());
+      return lastResorts.isEmpty()
+          ? "No other node can run it."
+          : String.join("; ", lastResorts) + ".";
     }
     if (score.verdict() != Verdict.Chosen.HIGHEST_SCORE) {
       return "No node is preferred.";

@@ -47,7 +47,7 @@ final class WhatWouldMoveIt {
       lines.add("the election of another primary, which is up to the database's own tools");
     } else {
       lines.addAll(better(belongs));
-      if (!others(belongs).isEmpty()) {
+      if (!others(belongs).isEmpty() || !preview.lastResorts(group.name()).isEmpty()) {
         lines.addAll(failures(belongs));
       }
     }
@@ -72,6 +72,17 @@ final class WhatWouldMoveIt {
   private List<String> better(String node) {
     Score here = score(node).total();
     List<NodeScore> others = others(node);
+    if (others.isEmpty() && node.equals(preview.record().group(group.name()).owner())) {
+      if (!preview.lastResorts(group.name()).isEmpty()) {
+        return List.of(
+            "the loss of %s, or 'handoff move %s' after the cleanup".formatted(node, group.name()));
+      }
+      if (explanation.whole().nodes().stream()
+          .anyMatch(other -> preview.unreached(group.name(), other.node()).isPresent())) {
+        return List.of(
+            "the loss of %s: a failover also tries a backup that does not answer".formatted(node));
+      }
+    }
     if (others.isEmpty()) {
       // The owner has died in maintenance. The group has yet to move to the one node that is left.
       return List.of(

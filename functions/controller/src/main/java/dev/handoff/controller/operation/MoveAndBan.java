@@ -111,9 +111,12 @@ final class MoveAndBan {
             .node(group)
             .filter(n -> !n.equals(owner) && after.unreached(group, n).isEmpty())
             .isEmpty()) {
+      List<String> lastResorts = request.preview().lastResorts(group);
       return new Refused(
-          "no other node can run %s now: %s"
-              .formatted(group, String.join(", ", after.reasons(group, owner))));
+          !lastResorts.isEmpty()
+              ? String.join("; ", lastResorts)
+              : "no other node can run %s now: %s"
+                  .formatted(group, String.join(", ", after.reasons(group, owner))));
     }
     return request.granted(
         next,
@@ -128,6 +131,11 @@ final class MoveAndBan {
     if (after.node(group).filter(node::equals).isPresent()
         && after.unreached(group, node).isEmpty()) {
       return Optional.empty();
+    }
+    Optional<String> lastResort = after.lastResort(group, node);
+    if (lastResort.isPresent()) {
+      return Optional.of(
+          new Refused(String.join("; ", after.obstacles(group, node)) + "; " + lastResort.get()));
     }
     List<String> remedies =
         after.remedies(group, node).stream().map(command -> "'" + command + "'").toList();

@@ -150,9 +150,32 @@ public final class PlacementPreview {
               .isEmpty()
           && new PlacementPreview(elected, verdicts, now).couldTake(group, node);
     }
-    if (isAllowed(group, node)) {
-      return true;
+    return isAllowed(group, node) || isAllowedOnceCleaned(group, node);
+  }
+
+  /**
+   * Returns what every command says of a backup that only the last resort would choose; empty for
+   * any other node. For example, its proxy has failed, and has run again for a minute.
+   */
+  public Optional<String> lastResort(String group, String node) {
+    String owner = record.group(group).owner();
+    if (owner == null
+        || owner.equals(node)
+        || record.spec().followedBy(group).isPresent()
+        || unreached(group, node).isPresent()
+        || isAllowed(group, node)
+        || !isAllowedOnceCleaned(group, node)) {
+      return Optional.empty();
     }
+    boolean hasRival =
+        record.spec().nodes().stream()
+            .anyMatch(other -> !other.name().equals(owner) && isAllowed(group, other.name()));
+    return Optional.of(
+        "%1$s takes over if %2$s fails%3$s, and 'handoff cleanup %4$s %1$s' frees it for a planned move"
+            .formatted(node, owner, hasRival ? " and no other node can" : "", group));
+  }
+
+  private boolean isAllowedOnceCleaned(String group, String node) {
     ClusterRecord asked = wanted.asked();
     ClusterRecord passed =
         LastResort.overlookingPassed(asked, asked.spec().group(group).orElseThrow(), now);
@@ -215,6 +238,13 @@ public final class PlacementPreview {
     return absence(node).isEmpty()
         && explain(group).whole().nodes().stream()
             .anyMatch(score -> score.node().equals(node) && !score.total().isMinusInfinity());
+  }
+
+  /** Returns {@link #lastResort} for each node that it applies to, in the order of the spec. */
+  public List<String> lastResorts(String group) {
+    return record.spec().nodes().stream()
+        .flatMap(node -> lastResort(group, node.name()).stream())
+        .toList();
   }
 
   /** Describes all that keeps a group off a node that was not chosen. */

@@ -15,7 +15,9 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
   Takeover of(GroupSpec group) {
     if (RequiredResources.of(group).size() < group.resources().size()) {
       // Placement answers for the whole group, and the spec keeps that from running anywhere.
-      return new Takeover(List.of(), List.of(), null);
+      return new Takeover(List.of(), Map.of(), List.of(), null);
     }
     String owner = record.group(group.name()).owner();
     List<String> candidates = new ArrayList<>();
@@ -36,7 +38,11 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
       }
     }
     boolean expected = isPlaced(group) && candidates.size() + barred.size() > 0;
-    return new Takeover(candidates, barred, expected ? obstacle(candidates) : null);
+    Map<String, String> lastResort = new TreeMap<>();
+    for (String node : candidates) {
+      preview.lastResort(group.name(), node).ifPresent(sentence -> lastResort.put(node, sentence));
+    }
+    return new Takeover(candidates, lastResort, barred, expected ? obstacle(candidates) : null);
   }
 
   /**
