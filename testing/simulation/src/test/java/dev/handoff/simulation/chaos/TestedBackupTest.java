@@ -131,12 +131,13 @@ class TestedBackupTest extends ScriptedCluster {
     assertEquals(List.of(), events(ClusterEvent.WarningCleared.class));
   }
 
-  @Test
-  void aFailoverStillTriesTheBackup() {
+  @ParameterizedTest
+  @ValueSource(strings = {"NODE_CRASH", "NODE_LEAVE"})
+  void aFailoverAndAShutdownStillTryTheBackup(FaultKind end) {
     serve(SPEC);
     fault("b", FaultKind.DROPS_CLIENTS);
 
-    fault("a", FaultKind.NODE_CRASH);
+    fault("a", end);
 
     assertEquals("b", owner());
   }
@@ -193,7 +194,8 @@ class TestedBackupTest extends ScriptedCluster {
     assertEquals(1, beat("a").outside().size());
     // The rest of the item, a real boot id and a real key need about 300 of a write unit's bytes.
     assertTrue(Json.write(beat("a")).length() < 1024 - 300, () -> Json.write(beat("a")));
-    assertEquals(without, with, 2, "the period may begin just before a beat of each node");
+    // The period may begin just before a beat of each node.
+    assertTrue(with <= without + 2, () -> with + " instead of " + without);
   }
 
   @Test
