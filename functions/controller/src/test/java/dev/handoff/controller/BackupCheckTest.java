@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The owner checks its backup from outside. */
 class BackupCheckTest {
-  private static final OutsideCheck CHECK =
+  static final OutsideCheck CHECK =
       new OutsideCheck(
           new Monitor.Check.Tcp("127.0.0.1", 80),
           OutsideCheck.INTERVAL,

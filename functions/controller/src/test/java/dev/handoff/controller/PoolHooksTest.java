@@ -13,13 +13,18 @@ import dev.handoff.controller.port.Pools.Result;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A launch hook keeps bad machines out of a pool, and must not cost it a good one. */
 class PoolHooksTest {
@@ -186,6 +191,38 @@ class PoolHooksTest {
 
     assertEquals("i-2", cluster.owner());
     assertFalse(cluster.pools.isCompleted("i-1", Hook.TERMINATE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"REBALANCE", "LIFECYCLE"})
+  void aDrainGoesAheadAlthoughTheBackupIsNotReached(Notice notice) {
+    OutsideCheck check = BackupCheckTest.CHECK;
+    TestCluster pair =
+        TestCluster.serving(
+            PROXY
+                .spec()
+                .withEachGroup(group -> group.withOutside(check))
+                .withLink(LinkSpec.DEFAULT));
+    var passes = new OutsideReport("web", "i-2", 1, check.id(), pair.node("i-2").bootId(), null);
+    pair.node("i-1").findsOutside(passes);
+    pair.schedule();
+    pair.node("i-1")
+        .findsOutside(
+            new OutsideReport(
+                "web",
+                "i-2",
+                1,
+                check.id(),
+                passes.boot(),
+                new OutsideReport.Failure(1, "no answer")));
+    pair.schedule();
+    pair.schedule();
+    assertTrue(pair.record().node("i-2").standing("web").unreachedAsBackup().isPresent());
+
+    pair.node("i-1").notice(notice);
+    pair.advance(5);
+
+    assertEquals("i-2", pair.owner());
   }
 
   @Test
