@@ -418,8 +418,8 @@ controller/evaluation/OutboxFlush:
     becomes: "cleared.isDestroyed() && "
 controller/serving/Reachability:
   - name: outside check - counts although it has never passed
-    was: "!hasEverPassed() || "
-    becomes: ""
+    was: "hasEverPassed() ? reportedFailure() : Optional.empty()"
+    becomes: "reportedFailure()"
   - name: outside check - never moves the group
     was: "record.constraints().stream().noneMatch(this::isMark)"
     becomes: "false"
