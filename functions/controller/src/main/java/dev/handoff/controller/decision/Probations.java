@@ -14,7 +14,6 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.TargetSelection;
-import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
@@ -141,10 +140,9 @@ public record Probations(
     if (overdue && !serves) {
       return failed(probation.since(), owner + " did not serve it in time");
     }
-    return new Reachability(record, group, verdicts, now)
-        .finding()
-        .map(how ->
-            new Failure(Objects.requireNonNull(unreachedSince(owner)), how, Kind.NOT_REACHED));
+    return Optional.ofNullable(unreachedSince(owner))
+        .filter(since -> !now.isBefore(since.plus(record.spec().beat().timeout())))
+        .map(since -> new Failure(since, "the outside-check fails on " + owner, Kind.NOT_REACHED));
   }
 
   private static Optional<Failure> failed(Instant began, String phrase) {

@@ -118,6 +118,17 @@ final class StandbyReturnsTest extends ScriptedCluster {
   }
 
   @Test
+  void aGroupReturnsIfItsNewOwnerDropsTheClients() {
+    start(PAIR + "    outside-check: {tcp: 80}\n");
+    begin("b", FaultKind.DROPS_CLIENTS);
+
+    operate(STANDBY);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertTrue(KeptGroups.failureOf(record(), STANDBY).orElseThrow().contains("outside-check"));
+  }
+
+  @Test
   void anotherNodeComesBeforeTheOneOnStandby() {
     start(TRIO);
     handOver();
