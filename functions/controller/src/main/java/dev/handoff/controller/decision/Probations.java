@@ -66,11 +66,14 @@ public record Probations(
       return record;
     }
     String owner = assignment().owner();
-    if (assignment().isMovingAhead() && !isKept()) {
-      return noting(record, probation.withUntil(null));
-    }
-    if (owner == null || owner.equals(probation.from()) || isKept() || !group.isManaged()) {
+    if (owner == null || isKept() || !group.isManaged()) {
       return ended(probation);
+    }
+    if (owner.equals(probation.from())) {
+      return beforeLeaving(probation);
+    }
+    if (assignment().isMovingAhead()) {
+      return noting(record, probation.withUntil(null));
     }
     Optional<Failure> failure = failure(probation, owner);
     if (failure.isPresent() && !owner.equals(probation.failedOn())) {
@@ -89,19 +92,33 @@ public record Probations(
   }
 
   /**
-   * Returns the probation of a handover that has none yet. A group that is left stopped gets none.
+   * Returns the probation of a group that is about to leave a node on standby, and has none yet. A
+   * group that is left stopped gets none.
    */
   private Optional<Probation> begun() {
-    Assignment now = assignment();
-    Phase.Handover handover = now.phase().handoverUnderWay();
-    Probation known = now.probation();
-    return handover != null
-            && handover.cause() instanceof Cause.NodeStandby(String from)
-            && (known == null || (known.over() && handover.begun().isAfter(known.since())))
-            && now.destination() != null
-            && RequiredResources.servesWithout(group, now.inactive())
-        ? Optional.of(Probation.of(from, handover.begun()))
-        : Optional.empty();
+    String owner = assignment().owner();
+    Probation known = assignment().probation();
+    if (owner == null
+        || !record.node(owner).standby()
+        || (known != null && !known.over() && known.from().equals(owner))) {
+      return Optional.empty();
+    }
+    return servingChoice(record)
+        .filter(choice -> choice.cause() instanceof Cause.NodeStandby)
+        .map(_ -> Probation.of(owner, now));
+  }
+
+  /**
+   * Returns the record in which a group that has not left yet stays, if no successor remains. For
+   * example, the other proxy crashes during the dry run, or while the address is on its way.
+   */
+  private ClusterRecord beforeLeaving(Probation probation) {
+    if (serverIn(record).isPresent()) {
+      return noting(record, probation);
+    }
+    PlacementDecision choice = TargetSelection.choose(record, verdicts, now).get(group.name());
+    String reasons = String.join("; ", Objects.requireNonNull(choice).reasons());
+    return returning(record, probation.withFailure("no node could take over (" + reasons + ")"));
   }
 
   private Optional<Failure> failure(Probation probation, String owner) {
@@ -156,16 +173,19 @@ public record Probations(
     if (until != null && !failure.began().isBefore(until)) {
       return ended(probation);
     }
-    Probation leaving = probation.withUntil(null);
     ClusterRecord marked = adding(record, tied().map(each -> mark(each, owner, failure.mark())));
-    if (serverIn(marked).filter(node -> !node.equals(owner)).isPresent()) {
-      return noting(marked, leaving);
-    }
+    return serverIn(marked).filter(node -> !node.equals(owner)).isPresent()
+        ? noting(marked, probation.withUntil(null))
+        : returning(marked, probation);
+  }
+
+  /** Returns the record in which the node on standby keeps the group, if it can and may. */
+  private ClusterRecord returning(ClusterRecord marked, Probation probation) {
     String from = probation.from();
     ClusterRecord kept =
         adding(marked, Stream.of(new OperatorConstraint(group.name(), from, Kind.KEPT, null)));
     return !isBanned(from) && serverIn(kept).filter(from::equals).isPresent()
-        ? noting(kept, leaving.withOver(true))
+        ? noting(kept, probation.withUntil(null).withOver(true))
         : ended(probation);
   }
 
@@ -177,9 +197,13 @@ public record Probations(
 
   /** Returns the node on which placement would let the group serve; empty: there is none. */
   private Optional<String> serverIn(ClusterRecord other) {
+    return servingChoice(other).map(PlacementDecision::node);
+  }
+
+  private Optional<PlacementDecision> servingChoice(ClusterRecord other) {
     return Optional.ofNullable(TargetSelection.choose(other, verdicts, now).get(group.name()))
-        .filter(choice -> RequiredResources.servesWithout(group, choice.inactive()))
-        .map(PlacementDecision::node);
+        .filter(choice -> choice.node() != null)
+        .filter(choice -> RequiredResources.servesWithout(group, choice.inactive()));
   }
 
   /**

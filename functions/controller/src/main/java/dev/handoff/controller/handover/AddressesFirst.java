@@ -3,9 +3,11 @@ package dev.handoff.controller.handover;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.controller.record.Probation;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.Constraint;
@@ -122,10 +124,15 @@ final class AddressesFirst {
                     Objects.requireNonNull(now.owner()),
                     OperatorConstraint.Kind.KEPT,
                     null));
+    String late =
+        KeptGroups.failedProbations(c.record(), c.group().name())
+            .findFirst()
+            .map(Probation::failure)
+            .orElse("the cloud did not confirm it in time");
     String why =
         phase.refusal() != null
             ? "the cloud refused it"
-            : givenUp ? "the cloud did not confirm it in time" : "it is no longer the best node";
+            : givenUp ? late : "it is no longer the best node";
     Cause cause = new Cause.CalledOff(to, why);
     return new Step.Advance(
         now.withPhase(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * is kept, so that the command and {@code status} can say what has happened.
  *
  * @param from the node on standby
- * @param since when the handover away from it began
+ * @param since when the group was first sent away from it
  * @param until when the present owner will have served for long enough; null: it does not serve yet
  * @param failedOn the last new owner that has failed; null: none
  * @param failure what went wrong on a new owner, as a phrase that names it; null: nothing
@@ -31,7 +31,7 @@ public record Probation(
   /** A server with a broken configuration usually exits within this time. */
   public static final Duration LENGTH = Duration.ofSeconds(10);
 
-  /** Returns a probation that begins with this handover away from a node on standby. */
+  /** Returns a probation that begins now, for a group that is to leave a node on standby. */
   public static Probation of(String from, Instant since) {
     return new Probation(from, since, null, null, null, false);
   }

@@ -253,6 +253,19 @@ class ProxyPairTest extends ScriptedCluster {
             .allMatch(s -> machine.hasStarted(s.name()));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {200, 400, 700})
+  void aNodeOnStandbyKeepsTheGroupIfTheOtherProxyFailsBeforeTheHandover(int millis) {
+    serve(PRIVATE);
+    queue.after(
+        Duration.ofMillis(millis), () -> begin("b", FaultKind.SERVICE_FLAPS, indexOfTheProxy()));
+
+    operate(new OperatorCommand.Standby("a"));
+
+    assertEquals(List.of("a"), running("ip"));
+    assertTrue(isServed());
+  }
+
   private void serve(String address) {
     apply(boot(SPEC.replace("ADDRESS", address)));
     // Otherwise the first owner is whichever node is ready first.
