@@ -17,6 +17,7 @@ import dev.handoff.controller.selection.TargetSelection;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -226,7 +227,16 @@ public record Probations(
 
   private boolean hasReportedSince(String node, Instant time) {
     LastBeat last = record.node(node).lastBeat();
-    return last != null && !last.since().isBefore(time);
+    if (last == null
+        || last.since().isBefore(time)
+        || !(verdicts.get(node) instanceof LivenessVerdict.Alive alive)) {
+      return false;
+    }
+    // A newer beat alone is not stored, so the last one of a dead node looks new to each
+    // evaluation. If the node's clock is behind, it must have outlived a beat timeout instead.
+    BeatSpec timing = record.timingOf(node);
+    return !alive.beat().sent().isBefore(time)
+        || now.isAfter(time.plus(timing.timeout()).plus(timing.quietDelay()));
   }
 
   private @Nullable Instant unreachedSince(String node) {

@@ -129,6 +129,17 @@ final class StandbyReturnsTest extends ScriptedCluster {
   }
 
   @Test
+  void aNewOwnerThatHasDiedUnnoticedHasNotServedForTenSeconds() {
+    start(PAIR.replace("link: {}", "beat: {interval: 2s, timeout: 20s}"));
+    handOver();
+    pass(Duration.ofSeconds(6));
+
+    begin("b", FaultKind.NODE_CRASH);
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
   void anotherNodeComesBeforeTheOneOnStandby() {
     start(TRIO);
     handOver();
