@@ -32,6 +32,11 @@ public final class KeptGroups {
 
   /** Returns the record without the marks that a command ends. It asks for another attempt. */
   public static ClusterRecord releasedBy(ClusterRecord record, OperatorCommand command) {
+    // A script repeats 'standby' while the group is on its way back. Nothing is served then, so
+    // nobody would be asked before the group is left on the failed node, or on none.
+    if (command instanceof OperatorCommand.Standby(String node) && awaitsReturn(record, node)) {
+      return record;
+    }
     List<OperatorConstraint> left =
         record.constraints().stream().filter(mark -> !concerns(record, command, mark)).toList();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
@@ -45,6 +50,15 @@ public final class KeptGroups {
           : now;
     });
     return record.withConstraints(left).withGroups(groups);
+  }
+
+  /** Returns whether a group is on its way back to a node, because its successor has failed. */
+  private static boolean awaitsReturn(ClusterRecord record, String node) {
+    return record.constraints().stream()
+        .filter(mark -> mark.kind() == Kind.KEPT && mark.isOn(node))
+        .anyMatch(mark ->
+            failedTakeover(record, mark).isPresent()
+                && record.group(mark.group()).phase().handoverUnderWay() != null);
   }
 
   /** Returns the probations that have failed, of a group and of those that run beside it. */

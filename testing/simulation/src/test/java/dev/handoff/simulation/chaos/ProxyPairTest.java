@@ -266,6 +266,23 @@ class ProxyPairTest extends ScriptedCluster {
     assertTrue(isServed());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {ELASTIC, PRIVATE})
+  void aRepeatedStandbyDoesNotCancelTheReturnFromAFailedProxy(String address) {
+    serve(address);
+    operate(new OperatorCommand.Standby("a"));
+    pass(Duration.ofSeconds(4));
+    timeOf(
+        () -> begin("b", FaultKind.SERVICE_AILS, indexOfTheProxy()),
+        () -> "a".equals(record().group("web").destination()));
+
+    operate(new OperatorCommand.Standby("a"));
+    pass(Duration.ofMinutes(2));
+
+    assertEquals("a", record().group("web").owner());
+    assertEquals(new Place.AtNode("a"), place());
+  }
+
   private void serve(String address) {
     apply(boot(SPEC.replace("ADDRESS", address)));
     // Otherwise the first owner is whichever node is ready first.
