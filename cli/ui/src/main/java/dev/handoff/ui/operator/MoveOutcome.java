@@ -69,11 +69,36 @@ public final class MoveOutcome {
     if (failure.isPresent()) {
       throw new ClusterClientException(failure.get(), true);
     }
-    if (isBusy(record) && !undecided(record, command).isEmpty()) {
+    if (command instanceof OperatorCommand.Standby(String node)) {
+      failIfLeftOn(record, node);
+    }
+    // Maintenance or a hold may end the wait, but 'standby' must not pass for that.
+    boolean counts = isBusy(record) || command instanceof OperatorCommand.Standby;
+    if (counts && !undecided(record, command).isEmpty()) {
       throw new ClusterClientException(
           "the move of %s has not finished; 'handoff status' shows what it waits for"
               .formatted(String.join(", ", undecided(record, command))),
           true);
+    }
+  }
+
+  /** Fails if a node still owns a group. A script may shut that node down next. */
+  private static void failIfLeftOn(ClusterRecord record, String node)
+      throws ClusterClientException {
+    for (GroupSpec group : record.spec().groups()) {
+      if (group.isManaged()
+          && node.equals(record.group(group.name()).owner())
+          && !record.node(node).isKnownToBeGone()) {
+        throw new ClusterClientException(
+            "%s still has %s, so do not shut it down; %s"
+                .formatted(
+                    node,
+                    group.name(),
+                    record.maintenance()
+                        ? "the group moves after 'handoff maintenance off'"
+                        : "'handoff status' shows what the move waits for"),
+            true);
+      }
     }
   }
 

@@ -87,6 +87,24 @@ class MoveOutcomeTest {
   }
 
   @Test
+  void standbyFailsIfMaintenanceInterruptsTheProbation() {
+    records.add(onProbation("b", Probation.of("a", NOON)).withMaintenance(true, null));
+
+    assertThrows(ClusterClientException.class, this::await);
+  }
+
+  @Test
+  void standbyFailsIfItsNodeKeepsAGroupInMaintenance() {
+    records.clear();
+    records.add(record("a", new Phase.Settled()).withMaintenance(true, null));
+
+    String why =
+        String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());
+
+    assertTrue(why.startsWith("a still has " + GROUP), why);
+  }
+
+  @Test
   void failsIfTheGroupReturns() {
     var kept = new OperatorConstraint(GROUP, "a", OperatorConstraint.Kind.KEPT, null);
     records.add(record("a", new Phase.Settled()).withConstraints(List.of(kept)));
