@@ -4,6 +4,7 @@ import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
@@ -16,6 +17,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
@@ -345,6 +347,31 @@ public final class Handovers {
         now.inactive().isEmpty()
             ? now
             : now.withPhase(new Phase.PartiallyActive(c.placement().reasons()));
-    return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.NoChange(next));
+    return AddressCheck.ofDrift(c, now)
+        .or(() -> fenceForNewService(c, next))
+        .orElseGet(() -> new Step.NoChange(next));
+  }
+
+  /**
+   * Returns the step that fences a lost holder for which a new service waits; empty: none is due.
+   * For example, a spec moves a service from a lost node to a group that serves elsewhere. That
+   * group needs no handover, so nothing else would ask for the fence.
+   */
+  private static Optional<Step> fenceForNewService(HandoverContext c, Assignment now) {
+    if (now.awaitingProbes().isEmpty() || c.cluster().fence() == Fencing.NONE) {
+      return Optional.empty();
+    }
+    // Once a person has been paged, it is enough that each later evaluation asks again.
+    boolean paged =
+        ActiveWarning.raised(c.record(), WarningKind.GROUP_DOWN, c.group().name()).isPresent();
+    return Holders.inState(c, now, Clearance.UNCLEAN).stream()
+        .filter(node -> c.verdict(node).isOffline())
+        .findFirst()
+        .map(node ->
+            switch (c.fences().get(node)) {
+              case null -> new Step.PowerOff(now, node);
+              case Fenced.NotYet _ when !paged -> new Step.RequeueAfter(now, FENCE_POLL_INTERVAL);
+              case Fenced.NotYet _, Fenced.Off _, Fenced.Refused _ -> new Step.NoChange(now);
+            });
   }
 }

@@ -64,6 +64,32 @@ final class LostDuringRenameTest extends ScriptedCluster {
   }
 
   @Test
+  void theOwnerIsFencedIfItsServiceGoesToAGroupThatServesOnAnotherNode() {
+    String spec =
+        """
+        cluster: c
+        fence: stop
+        nodes:
+          a: {instance: i-1, interface: eni-1}
+          b: {instance: i-2, interface: eni-2}
+        groups:
+          web: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}%s}}
+          db: {resources: {sql: {type: process, command: [/bin/sql]}%s}}
+        constraints:
+        - {type: location, group: web, node: a, score: 50}
+        - {type: location, group: db, node: b, score: 50}
+        """;
+    String httpd = ", httpd: {type: process, command: [/bin/httpd]}";
+    start(spec.formatted(httpd, ""));
+    begin("a", FaultKind.CUT);
+
+    apply(spec.formatted("", httpd));
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(false, ranTwice);
+  }
+
+  @Test
   void theFormerSpecCanBeAppliedAgain() {
     renameAndLoseTheOwner(FENCED, FaultKind.NODE_CRASH);
     pass(Duration.ofMinutes(2));
