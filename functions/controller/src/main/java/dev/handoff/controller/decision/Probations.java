@@ -128,7 +128,13 @@ public record Probations(
       return failed(now.minus(silent.silentFor()), owner + " became unreachable");
     }
     if (verdict == null || verdict.isOffline() || verdict.isShuttingDown()) {
-      return failed(now, owner + " shut down");
+      // The last beat of a shutdown comes only when the services have stopped.
+      Duration took =
+          Optional.ofNullable(verdict)
+              .flatMap(LivenessVerdict::lastBeat)
+              .map(beat -> beat.beacon().shutdownTook())
+              .orElse(Duration.ZERO);
+      return failed(now.minus(took), owner + " shut down");
     }
     return verdict.heard().flatMap(beat -> failure(probation, beat));
   }
