@@ -213,7 +213,7 @@ public final class OperatorVerbs {
       name = "standby",
       description = {
         "Move everything off a node and keep it empty.",
-        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It succeeds only when each new owner has served for 10 s. If one fails before that, the group goes to another node or comes back, and the command fails. It moves nothing during maintenance."
+        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It succeeds only when each new owner has served for 10 s. If one fails before that, the group goes to another node or comes back, and the command fails. During maintenance it moves nothing, and fails if the node has a group."
       },
       footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {
