@@ -56,7 +56,7 @@ public final class Summary {
     lines.add(
         String.format(
             Locale.ROOT,
-            "group-down  %,d alerts, %,d of them while all clients were served",
+            "group-down  %,d alerts, %,d of them while a node served all clients",
             tally.pages(),
             tally.falsePages()));
     lines.add(

@@ -9,6 +9,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Bounds;
 import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.invariant.GroundTruth;
 import dev.handoff.simulation.invariant.Intent;
@@ -54,7 +55,7 @@ public final class Client {
   /** The services behind the address in the newest spec that has not dropped one. */
   private List<Service> newestServices;
 
-  /** Since when every request has got an answer; the maximum if the last one got none. */
+  /** Since when a node has answered every request; the maximum if none answered the last one. */
   private long servedSinceNanos = Long.MAX_VALUE;
 
   private boolean wasServed;
@@ -105,15 +106,22 @@ public final class Client {
     }
   }
 
-  /** A page is false if the group's clients have had answers for all the time that it is about. */
+  /**
+   * A page is false if a node has answered the group's clients for all the time that it is about. A
+   * route at its gateway is meant to page, and a wrong clock in the functions voids the promises.
+   */
   private static void countPage(Fact fact, GroupSpec group, List<Client> clients, Cloud cloud) {
     if (fact instanceof Fact.Committed commit
         && commit.events().stream().anyMatch(event -> pages(event, group))) {
       long beganNanos = cloud.queue().nowNanos() - PAGED_AFTER.toNanos();
-      cloud
-          .history()
-          .tally()
-          .paged(clients.stream().allMatch(c -> c.servedSinceNanos <= beganNanos));
+      boolean served = clients.stream().allMatch(c -> c.servedSinceNanos <= beganNanos);
+      // The evaluation before that time may have written down when the outage began.
+      boolean misled =
+          cloud
+              .history()
+              .truth(fact.cluster())
+              .wereClocksWrongSince(beganNanos - Bounds.SCHEDULE.toNanos());
+      cloud.history().tally().paged(served && !misled);
     }
   }
 
@@ -160,7 +168,9 @@ public final class Client {
     Machine target = place() instanceof Place.AtNode(String node) ? machines.get(node) : null;
     boolean served = target == null ? place() instanceof Place.AtFallback : answers(target);
     servedSinceNanos =
-        served ? Math.min(servedSinceNanos, cloud.queue().nowNanos()) : Long.MAX_VALUE;
+        served && target != null
+            ? Math.min(servedSinceNanos, cloud.queue().nowNanos())
+            : Long.MAX_VALUE;
     if (served) {
       endOutage();
       wasServed = true;

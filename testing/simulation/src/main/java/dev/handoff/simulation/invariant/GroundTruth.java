@@ -291,7 +291,7 @@ public final class GroundTruth {
   }
 
   /** Whether the wall clocks of the functions were wrong since then. */
-  boolean wereClocksWrongSince(long sinceNanos) {
+  public boolean wereClocksWrongSince(long sinceNanos) {
     return clocksWrongNanos >= sinceNanos;
   }
 

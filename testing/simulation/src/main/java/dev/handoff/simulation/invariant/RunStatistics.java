@@ -133,7 +133,7 @@ public final class RunStatistics {
     return alerts;
   }
 
-  /** Counts an alert {@code group-down}; it is false if the group's clients were served. */
+  /** Counts an alert {@code group-down}; it is false if a node served the group's clients. */
   public void paged(boolean falsely) {
     pages++;
     falsePages += falsely ? 1 : 0;
