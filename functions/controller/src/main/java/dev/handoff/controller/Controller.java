@@ -209,7 +209,7 @@ public final class Controller {
         .nodes()
         .forEach((name, node) ->
             nodes.put(
-                name, withGracePeriod(node, now).withBeforeHold(oldBeat(verdicts.get(name)))));
+                name, withGracePeriod(node, now).withDoubtedBeat(oldBeat(verdicts.get(name)))));
     ClusterRecord fresh = record.withNodes(nodes).withGraceSince(now).withHold(null);
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }

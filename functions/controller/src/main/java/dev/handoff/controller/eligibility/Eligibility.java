@@ -66,7 +66,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     }
     // What is wrong on the owner becomes a failure, and the fail-count decides.
     if (!node().equals(assignment().owner())) {
-      if (record.node(node()).predatesHold(beat)) {
+      if (record.node(node()).isInDoubt(beat)) {
         found.add(
             new Obstacle(Kind.NOT_READY, "it has sent no heartbeat since it was unreachable"));
       }

@@ -1,6 +1,7 @@
 package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
@@ -28,10 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A wall clock alone never makes a node silent. It only decides whether a watcher's report is
  * accepted at once, or after a second read.
  *
- * <p>Each node is judged by {@linkplain dev.handoff.controller.record.ClusterRecord#timingOf the
- * slowest timing that it may follow}. If a spec shortens the timeout from 60 s to 16 s, a node that
- * has not read it still beats rarely, and still takes up to 60 s to stop its services when it is
- * cut off.
+ * <p>Each node is judged by {@linkplain ClusterRecord#timingOf the slowest timing that it may
+ * follow}. If a spec shortens the timeout from 60 s to 16 s, a node that has not read it still
+ * beats rarely, and still takes up to 60 s to stop its services when it is cut off.
  *
  * <p>Not promised: that a silent node has stopped serving. That is what isolation and fencing are
  * for.
@@ -242,6 +242,15 @@ public final class Liveness {
     LastBeat known = evidence.record().node(beat.node()).lastBeat();
     return age(evidence, beat, evidence.now()).compareTo(limit) >= 0
         || unchangedFor(known, beat, evidence.now()).compareTo(limit) >= 0;
+  }
+
+  /**
+   * Returns whether a beat is older than a timeout by its own timestamp. That may be a wrong clock,
+   * so it takes nothing from a node. But it is a reason to wait for the next beat.
+   */
+  public static boolean looksOld(ClusterRecord record, Beat beat, Instant now) {
+    BeatSpec spec = record.timingOf(beat.node());
+    return since(beat.sent(), now).compareTo(spec.timeout().plus(beat.quietDelay(spec))) >= 0;
   }
 
   /**

@@ -17,6 +17,7 @@ import dev.handoff.events.ClusterEvent.MemberChanged;
 import dev.handoff.events.Notice;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.link.BeatId;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public final class NodeStatusUpdate {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     verdicts.forEach(
         (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
+    update.doubtUnwatchedBeats(nodes, verdicts);
     ClusterRecord next = record.withNodes(nodes).withConstraints(update.constraints);
     if (isUnseen(record) && !isUnseen(next)) {
       next = next.withFirstStartSince(now); // The first start's wait begins now.
@@ -98,6 +100,30 @@ public final class NodeStatusUpdate {
       }
     }
     return next;
+  }
+
+  /**
+   * Marks the old beats that nobody may have watched, because a peer was rebooting. For example,
+   * both nodes lose power, and the owner is back before a schedule has noticed. Its new beacon
+   * needs a timeout to report the other node, which must not get the group meanwhile.
+   */
+  private void doubtUnwatchedBeats(
+      Map<String, NodeRecord> nodes, Map<String, LivenessVerdict> verdicts) {
+    List<Beat> beats = verdicts.values().stream().flatMap(v -> v.heard().stream()).toList();
+    if (beats.stream().noneMatch(this::hasRebooted)) {
+      return;
+    }
+    for (Beat beat : beats) {
+      if (!hasRebooted(beat) && Liveness.looksOld(record, beat, now)) {
+        var id = new BeatId(beat.boot(), beat.sequence());
+        nodes.computeIfPresent(beat.node(), (_, node) -> node.withDoubtedBeat(id));
+      }
+    }
+  }
+
+  private boolean hasRebooted(Beat beat) {
+    LastBeat before = record.node(beat.node()).lastBeat();
+    return before != null && !before.boot().equals(beat.boot());
   }
 
   private static boolean isUnseen(ClusterRecord record) {
@@ -157,7 +183,7 @@ public final class NodeStatusUpdate {
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
             .withIsolated(isolated)
-            .withBeforeHold(known.predatesHold(beat) ? known.beforeHold() : null);
+            .withDoubtedBeat(known.isInDoubt(beat) ? known.doubtedBeat() : null);
     next = newBoot ? next.withStandingsOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {

@@ -44,7 +44,7 @@ public record Primaries(
     return record.spec().nodes().stream()
         .map(NodeSpec::name)
         .filter(node -> Probe.Primary.PASSES.equals(result(node)))
-        .filter(node -> beat(node).filter(record.node(node)::predatesHold).isEmpty())
+        .filter(node -> beat(node).filter(record.node(node)::isInDoubt).isEmpty())
         .toList();
   }
 

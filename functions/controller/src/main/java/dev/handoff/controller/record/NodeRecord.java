@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param formerPlans null: the node has confirmed the current spec
  * @param isolated null: its last beat reports no isolation
  * @param standings what this boot has shown for each group, by the name of the group
- * @param beforeHold its last beat before a hold of the cluster, while no newer one has come;
- *     otherwise null
+ * @param doubtedBeat its last beat, if that is from before a hold of the cluster, or was old when a
+ *     peer came back from a reboot; otherwise null
  */
 @RecordBuilder
 public record NodeRecord(
@@ -45,7 +45,7 @@ public record NodeRecord(
     @Nullable FormerPlans formerPlans,
     @Nullable Isolated isolated,
     Map<String, Standing> standings,
-    @Nullable BeatId beforeHold)
+    @Nullable BeatId doubtedBeat)
     implements NodeRecordBuilder.With {
 
   /** A beat is assumed to be at most two reboots late. */
@@ -91,11 +91,11 @@ public record NodeRecord(
   }
 
   /**
-   * Returns whether a beat counts as a sign of life only by the grace that follows a hold. The node
-   * keeps what it has. But it may have been off for days, so it gets nothing new.
+   * Returns whether a beat counts as a sign of life only because nobody has been watching, as after
+   * a hold. The node keeps what it has. But it may have been off for days, so it gets nothing new.
    */
-  public boolean predatesHold(Beat beat) {
-    return new BeatId(beat.boot(), beat.sequence()).equals(beforeHold);
+  public boolean isInDoubt(Beat beat) {
+    return new BeatId(beat.boot(), beat.sequence()).equals(doubtedBeat);
   }
 
   /** Whether this is the beat that the record has seen last. */

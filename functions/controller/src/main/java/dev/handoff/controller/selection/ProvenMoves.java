@@ -3,6 +3,7 @@ package dev.handoff.controller.selection;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.eligibility.Proof;
+import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
@@ -180,8 +181,19 @@ record ProvenMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, 
 
   private Optional<String> missing(GroupSpec group, String node) {
     return beat(node)
+        .filter(beat -> !mayBothBeLost(group, beat))
         .map(beat -> demanded(group, beat).missing(new Eligibility(record, group, beat), now))
         .orElse(Optional.of(node + " does not report"));
+  }
+
+  /**
+   * Returns whether a failback would rest on old beats alone. For example, both nodes lose power,
+   * so neither reports the other, and the delay runs out before the next schedule.
+   */
+  private boolean mayBothBeLost(GroupSpec group, Beat target) {
+    return Liveness.looksOld(record, target, now)
+        && beat(owner(group)).filter(owner -> Liveness.looksOld(record, owner, now)).isPresent()
+        && demanded(group, target) == Proof.REACHED;
   }
 
   private Proof demanded(GroupSpec group, Beat target) {

@@ -105,7 +105,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         && owner.equals(status.node())
         && assignment.phase().handoverUnderWay() == null
         && verdicts.get(owner) instanceof LivenessVerdict.Alive alive
-        && !record.node(owner).predatesHold(alive.beat())
+        && !record.node(owner).isInDoubt(alive.beat())
         && new Eligibility(record, group, alive.beat()).serves()
         && alive
             .beat()

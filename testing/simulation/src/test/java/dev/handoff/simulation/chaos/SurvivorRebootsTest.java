@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.events.OperatorCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.ClusterEvent;
@@ -53,6 +54,20 @@ final class SurvivorRebootsTest extends ScriptedCluster {
 
     assertEquals(List.of("b"), running("httpd"));
     assertEquals(List.of(), targets.stream().filter("a"::equals).toList());
+  }
+
+  @Test
+  void aStoppedGroupStaysAwayFromTheDeadNodeWhenTheSurvivorOnlyRegainsTheStore() {
+    start(SPEC);
+    fault("a", FaultKind.NODE_CRASH);
+    operate(new OperatorCommand.Standby("b"));
+    targets.clear();
+    Runnable back = fault("b", FaultKind.CUT);
+    pass(Duration.ofMinutes(1));
+    back.run();
+
+    assertEquals(List.of(), running("httpd"));
+    assertEquals(List.of(), targets);
   }
 
   @Test
