@@ -12,8 +12,8 @@ permissions:
 jobs:
   chaos:
     runs-on: ubuntu-24.04
-    # The rest is for the build, and for shrinking what has failed.
-    timeout-minutes: 60
+    # The rest is for the build, for the table of two events, and for shrinking what has failed.
+    timeout-minutes: 75
     strategy:
       fail-fast: false
       matrix:
@@ -28,3 +28,5 @@ jobs:
           java-version: "25"
           cache: maven
       - run: ./handoff chaos --minutes 30 --cloud ${{ matrix.cloud }}
+      - run: ./handoff chaos table --cloud ${{ matrix.cloud }}
+        if: ${{ !cancelled() }}

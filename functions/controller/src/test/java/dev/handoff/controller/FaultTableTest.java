@@ -39,6 +39,35 @@ class FaultTableTest {
 
       `FaultTableTest` generates this page from the production code in virtual time. See also the [guarantees](../docs/explanation/guarantees.md).
 
+      ## Two events
+
+      A second table plays every ordered pair of everyday events in the [simulation](invariants.md), with the real beacon's loop. Its 4,396 stories are judged instead of printed, and take about nine CPU minutes.
+
+      ```sh
+      ./handoff chaos table                           # all stories; add --cloud oci for Oracle Cloud
+      ./handoff chaos table 'follows/*/at-once'       # some of them
+      ./handoff chaos table haproxy/owner-loses-power/then/owner-reboots   # one, with its timeline
+      ```
+
+      A story is named `SPEC/EVENT/GAP/EVENT`. Its groups begin on node-b and prefer node-a, so that a dead backup has a chance to be chosen. In the end the second event is repaired, while the first one stays.
+
+      | part | values |
+      | --- | --- |
+      | spec | `haproxy` as `init` writes it; `fenced`, an exclusive service with self-fencing and a fence; `fence-fails`, the same with a fence that never works; `follows`; `six-groups` that share a proxy; `three-nodes` |
+      | event of a node | `owner-` or `other-`, and then `loses-power`, `reboots`, `resets` (it loses power for 20 s), `crashes`, `hangs`, `restarts-beacon` or `loses-store`. With `follows`, the database crashes or hangs |
+      | event of an operator | `standby`, `online`, `move`, `cleanup`, `rename` or `replacement` |
+      | gap | `then`: the cluster settles, and the first event is left as it is. `repaired`: it is also repaired or undone, if it leaves anything behind. `at-once`: half a second, if one of the events cuts the power |
+
+      `fence-fails` plays only the pairs in which a node loses its power or the store. The checkers of the invariants watch each story, and so do these three:
+
+      | check | what it demands |
+      | --- | --- |
+      | `served-if-possible` | No client waits for longer than 45 s, or 90 s after a hang, while a node is well and the [documented limits](../docs/explanation/guarantees.md#limits) let it serve. The time begins again with each event. |
+      | `nothing-for-the-dead` | No group is given to a machine that has been off for longer than `beat.timeout`. |
+      | `status-agrees` | Whenever the cluster has settled, `status` says what the clients get. It may say "unknown" only about a node that cannot report. |
+
+      `EventTableTest` plays one story in 41 on each cloud at the full level, and the nightly workflow plays all. Each story has one fixed seed, and its cloud and store work, so races are left to the [random runs](long-run.md).
+
       ## Faults that need other settings or a real machine
 
       This table is written by hand. Each row names the test that covers it.

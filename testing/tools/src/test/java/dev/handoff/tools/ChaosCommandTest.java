@@ -64,12 +64,23 @@ final class ChaosCommandTest {
     assertTrue(err.toString().contains("none of these seeds matches"), err.toString());
   }
 
+  @Test
+  void oneStoryOfTheTableIsPrintedWithItsTimeline() {
+    String output = run("table", "haproxy/owner-loses-power/then/cleanup");
+
+    assertEquals(ExitCode.DONE, exitCode, output);
+    assertTrue(output.contains("node-b: loses power"), output);
+    assertTrue(output.matches("(?s).*\nhaproxy +1 +0 .*"), output);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "--json, either --minutes or --seeds",
     "--minutes 1 --seeds 1, either --minutes or --seeds",
     "--minutes 0, more than 0",
     "--seeds 0, at least 1",
+    "table haproxy/flood, no story is named",
+    "table --jobs 0, at least 1",
     "--minutes 1 --pools --cloud oci, --pools needs",
     "--minutes 1 --pools --settings init, --pools needs"
   })

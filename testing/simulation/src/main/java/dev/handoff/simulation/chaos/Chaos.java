@@ -139,12 +139,17 @@ public final class Chaos {
 
   /** Reports an uncaught exception of the production code, or a bug of the simulation. */
   private static Result crashed(ChaosScenario scenario, RuntimeException e) {
+    Violation violation =
+        new Violation(
+            Invariants.NOTHING_CRASHES, 0, scenario.specs().getFirst().cluster(), describe(e));
+    return new Result(scenario, 0, 0, List.of(violation), new RunStatistics(), List.of());
+  }
+
+  /** Returns an exception with the place where it was thrown. */
+  static String describe(RuntimeException e) {
     Throwable origin = e.getCause() == null ? e : e.getCause();
     StackTraceElement[] trace = origin.getStackTrace();
     String where = trace.length == 0 ? "" : " at " + trace[0];
-    Violation violation =
-        new Violation(
-            Invariants.NOTHING_CRASHES, 0, scenario.specs().getFirst().cluster(), origin + where);
-    return new Result(scenario, 0, 0, List.of(violation), new RunStatistics(), List.of());
+    return origin + where;
   }
 }

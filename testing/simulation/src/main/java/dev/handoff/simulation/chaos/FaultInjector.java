@@ -317,14 +317,7 @@ final class FaultInjector {
     functions.operate(
         spec.cluster(),
         command,
-        reply -> {
-          String description =
-              switch (reply) {
-                case Operator.Reply.Done done -> done.message();
-                case Operator.Reply.Refused refused -> "refused: " + refused.why();
-                case Operator.Reply.Unavailable unavailable -> unavailable.why();
-              };
-          cloud.history().emit(new Fact.Answered(spec.cluster(), 0, description));
-        });
+        reply ->
+            cloud.history().emit(new Fact.Answered(spec.cluster(), 0, Operators.describe(reply))));
   }
 }

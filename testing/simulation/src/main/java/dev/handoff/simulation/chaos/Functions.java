@@ -101,6 +101,22 @@ public final class Functions implements Machine.Controller {
     }
   }
 
+  /**
+   * Starts what calls the function without an urgent beat. On AWS that is the schedule. On Oracle
+   * Cloud the nodes call it, and an alarm does so if one of them is silent.
+   */
+  void watch(String cluster, Map<String, Machine> machines) {
+    switch (cloud.provider()) {
+      case AWS -> schedule(cluster);
+      case OCI ->
+          alarm(
+              cluster,
+              () ->
+                  machines.values().stream()
+                      .anyMatch(machine -> machine.quietForNanos() > Bounds.SCHEDULE.toNanos()));
+    }
+  }
+
   /** Fires the schedule, every minute. */
   public void schedule(String cluster) {
     cloud.queue().after(Bounds.SCHEDULE, () -> schedule(cluster));

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
@@ -76,6 +77,15 @@ final class Operators {
           case 2 -> new DeletionPolicy.Keep();
           default -> null;
         });
+  }
+
+  /** Returns what an operator reads. */
+  static String describe(Operator.Reply reply) {
+    return switch (reply) {
+      case Operator.Reply.Done done -> done.message();
+      case Operator.Reply.Refused refused -> "refused: " + refused.why();
+      case Operator.Reply.Unavailable unavailable -> unavailable.why();
+    };
   }
 
   private static @Nullable String orNull(String node, SeededRandom random) {

@@ -8,7 +8,9 @@ import java.util.Locale;
  * run, because a bug there hurts most people.
  */
 public enum SettingsKind {
-  DEFAULTS(340, "two nodes with the defaults"),
+  DEFAULTS(260, "two nodes with the defaults"),
+  FOLLOWS(50, "two or three nodes whose address follows a primary"),
+  GROUPS(30, "two or three nodes with six groups that share a proxy"),
   INIT(220, "two nodes as init writes them, with a link"),
   ISOLATION(200, "two nodes with default beats and isolation"),
   VARIED(200, "one to five nodes, any settings, beats of 0.5 to 5 s"),
@@ -55,7 +57,7 @@ public enum SettingsKind {
 
   /** Whether the nodes may come from a pool. For a pool, init writes the defaults. */
   public boolean mayHaveAPool() {
-    return this != INIT && this != CALM;
+    return this != INIT && this != FOLLOWS && this != GROUPS && this != CALM;
   }
 
   /** Returns the name on the command line and in the summary of a run. */

@@ -19,6 +19,7 @@ import dev.handoff.simulation.invariant.History;
 import dev.handoff.simulation.invariant.Intent;
 import dev.handoff.simulation.invariant.Invariants;
 import dev.handoff.simulation.invariant.Violation;
+import dev.handoff.simulation.node.Election;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.world.EventQueue;
@@ -48,8 +49,6 @@ final class Simulation {
 
   /** The largest error of a function's wall clock, and so of the times that it stored. */
   private static final Duration MAX_SKEW = Duration.ofMinutes(10);
-
-  private static final long A_MINUTE_NANOS = Bounds.SCHEDULE.toNanos();
 
   private static final Duration STABLE_FOR = Duration.ofMinutes(3);
 
@@ -129,6 +128,7 @@ final class Simulation {
       if (random.fork(spec.cluster() + " serves").chance(0.3)) {
         serveAlready(spec, List.copyOf(ofCluster.values()));
       }
+      Election.start(queue, spec, List.copyOf(ofCluster.values()));
       Client.startAll(cloud, spec, ofCluster);
       SeededRandom its = random.fork(spec.cluster());
       queue.after(
@@ -136,7 +136,9 @@ final class Simulation {
           () ->
               runWithRetry(
                   spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec)))));
-      queue.after(its.between(Duration.ZERO, Bounds.SCHEDULE), () -> schedule(spec, ofCluster));
+      queue.after(
+          its.between(Duration.ZERO, Bounds.SCHEDULE),
+          () -> functions.watch(spec.cluster(), ofCluster));
     }
     injector.begin();
   }
@@ -155,19 +157,6 @@ final class Simulation {
             .filter(_ -> its.chance(machine.equals(serving) ? 0.9 : 0.4))
             .forEach(machine::runsAlready);
       }
-    }
-  }
-
-  /** Without a schedule, nodes call the function, and an alarm does so if a node is silent. */
-  private void schedule(ClusterSpec spec, Map<String, Machine> ofCluster) {
-    switch (scenario.provider()) {
-      case AWS -> functions.schedule(spec.cluster());
-      case OCI ->
-          functions.alarm(
-              spec.cluster(),
-              () ->
-                  ofCluster.values().stream()
-                      .anyMatch(machine -> machine.quietForNanos() > A_MINUTE_NANOS));
     }
   }
 

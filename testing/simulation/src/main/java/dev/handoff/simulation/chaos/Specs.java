@@ -85,7 +85,7 @@ final class Specs {
       SeededRandom random) {
     long intervalMillis =
         switch (settings) {
-          case DEFAULTS, INIT, ISOLATION -> BeatSpec.DEFAULT.interval().toMillis();
+          case DEFAULTS, FOLLOWS, GROUPS, INIT, ISOLATION -> BeatSpec.DEFAULT.interval().toMillis();
           case VARIED -> random.pick(INTERVALS);
           case SLOW -> random.pick(SLOW_INTERVALS);
           case CALM -> SLOW_INTERVALS.getLast();
@@ -96,6 +96,8 @@ final class Specs {
         ClusterSpec pair = UsualSpecs.pair(settings, cluster, specs, random);
         yield linked || settings == SettingsKind.INIT ? pair.withLink(LinkSpec.DEFAULT) : pair;
       }
+      case FOLLOWS -> specs.draw(cluster, EverydaySpec.FOLLOWS, linked);
+      case GROUPS -> specs.draw(cluster, EverydaySpec.SIX_GROUPS, linked);
       case VARIED, SLOW, CALM -> linked ? withLink(specs.draw(cluster)) : specs.draw(cluster);
     };
   }
@@ -183,6 +185,12 @@ final class Specs {
     return node.attributes().getOrDefault(PoolSpec.ZONE, "");
   }
 
+  private ClusterSpec draw(String cluster, EverydaySpec everyday, boolean linked) {
+    ClusterSpec spec = everyday.read(cluster, provider, EverydaySpec.Edition.FIRST);
+    return spec.with(nodes(cluster, random.pick(List.of(2, 2, 3))), spec.groups())
+        .withLink(linked ? LinkSpec.DEFAULT : null);
+  }
+
   private ClusterSpec draw(String cluster) {
     List<NodeSpec> nodes = nodes(cluster, random.pick(List.of(2, 2, 2, 3, 3, 3, 4, 5, 1)));
     List<GroupSpec> groups =
@@ -225,6 +233,10 @@ final class Specs {
 
   /** Returns a resource id in the provider's format. */
   private String id(String prefix, String kind, String name) {
+    return id(provider, prefix, kind, name);
+  }
+
+  static String id(Provider provider, String prefix, String kind, String name) {
     return switch (provider) {
       case AWS -> prefix + name;
       case OCI -> "ocid1." + kind + ".oc1.." + name;

@@ -94,12 +94,16 @@ public final class Trace {
           output.add("              (%,d lines left out)".formatted(leftOut));
         }
         leftOut = 0;
-        output.add("%12s  %s".formatted(time(line.atNanos()), cut(line.message())));
+        output.add(line(line));
       } else {
         leftOut++;
       }
     }
     return output;
+  }
+
+  static String line(History.Line line) {
+    return "%12s  %s".formatted(time(line.atNanos()), cut(line.message()));
   }
 
   private static String cut(String text) {

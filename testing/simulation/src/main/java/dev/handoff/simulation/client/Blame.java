@@ -154,6 +154,9 @@ final class Blame {
     if (server.health().dropsClients()) {
       return OutageCause.CLIENTS_DROPPED;
     }
+    if (spec.followedBy(group.name()).isPresent() && !server.health().takesWrites()) {
+      return OutageCause.SERVICE_FAILED;
+    }
     if (server.health().serves(services)) {
       return ofDecision(node, intent); // Only the address has left.
     }

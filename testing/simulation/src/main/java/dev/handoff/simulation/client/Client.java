@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client of one address. It is served while the address points to a NAT gateway, or to a
- * machine on which all services of its group answer. It knows nothing of owners and phases.
+ * machine on which all services of its group answer, and which is the primary if the group follows
+ * one. It knows nothing of owners and phases.
  *
  * <p>It counts from its first answer on. It goes on through a change of the spec, and then also
  * takes an answer from the services that the new spec puts behind its address.
@@ -47,6 +48,7 @@ public final class Client {
   private final Map<String, Machine> machines;
   private final GroundTruth truth;
   private final Duration period;
+  private final boolean writes;
   private final Blame blame;
 
   /** Where the address points; null: that has to be looked up. */
@@ -83,15 +85,19 @@ public final class Client {
     this.machines = machines;
     this.truth = cloud.history().truth(spec.cluster());
     this.period = spec.beat().interval().dividedBy(REQUESTS_PER_BEAT);
+    this.writes = spec.followedBy(group.name()).isPresent();
     this.blame = new Blame(spec, group, cloud.queue());
   }
 
   /**
-   * Starts a client for each address of a cluster. They change nothing that the cluster can see.
+   * Starts and returns a client for each address of a cluster. They change nothing that the cluster
+   * can see.
    *
    * @param machines of the cluster, by name; a pool may add more later
    */
-  public static void startAll(Cloud cloud, ClusterSpec spec, Map<String, Machine> machines) {
+  public static List<Client> startAll(
+      Cloud cloud, ClusterSpec spec, Map<String, Machine> machines) {
+    List<Client> all = new ArrayList<>();
     for (GroupSpec group : spec.groups()) {
       List<Client> clients = new ArrayList<>();
       for (Address address : group.addresses()) {
@@ -103,7 +109,19 @@ public final class Client {
       if (!clients.isEmpty()) {
         cloud.history().watch(spec.cluster(), fact -> countPage(fact, group, clients, cloud));
       }
+      all.addAll(clients);
     }
+    return all;
+  }
+
+  /** Returns the name of the group that has the client's address. */
+  public String group() {
+    return group.name();
+  }
+
+  /** Returns whether a node has answered every request since that virtual time. */
+  public boolean isServedSince(long nanos) {
+    return servedSinceNanos <= nanos;
   }
 
   /**
@@ -114,7 +132,7 @@ public final class Client {
     if (fact instanceof Fact.Committed commit
         && commit.events().stream().anyMatch(event -> pages(event, group))) {
       long beganNanos = cloud.queue().nowNanos() - PAGED_AFTER.toNanos();
-      boolean served = clients.stream().allMatch(c -> c.servedSinceNanos <= beganNanos);
+      boolean served = clients.stream().allMatch(client -> client.isServedSince(beganNanos));
       // The evaluation before that time may have written down when the outage began.
       boolean misled =
           cloud
@@ -160,7 +178,14 @@ public final class Client {
 
   private boolean answers(Machine machine) {
     MachineHealth health = machine.health();
-    return (health.serves(services) || health.serves(newestServices)) && !health.dropsClients();
+    return (health.serves(services) || health.serves(newestServices))
+        && !health.dropsClients()
+        && mayAnswer(machine);
+  }
+
+  /** The clients of a group that follows a primary write, so a replica is of no use to them. */
+  private boolean mayAnswer(Machine machine) {
+    return !writes || machine.health().takesWrites();
   }
 
   private void ask() {
@@ -209,7 +234,9 @@ public final class Client {
       cloud.history().emit(new Fact.OutageBegan(spec.cluster(), address.name(), outage.cause()));
     }
     List<Machine> working =
-        machines.values().stream().filter(node -> node.health().couldServe(services)).toList();
+        machines.values().stream()
+            .filter(node -> node.health().couldServe(services) && mayAnswer(node))
+            .toList();
     List<String> spares =
         working.stream()
             .filter(node -> node.health().canManage(services))
@@ -238,7 +265,7 @@ public final class Client {
                 address.name(),
                 target == null ? null : target.name(),
                 target != null && target.health().hidesAFailure(services),
-                target != null && target.health().serves(services),
+                target != null && target.health().serves(services) && mayAnswer(target),
                 outage.sinceNanos(),
                 spares));
   }

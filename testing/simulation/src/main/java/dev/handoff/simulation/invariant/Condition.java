@@ -23,6 +23,11 @@ public final class Condition {
     return holds;
   }
 
+  /** Returns how long the condition has lasted; zero if it does not hold. */
+  long heldForNanos(long nowNanos) {
+    return holds ? nowNanos - beganNanos : 0;
+  }
+
   /** Returns whether the condition held at that time or later. */
   boolean heldSince(long sinceNanos) {
     return holds || endedNanos >= sinceNanos;

@@ -251,6 +251,7 @@ public final class Convergence {
             || group.services().stream().anyMatch(service -> node.hasFailCount(service, nowNanos));
     return alive.test(name)
         && !node.isImpaired()
+        && (spec.followedBy(group.name()).isEmpty() || node.primary().holds())
         && !ledger.intent().mayBar(group.name(), name)
         && !node.isEmptied(spec, nowNanos)
         && !isBlocked(group, name)

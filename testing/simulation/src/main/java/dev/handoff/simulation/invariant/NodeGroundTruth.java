@@ -74,6 +74,8 @@ public final class NodeGroundTruth {
   private @Nullable Orders orders;
   private @Nullable Plan plan;
   private int activeFaults;
+  private final Condition off = new Condition();
+  private final Condition primary = new Condition();
   private final Condition machinePaused = new Condition();
   private final Condition clockStopped = new Condition();
   private final Condition beaconPaused = new Condition();
@@ -513,6 +515,16 @@ public final class NodeGroundTruth {
   /** Whether the service still ran at the last beat, and that beat announced a shutdown. */
   boolean hasLeftRunning(String service) {
     return leftRunning.contains(service);
+  }
+
+  /** The machine has been powered off. */
+  public Condition off() {
+    return off;
+  }
+
+  /** An election has made the machine the primary that a group follows. */
+  public Condition primary() {
+    return primary;
   }
 
   /** Nothing on the machine runs. */

@@ -7,13 +7,13 @@ import java.time.Duration;
 public final class Served implements Invariant {
 
   /** It includes the simulated cloud and the start of the services, which take up to 25 s. */
-  private static final Duration USUAL = Duration.ofSeconds(45);
+  static final Duration USUAL = Duration.ofSeconds(45);
 
   /**
    * Only the monitor finds a service that runs and does not work, and its stop may hang too. An
    * owner that gets no replies isolates itself, and cannot confirm the order to stand by.
    */
-  private static final Duration HALF_ALIVE = Duration.ofSeconds(90);
+  static final Duration HALF_ALIVE = Duration.ofSeconds(90);
 
   private Duration bound = USUAL;
 

@@ -59,6 +59,7 @@ public final class Machine {
   private final StoreLink link;
   private final SimulatedHost host;
   private final PeerNetwork network;
+  private final Database database;
   private final MachineHealth health = new MachineHealth(this);
   private final List<Runnable> frozenWork = new ArrayList<>();
 
@@ -115,6 +116,7 @@ public final class Machine {
     this.name = name;
     this.truth = cloud.history().truth(cluster).node(name);
     this.random = random;
+    this.database = new Database(queue);
     this.uplink = new Uplink(random);
     this.link = new StoreLink(this, cloud, controller, random);
     this.host = new SimulatedHost(this, new OutsideAnswers(this, cloud, cluster, peers), random);
@@ -193,6 +195,17 @@ public final class Machine {
     return host;
   }
 
+  Database database() {
+    return database;
+  }
+
+  /** Makes this machine's database the primary, or a replica. */
+  void elect(boolean primary) {
+    database.elected = primary;
+    truth.primary().set(primary, queue.nowNanos());
+    log(primary ? "is elected" : "is no longer the primary");
+  }
+
   /** Whether the service of this name runs here. */
   public boolean runs(String service) {
     return on && host.service(service).runs;
@@ -220,6 +233,8 @@ public final class Machine {
     previousBoot = savedBoot;
     savedBoot = diskFaults > 0 ? null : boot;
     truth.booted(boot);
+    truth.off().set(false, queue.nowNanos());
+    database.boot();
     lease = NO_LEASE;
     planInMemory = null;
     killTimer.cancel();
@@ -244,6 +259,7 @@ public final class Machine {
       on = false;
       generation++;
       log(why);
+      truth.off().set(true, queue.nowNanos());
       host.powerOff();
       frozenWork.clear();
       frozen = false;
@@ -343,6 +359,7 @@ public final class Machine {
   /** A clean shutdown begins. */
   public void leave() {
     truth.leaving(true);
+    database.shutDown();
     feed(new Event.ShutdownAsked(false));
   }
 

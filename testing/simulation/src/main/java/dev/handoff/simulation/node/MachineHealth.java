@@ -26,6 +26,11 @@ public final class MachineHealth {
     return machine.network().has(FaultKind.DROPS_CLIENTS);
   }
 
+  /** Returns whether the machine's database is the primary, and works. */
+  public boolean takesWrites() {
+    return machine.database().takesWrites();
+  }
+
   /** Returns whether the machine is being shut down. */
   public boolean isLeaving() {
     return machine.truth().isLeaving();

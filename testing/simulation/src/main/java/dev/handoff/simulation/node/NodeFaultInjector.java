@@ -7,6 +7,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.port.Cloud;
@@ -86,6 +87,13 @@ public final class NodeFaultInjector {
       case SLOW_CALLS -> machine.uplink().slowCallsNanos.add(spec.beat().timeout().toNanos());
       case GATEWAY_LOST -> machine.host().gatewaysLost++;
       case PROBE_BLIND -> machine.host().probesBlind++;
+      case SERVICE_CRASH, SERVICE_HANGS -> {
+        if (Election.isNeededBy(spec)) {
+          failDatabase(fault.kind());
+        } else {
+          service(fault, 1);
+        }
+      }
       default -> service(fault, 1);
     }
     machine.noteImpairment();
@@ -218,6 +226,15 @@ public final class NodeFaultInjector {
               cloud.history().truth(spec.cluster()).node(peer.node()).accused(queue.nowNanos()));
           machine.link().forge(FalseBeats.accusing(real, peers, LinkReport.State.LOST));
         });
+  }
+
+  /** A group that follows a primary has no program of its own. Its clients use the database. */
+  private void failDatabase(FaultKind kind) {
+    if (kind == FaultKind.SERVICE_CRASH) {
+      machine.database().crash();
+    } else {
+      machine.database().hang();
+    }
   }
 
   private void service(Fault fault, int step) {

@@ -342,6 +342,10 @@ final class SimulatedHost {
   }
 
   void probe(Action.RunProbe action) {
+    if (action.probe() instanceof Probe.Primary check) {
+      askIfPrimary(action.task(), check);
+      return;
+    }
     long task = action.task();
     begin(
         task,
@@ -361,6 +365,22 @@ final class SimulatedHost {
       return machine.files().digest();
     }
     return gatewaysLost > 0 ? "0" : "1000";
+  }
+
+  private void askIfPrimary(long task, Probe.Primary check) {
+    Database database = machine.database();
+    begin(
+        task,
+        (database.hangs() ? check.timing().timeout() : random.between(STEP, SHORT)).toNanos(),
+        () -> {
+          Measurement measured =
+              probesBlind > 0
+                  ? new Measurement.Unknown("simulated: no permission")
+                  : new Measurement.Value(
+                      database.takesWrites() ? Probe.Primary.PASSES : Probe.Primary.FAILS);
+          machine.feed(new Event.Probed(task, measured));
+        },
+        () -> {});
   }
 
   private static TaskResult outcome(SimulatedService service) {

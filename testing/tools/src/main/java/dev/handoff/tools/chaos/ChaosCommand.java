@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
 /** Simulates clusters under faults and checks the guarantees. */
 @Command(
     name = "chaos",
+    subcommands = TableCommand.class,
     description = {
       "Simulate random faults and check the guarantees.",
       "Each seed defines one short simulation and gives the same result on every machine. The"
@@ -63,8 +64,8 @@ public final class ChaosCommand extends BaseCommand {
       names = "--settings",
       paramLabel = "KIND",
       description =
-          "Run only the seeds with one kind of settings: defaults, init, isolation, varied, slow"
-              + " or calm.")
+          "Run only the seeds with one kind of settings: defaults, follows, groups, init,"
+              + " isolation, varied, slow or calm.")
   private @Nullable SettingsKind settings;
 
   @Option(
@@ -134,7 +135,8 @@ public final class ChaosCommand extends BaseCommand {
       throw usageError("--seeds and --jobs are at least 1");
     }
     if (pools && (cloud != Provider.AWS || (settings != null && !settings.mayHaveAPool()))) {
-      throw usageError("--pools needs --cloud aws, and other --settings than init or calm");
+      throw usageError(
+          "--pools needs --cloud aws, and other --settings than follows, groups, init or calm");
     }
   }
 

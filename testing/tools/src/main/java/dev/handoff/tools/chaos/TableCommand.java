@@ -1,0 +1,106 @@
+package dev.handoff.tools.chaos;
+
+import dev.handoff.simulation.chaos.EventTable;
+import dev.handoff.simulation.chaos.EventTable.Played;
+import dev.handoff.simulation.chaos.EverydaySpec;
+import dev.handoff.simulation.chaos.Story;
+import dev.handoff.simulation.fault.Provider;
+import dev.handoff.simulation.invariant.Violation;
+import dev.handoff.ui.BaseCommand;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.ProgressReporter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Plays the table of two events. */
+@Command(
+    name = "table",
+    description = {
+      "Simulate every pair of everyday events.",
+      "A story gives the same result on every machine. If only one is chosen, its timeline is"
+          + " printed. The exit code is 1 if a story goes wrong."
+    },
+    footer = {
+      "handoff chaos table",
+      "handoff chaos table 'follows/*/at-once' --cloud oci",
+      "handoff chaos table haproxy/owner-loses-power/then/owner-reboots"
+    })
+final class TableCommand extends BaseCommand {
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "STORIES",
+      description = "SPEC/EVENT/GAP/EVENT, or its beginning. * stands for any text. Default: all.")
+  private String pattern = "*";
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "J",
+      description = "The number of parallel simulations. Default: one per processor.")
+  private int jobs = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--cloud",
+      paramLabel = "CLOUD",
+      description = "The cloud to simulate: aws or oci. Default: aws.")
+  private Provider cloud = Provider.AWS;
+
+  @Override
+  public Integer call() {
+    List<Story> stories = EventTable.stories(pattern);
+    if (stories.isEmpty()) {
+      throw usageError(
+          "no story is named '" + pattern + "'; internals/faults.md explains their names");
+    }
+    if (jobs < 1) {
+      throw usageError("--jobs is at least 1");
+    }
+    ProgressReporter progress = new ProgressReporter(err(), System::nanoTime);
+    Map<EverydaySpec, List<Played>> bySpec = new EnumMap<>(EverydaySpec.class);
+    EventTable.play(stories, cloud, jobs, stories.size() == 1)
+        .forEachOrdered(played -> {
+          print(played);
+          bySpec.computeIfAbsent(played.story().spec(), _ -> new ArrayList<>()).add(played);
+          progress.report(() -> "at " + played.story().name());
+        });
+    out().println("spec         stories  wrong  longest wait beside a node that may serve");
+    bySpec.forEach(this::printRow);
+    return bySpec.values().stream().allMatch(all -> wrong(all) == 0)
+        ? ExitCode.DONE
+        : ExitCode.FAILED;
+  }
+
+  private void print(Played played) {
+    played.timeline().forEach(out()::println);
+    for (Violation violation : played.violations()) {
+      out()
+          .printf(
+              "BROKEN %s: %s: %s%n",
+              played.story().name(), violation.invariant(), violation.message());
+    }
+  }
+
+  private void printRow(EverydaySpec spec, List<Played> all) {
+    Played slowest = all.stream().max(Comparator.comparing(Played::longestWait)).orElseThrow();
+    out()
+        .printf(
+            Locale.ROOT,
+            "%-12s %,7d  %,5d  %3d s in %s%n",
+            spec.key(),
+            all.size(),
+            wrong(all),
+            slowest.longestWait().toSeconds(),
+            slowest.story().name());
+  }
+
+  private static long wrong(List<Played> all) {
+    return all.stream().filter(played -> !played.violations().isEmpty()).count();
+  }
+}
