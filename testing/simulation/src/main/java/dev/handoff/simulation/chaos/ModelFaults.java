@@ -180,8 +180,10 @@ final class ModelFaults {
   }
 
   private Stream<Fault> single() {
+    // The start of an address on an interface can fail too, and then bars the node like a
+    // program's.
     Duration every =
-        spec.groups().getFirst().hasExclusiveProgram() ? FORGIVEN_AFTER : RECOVERED_AFTER;
+        spec.groups().getFirst().exclusiveServices().isEmpty() ? RECOVERED_AFTER : FORGIVEN_AFTER;
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < SINGLE_FAULTS; i++) {
       Duration at = every.multipliedBy(i).plus(withinAMinute());
