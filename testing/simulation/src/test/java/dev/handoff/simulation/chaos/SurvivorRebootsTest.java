@@ -1,9 +1,9 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.events.OperatorCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
