@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DeployedIT {
 
   private static final AtomicInteger COUNT = new AtomicInteger();
+  private static final Duration BEAT_INTERVAL = Duration.ofSeconds(2);
 
   @TempDir private Path home = Path.of("");
   private Ec2Fixture cloud;
@@ -179,8 +181,15 @@ final class DeployedIT {
 
     private void advance() {
       try {
+        long lastBeat = System.nanoTime();
         while (!over) {
           turn();
+          // 'standby' waits for a heartbeat that the new owner sends after it has served for 10 s.
+          if (System.nanoTime() - lastBeat > BEAT_INTERVAL.toNanos()) {
+            n1.beat(false);
+            n2.beat(false);
+            lastBeat = System.nanoTime();
+          }
           String holder = cloud.interfaceOfElasticIp();
           if (holders.isEmpty() || !holders.getLast().equals(holder)) {
             holders.add(holder);
