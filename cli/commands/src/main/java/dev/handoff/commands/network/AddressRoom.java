@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +113,7 @@ record AddressRoom(
     }
     return StorePaths.tableOf(
             eni.subnetId(),
-            tables.stream().filter(table -> table.vpcId().equals(eni.vpcId())).toList())
+            tables.stream().filter(table -> Objects.equals(table.vpcId(), eni.vpcId())).toList())
         .filter(table -> table.routes().stream().noneMatch(StorePaths::isToInternetGateway))
         .map(table ->
             NetworkFinding.warn(
