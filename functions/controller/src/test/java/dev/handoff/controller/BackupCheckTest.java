@@ -197,7 +197,7 @@ class BackupCheckTest {
     cluster.schedule();
 
     assertEquals(
-        List.of("httpd runs on node-b, but its standby-check fails: unknown keyword"),
+        List.of("the running httpd fails its standby-check on node-b: unknown keyword"),
         cluster.events(ClusterEvent.WarningRaised.class).stream()
             .map(raised -> raised.warning().describe())
             .toList());

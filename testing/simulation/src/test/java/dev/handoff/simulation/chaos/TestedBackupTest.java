@@ -244,7 +244,7 @@ class TestedBackupTest extends ScriptedCluster {
     pass(Duration.ofMinutes(3));
 
     assertEquals(List.of("b"), candidates);
-    assertMailedAndCleared("httpd runs on b, but its standby-check fails");
+    assertMailedAndCleared("the running httpd fails its standby-check on b");
   }
 
   @Test
