@@ -2,6 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
@@ -180,10 +181,12 @@ final class ModelFaults {
   }
 
   private Stream<Fault> single() {
-    // The start of an address on an interface can fail too, and then bars the node like a
-    // program's.
-    Duration every =
-        spec.groups().getFirst().exclusiveServices().isEmpty() ? RECOVERED_AFTER : FORGIVEN_AFTER;
+    // An address with a monitor fails to start while that fails, and bars the node like a program.
+    GroupSpec group = spec.groups().getFirst();
+    boolean mayFailToStart =
+        group.hasExclusiveProgram()
+            || group.exclusiveServices().stream().anyMatch(each -> !each.monitors().isEmpty());
+    Duration every = mayFailToStart ? FORGIVEN_AFTER : RECOVERED_AFTER;
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < SINGLE_FAULTS; i++) {
       Duration at = every.multipliedBy(i).plus(withinAMinute());
