@@ -44,6 +44,9 @@ final class EligibleTargetOnly implements Invariant {
   /** When an operator last sent groups away from each node. */
   private final Map<String, Long> barredNanos = new HashMap<>();
 
+  /** When a check from outside last failed. A firewall rule is not among a node's faults. */
+  private long unreachedNanos = Long.MIN_VALUE;
+
   @Override
   public String name() {
     return "eligible-target-only";
@@ -55,6 +58,9 @@ final class EligibleTargetOnly implements Invariant {
     if (fact instanceof Fact.Committed commit) {
       commit.events().forEach(event -> noteBar(event, violations.nowNanos()));
       commit.events().forEach(event -> noteDeparture(event, violations.nowNanos()));
+    }
+    if (fact instanceof Fact.CheckedFromOutside check && !check.passed()) {
+      unreachedNanos = violations.nowNanos();
     }
     if (!(fact instanceof Fact.MoveRequested asked)) {
       return;
@@ -73,6 +79,7 @@ final class EligibleTargetOnly implements Invariant {
       violations.excuse(Excuse.FAILED_MOVE);
     } else if (unfit.isPresent()
         && mayReturn(asked, violations.nowNanos())
+        && mayHaveFailedToTakeOver(call)
         && call.isOnlyOnStandby(asked.address())) {
       violations.excuse(Excuse.FAILED_MOVE);
     } else if (unfit.isPresent()) {
@@ -130,6 +137,20 @@ final class EligibleTargetOnly implements Invariant {
     return departure != null
         && departure.from().equals(asked.node())
         && isOpen(departure, nowNanos);
+  }
+
+  /** Returns whether anything has been wrong with a successor. A healthy one keeps the group. */
+  private boolean mayHaveFailedToTakeOver(Call call) {
+    long sinceNanos = barredNanos.getOrDefault(call.target(), 0L) - UNSETTLED.toNanos();
+    return hasCloudFailed(call.target())
+        || unreachedNanos >= sinceNanos
+        || call.ledger().spec().nodes().stream()
+            .filter(node -> !node.name().equals(call.target()))
+            .map(node -> call.truth().node(node.name()))
+            .anyMatch(node ->
+                node.anyFault().heldSince(sinceNanos)
+                    || node.mayCountAsGone(sinceNanos)
+                    || call.group().services().stream().anyMatch(node::mayHaveFailed));
   }
 
   /** Trouble that was over before the operator's command cannot have made its move fail. */

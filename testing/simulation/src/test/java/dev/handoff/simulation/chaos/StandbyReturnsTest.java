@@ -60,6 +60,16 @@ final class StandbyReturnsTest extends ScriptedCluster {
     assertNull(record().group("web").probation());
   }
 
+  @Test
+  void aHealthySuccessorKeepsTheGroup() {
+    start(PAIR);
+    handOver();
+
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"START_FAILS", "START_HANGS"})
   void aGroupThatCannotStartReturnsAndStays(FaultKind fault) {
