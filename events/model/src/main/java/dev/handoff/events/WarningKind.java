@@ -53,7 +53,7 @@ public enum WarningKind {
           .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, OUTLASTS_SILENCE)),
 
   CANNOT_RESTART(
-      WarningDefinition.of(WARNING, "the running {resource} fails its standby-check on {node}")
+      WarningDefinition.of(WARNING, "{resource} runs on {node} and fails its standby-check")
           .withCondition(
               "the `standby-check` of a service with `runs: everywhere` fails while that service runs")
           .withDelay(ofSeconds(30))

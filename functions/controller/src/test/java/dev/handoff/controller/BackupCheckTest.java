@@ -197,7 +197,7 @@ class BackupCheckTest {
     cluster.schedule();
 
     assertEquals(
-        List.of("the running httpd fails its standby-check on node-b: unknown keyword"),
+        List.of("httpd runs on node-b and fails its standby-check: unknown keyword"),
         cluster.events(ClusterEvent.WarningRaised.class).stream()
             .map(raised -> raised.warning().describe())
             .toList());

@@ -244,7 +244,7 @@ class TestedBackupTest extends ScriptedCluster {
     pass(Duration.ofMinutes(3));
 
     assertEquals(List.of("b"), candidates);
-    assertMailedAndCleared("the running httpd fails its standby-check on b");
+    assertMailedAndCleared("httpd runs on b and fails its standby-check");
   }
 
   @Test
