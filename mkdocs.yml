@@ -91,7 +91,8 @@ nav:
       - Acceptance test: guides/acceptance.md
       - Production checklist: guides/production-checklist.md
   - Operate:
-      - Connect, switch over and patch: guides/operate.md
+      - Connect and switch over: guides/operate.md
+      - Patch or reboot a node: guides/patch.md
       - Why did it not fail over?: guides/troubleshoot.md
       - Prefer a node, and fail back: guides/failback.md
       - When a group moves: explanation/moves.md

@@ -13,7 +13,7 @@ CLOUD = re.compile(r"(?:On )?(AWS|Oracle Cloud)$")
 ALERT = re.compile(r"^( *)> \[!(\w+)\]\n((?:\1>.*\n)+)", re.MULTILINE)
 ENTRY = re.compile(r'<a id="([a-z-]+)"></a>\n\n(### .*)\n\n`\1` · (\w+)\n')
 LINK = re.compile(r"\[([^\]\n]+)\]\((\.\./[^)#]*)(#[^)]*)?\)")
-RECIPE_FILE = re.compile(r"^\[`[^`]+`\]\(\.\./\.\./(infra/examples/[^)]+)\)$", re.MULTILINE)
+RECIPE_FILE = re.compile(r"^\[`[^`]+`\]\(\.\./\.\./(infra/(?:examples|ansible)/[^)]+)\)$", re.MULTILINE)
 LANGUAGES = {".yaml": "yaml", ".sh": "sh"}
 
 
