@@ -30,7 +30,8 @@ import java.util.regex.Pattern;
  *
  * <p>It also corrects moto where EC2's reference says otherwise: a dry run changes nothing, a
  * reassigned private IP leaves its former interface, and an Elastic IP keeps the private IP that it
- * was associated with. Of IAM it has one rule: an Elastic IP whose tag was deleted cannot be moved.
+ * was associated with. Of IAM it has one rule: an Elastic IP cannot be moved if its tag, or that of
+ * the target interface, was deleted.
  */
 public final class AwsApi implements AutoCloseable {
 
@@ -118,8 +119,9 @@ public final class AwsApi implements AutoCloseable {
       AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
     } else if (isEc2Down) {
       refuse(exchange, 503, "Unavailable");
-    } else if (untagged.contains(call.get("AllocationId"))
-        && call.action().equals("AssociateAddress")) {
+    } else if (call.action().equals("AssociateAddress")
+        && (untagged.contains(call.get("AllocationId"))
+            || untagged.contains(call.get("NetworkInterfaceId")))) {
       refuse(exchange, 403, "UnauthorizedOperation");
     } else if (call.get("DryRun").equals("true")) {
       refuse(exchange, 412, "DryRunOperation");

@@ -27,6 +27,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.Tag;
 
 /**
  * Booted nodes in an AWS account, on which a {@link Build} can be installed.
@@ -235,9 +236,15 @@ public final class TestBed {
 
   /** Runs the installed command. The arguments are separated by blanks. */
   public Program.Result handoff(String arguments) {
-    return Program.shell("handoff/bin/handoff " + arguments + " --deployment deployment.json")
+    return shell("handoff " + arguments + " --deployment deployment.json");
+  }
+
+  /** Runs a line in the {@link #folder}, in a shell that has the command and its credentials. */
+  public Program.Result shell(String line) {
+    return Program.shell(line)
         .with(
             Map.of(
+                "PATH", folder.resolve("handoff/bin") + ":" + System.getenv("PATH"),
                 "HOME", folder.toString(),
                 "AWS_ACCESS_KEY_ID", AwsRequestRecorder.TEST,
                 "AWS_SECRET_ACCESS_KEY", "test",
@@ -274,6 +281,19 @@ public final class TestBed {
                     .destinationCidrBlock(route.destination())
                     .networkInterfaceId(target));
         case Address.PublicIp _ -> throw new IllegalArgumentException("AWS has no " + address);
+      }
+    }
+  }
+
+  /** Gives a node's interface the tag that the function's policy demands, or takes it away. */
+  public void setTagged(VirtualMachine node, boolean isTagged) {
+    String target = account.interfaceOf(node.host());
+    Tag tag = Tag.builder().key("handoff").value(installation).build();
+    try (Ec2Client ec2 = AwsAccount.configure(Ec2Client.builder(), api.endpoint()).build()) {
+      if (isTagged) {
+        ec2.createTags(r -> r.resources(target).tags(tag));
+      } else {
+        ec2.deleteTags(r -> r.resources(target).tags(tag));
       }
     }
   }
