@@ -34,6 +34,9 @@ import org.junit.jupiter.api.TestInstance;
 @SuppressWarnings("NullAway.Init") // set before the first test
 abstract class RecipeCase {
 
+  /** The time until the packets follow a call that moves an address. */
+  static final Duration MOVE = Delays.USUAL.answer().plus(Delays.USUAL.packets());
+
   private final Recipe recipe;
   private final String morePackages;
   Trial trial;
@@ -69,7 +72,6 @@ abstract class RecipeCase {
 
   /** A busy machine may fail a few requests, but not as many as a wait for the cloud does. */
   static void assertClientsDidNotWaitForTheCloud(Outcome outcome) {
-    Duration move = Delays.USUAL.answer().plus(Delays.USUAL.packets());
-    assertTrue(outcome.gap().compareTo(move) < 0, outcome::toString);
+    assertTrue(outcome.gap().compareTo(MOVE) < 0, outcome::toString);
   }
 }

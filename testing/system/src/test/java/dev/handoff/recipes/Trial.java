@@ -159,7 +159,7 @@ final class Trial {
     return outcome;
   }
 
-  private void awaitRest() throws Exception {
+  void awaitRest() throws Exception {
     if (recipe.database().isPresent()) {
       database().awaitReplica();
     }

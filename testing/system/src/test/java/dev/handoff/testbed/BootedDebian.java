@@ -121,6 +121,11 @@ public final class BootedDebian implements Machine {
     return tree;
   }
 
+  /** Returns whether its first process has ended, as it does at the end of a shutdown. */
+  boolean isDown() {
+    return !outside.isAlive();
+  }
+
   /** Shuts it down as an operator does, and waits until it is off. */
   public void powerOff() throws IOException, InterruptedException {
     shutDown("poweroff");

@@ -110,6 +110,17 @@ public final class VirtualMachine {
     cutPower();
   }
 
+  /** Returns whether the machine has gone down by itself, and then begins its next boot. */
+  public synchronized boolean powerOnIfRebooting() throws IOException, InterruptedException {
+    BootedDebian system = running;
+    if (system == null || !system.isDown()) {
+      return false;
+    }
+    cutPower();
+    powerOn();
+    return true;
+  }
+
   /** Ends all processes at once, and no peer gets a reset. */
   public synchronized void cutPower() throws IOException, InterruptedException {
     BootedDebian system = running;
