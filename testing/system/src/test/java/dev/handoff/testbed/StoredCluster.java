@@ -23,14 +23,19 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport.State;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Reads a cluster from the store. A test can poll this, whereas the command starts a JVM. */
 public final class StoredCluster implements AutoCloseable {
 
   private static final int MOST_ENTRIES = 1000;
 
+  private final String installation;
   private final String name;
   private final DynamoDbClient client;
   private final ClusterStore store;
@@ -38,6 +43,7 @@ public final class StoredCluster implements AutoCloseable {
   private final Journal journal;
 
   StoredCluster(String installation, String name) {
+    this.installation = installation;
     this.name = name;
     URI endpoint = DynamoDbLocalServer.shared().endpoint();
     AwsSettings settings =
@@ -68,6 +74,14 @@ public final class StoredCluster implements AutoCloseable {
     return channel.read(record().spec()).get(node.name()) instanceof NodeReading.Heard heard
         ? Optional.of(heard.beat())
         : Optional.empty();
+  }
+
+  /** Returns all items of the installation's tables. It can read those of any build. */
+  public Set<Map<String, AttributeValue>> items() {
+    return client.listTablesPaginator().tableNames().stream()
+        .filter(table -> table.startsWith(installation + "-"))
+        .flatMap(table -> client.scanPaginator(r -> r.tableName(table)).items().stream())
+        .collect(Collectors.toSet());
   }
 
   /** Returns the number that the journal's next entry will have. */
