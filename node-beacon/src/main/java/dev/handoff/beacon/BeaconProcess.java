@@ -4,6 +4,7 @@ import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.KillTimer;
 import dev.handoff.beacon.host.address.AddressLifetimes;
+import dev.handoff.beacon.host.address.ResetRelay;
 import dev.handoff.beacon.host.state.FailureFile;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.host.systemd.OwnUnit;
@@ -52,6 +53,8 @@ public final class BeaconProcess {
   private final StoreCalls store;
   private final Logger log;
   private final Host host;
+
+  private final ResetRelay relay;
   private final AddressLifetimes lifetimes;
   private final KillTimer killTimer;
   private final FailureFile failureFile;
@@ -78,8 +81,9 @@ public final class BeaconProcess {
     this.store = new StoreCalls(guarded, state.enterBoot(boot), events::add);
     this.log = log;
     this.host = new Host(state, config, events::add, faults);
+    this.relay = new ResetRelay(host.localIps(), log);
     this.plans = new PlanLoader(guarded, state, host, events::add, log);
-    this.link = new LinkSocket(self, config.link(), events::add, log);
+    this.link = new LinkSocket(self, config.link(), events::add, relay::offer, log);
     this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + aheadNanos, log);
     this.killTimer = new KillTimer(state, boot, System.getenv(), clock::toUptimeNanos, log);
     this.failureFile = new FailureFile(killTimer.folder(), boot);
@@ -212,6 +216,8 @@ public final class BeaconProcess {
       case Action.Inspect a -> host.inspect(a);
       case Action.Start a -> host.start(a);
       case Action.Stop a -> host.stop(a);
+      case Action.EndConnections a -> host.endConnections(a, link::send, log);
+      case Action.RelayResets a -> relay.allow(a.addresses());
       case Action.RunMonitor a -> host.monitor(a);
       case Action.RunProbe a -> host.probe(a);
       case Action.Kill a -> host.kill(a.task());

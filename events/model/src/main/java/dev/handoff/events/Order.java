@@ -5,6 +5,7 @@ import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The controller's order to a node for one group.
@@ -16,6 +17,8 @@ import java.util.TreeMap;
  * @param stopped resources of the group that do not run although the node is active, because they
  *     may or should not; empty: all run
  * @param unowned whether no node may run the group, so that one which shuts down waits for nobody
+ * @param movedTo the other node at which the cloud has shown all addresses of the group; null: they
+ *     are here, on their way, or nowhere. A former owner ends their connections only then
  */
 public record Order(
     String group,
@@ -23,7 +26,8 @@ public record Order(
     Role role,
     Map<String, Long> forgiven,
     List<String> stopped,
-    @OmittedIfFalse boolean unowned) {
+    @OmittedIfFalse boolean unowned,
+    @Nullable String movedTo) {
 
   public Order {
     forgiven = SortedCopy.of(forgiven);
@@ -33,7 +37,7 @@ public record Order(
   /** An order for a group that has an owner. */
   public Order(
       String group, long epoch, Role role, Map<String, Long> forgiven, List<String> stopped) {
-    this(group, epoch, role, forgiven, stopped, false);
+    this(group, epoch, role, forgiven, stopped, false, null);
   }
 
   /** An order for the whole group. */
@@ -45,6 +49,6 @@ public record Order(
   public Order withMoreForgiven(Map<String, Long> more) {
     Map<String, Long> both = new TreeMap<>(forgiven);
     more.forEach((resource, upTo) -> both.merge(resource, upTo, Math::max));
-    return new Order(group, epoch, role, both, stopped, unowned);
+    return new Order(group, epoch, role, both, stopped, unowned, movedTo);
   }
 }

@@ -2,6 +2,7 @@ package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Operator;
@@ -45,6 +46,29 @@ class AddressesFirstTest {
 
     assertEquals(new Place.AtNode("node-b"), place(cluster, IP));
     assertEquals(Role.STANDBY, cluster.orders("node-b").of("web").orElseThrow().role());
+  }
+
+  @Test
+  void theOrderToStopSaysWhereTheAddressesHaveGone() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    cluster.node("node-a").ignoresOrders(true);
+
+    cluster.operate(MOVE);
+
+    assertEquals("node-b", cluster.orders("node-a").of("web").orElseThrow().movedTo());
+    assertNull(cluster.orders("node-b").of("web").orElseThrow().movedTo());
+  }
+
+  @Test
+  void anOrderToStopNamesNoNodeWhileTheAddressesAreStillHere() {
+    Service exclusive = Specs.service("httpd", Service.Runs.ACTIVE);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().resources(IP, exclusive).spec());
+    cluster.node("node-a").ignoresOrders(true);
+
+    cluster.operate(MOVE);
+
+    assertEquals(Role.STANDBY, cluster.orders("node-a").of("web").orElseThrow().role());
+    assertNull(cluster.orders("node-a").of("web").orElseThrow().movedTo());
   }
 
   @Test

@@ -2,6 +2,8 @@ package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.address.AddressDriver;
+import dev.handoff.beacon.host.address.Connections;
+import dev.handoff.beacon.host.address.LocalIps;
 import dev.handoff.beacon.host.driver.Advice;
 import dev.handoff.beacon.host.driver.CommandDriver;
 import dev.handoff.beacon.host.driver.ExternalDriver;
@@ -21,6 +23,7 @@ import dev.handoff.beacon.host.ocf.OcfDriver;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.host.systemd.ClusterUnits;
 import dev.handoff.beacon.host.systemd.SystemdDriver;
+import dev.handoff.beacon.link.Resets;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
@@ -38,9 +41,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Executes the loop's actions on this machine. Each task runs on its own thread and reports its
@@ -64,6 +69,7 @@ public final class Host {
   private final ExternalDriver external = new ExternalDriver();
   private final OcfDriver ocf;
   private final AddressDriver addresses;
+  private final LocalIps localIps;
   private final ProbeRun probes = new ProbeRun(Capabilities.mayPing());
 
   /**
@@ -86,9 +92,13 @@ public final class Host {
     this.supervised = new SupervisedDriver(state, commands, this::exited);
     this.command = new CommandDriver(state, commands);
     this.ocf = new OcfDriver(state, config.allowed());
-    this.addresses =
-        new AddressDriver(
-            config.networkInterface(), Transports.localAddresses(config), this::wentDown);
+    this.localIps =
+        new LocalIps(config.node(), config.networkInterface(), Transports.localAddresses(config));
+    this.addresses = new AddressDriver(localIps.configured(), localIps.cloud(), this::wentDown);
+  }
+
+  public LocalIps localIps() {
+    return localIps;
   }
 
   /**
@@ -208,9 +218,31 @@ public final class Host {
         action.task(),
         task -> {
           killEarlierStart(service, task);
-          return new Event.StopEnded(action.task(), driver(service).stop(service, task));
+          return new Event.StopEnded(
+              action.task(),
+              action.lingers() && service.kind() instanceof Kind.InterfaceAddress
+                  ? addresses.letLinger(service, task)
+                  : driver(service).stop(service, task));
         },
         fault -> new Event.StopEnded(action.task(), new TaskResult.Unknown(fault)));
+  }
+
+  /**
+   * Ends the connections of an address that has moved.
+   *
+   * @param link sends a datagram to a node without blocking
+   * @param log receives what was done, and each failure
+   */
+  public void endConnections(
+      Action.EndConnections action, BiConsumer<String, Resets> link, Logger log) {
+    Connections connections = new Connections(localIps, systemd::sockets, link, log);
+    begin(
+        action.task(),
+        task -> {
+          connections.end(action, () -> addresses.endLingering(action.address(), task), task);
+          return new Event.Tick();
+        },
+        _ -> new Event.Tick());
   }
 
   public void monitor(Action.RunMonitor action) {

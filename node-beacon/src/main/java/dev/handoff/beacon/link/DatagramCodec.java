@@ -1,10 +1,16 @@
 package dev.handoff.beacon.link;
 
+import dev.handoff.beacon.linux.TcpSegment;
 import dev.handoff.events.link.LinkMessage;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import javax.crypto.Mac;
@@ -12,12 +18,16 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes and authenticates the datagrams from one process to one other. Not thread-safe.
+ * Encodes and authenticates the datagrams from one process to one other. Thread-safe.
  *
  * <pre>
- * version (1 byte), length of the sender's name (1), name,
- * sentAt (8), echo (8), promise (1), beat (8), stored (1), nudges (8), mode (1),
- * fields of later releases (ignored), HMAC-SHA256 of all that (32)
+ * kind (1 byte), length of the sender's name (1), name, fields, HMAC-SHA256 of all that (32)
+ *
+ * kind 1, a heartbeat: sentAt (8), echo (8), promise (1), beat (8), stored (1), nudges (8),
+ *   mode (1), fields of later releases (ignored)
+ * kind 2, resets: a number that grows (8), length of the address's name (1), name, and for each
+ *   segment: the client as IPv6 (16), its port (2), the server's port (2), sequence (4),
+ *   acknowledgment (4), whether it is a reset (1)
  * </pre>
  */
 public final class DatagramCodec {
@@ -25,7 +35,10 @@ public final class DatagramCodec {
   /** The largest datagram, in bytes. No network fragments it. */
   public static final int MAX_SIZE = 508;
 
-  private static final byte VERSION = 1;
+  private static final byte HEARTBEAT = 1;
+  private static final byte RESETS = 2;
+  private static final int SEGMENT = 29;
+  private static final int IPV6_BYTES = 16;
   private static final int HEADER = 2;
   private static final int FIELDS = 35;
   private static final int TAG = 32;
@@ -33,6 +46,9 @@ public final class DatagramCodec {
 
   private final byte[] sender;
   private final Mac mac;
+
+  /** The number of the newest resets. A codec either encodes or decodes. */
+  private long resetsNumber;
 
   /** Creates the codec of one direction. Each direction has a key of its own. */
   public DatagramCodec(String sender, byte[] key) {
@@ -52,7 +68,7 @@ public final class DatagramCodec {
 
   /** Returns the node that a datagram claims to be from; empty if it is malformed. */
   public static String sender(byte[] datagram, int length) {
-    if (length < HEADER || datagram[0] != VERSION) {
+    if (length < HEADER || (datagram[0] != HEARTBEAT && !hasResets(datagram))) {
       return "";
     }
     int size = Byte.toUnsignedInt(datagram[1]);
@@ -61,28 +77,94 @@ public final class DatagramCodec {
         : new String(datagram, HEADER, size, StandardCharsets.US_ASCII);
   }
 
+  /** Returns whether a datagram claims to have resets, and so no heartbeat. */
+  static boolean hasResets(byte[] datagram) {
+    return datagram[0] == RESETS;
+  }
+
   /** Returns the datagram of a message. */
-  public byte[] encode(LinkMessage message) {
-    ByteBuffer out = ByteBuffer.allocate(HEADER + sender.length + FIELDS + TAG);
-    out.put(VERSION).put((byte) sender.length).put(sender);
+  public synchronized byte[] encode(LinkMessage message) {
+    ByteBuffer out = header(HEARTBEAT, FIELDS);
     out.putLong(message.sentAt()).putLong(message.echo()).put((byte) (message.promise() ? 1 : 0));
     out.putLong(message.beat()).put((byte) (message.stored() ? 1 : 0));
     out.putLong(message.nudges()).put((byte) MODES.indexOf(message.mode()));
+    return sign(out);
+  }
+
+  /** Returns the next datagram of resets. */
+  synchronized byte[] encode(Resets resets) {
+    byte[] name = resets.address().getBytes(StandardCharsets.US_ASCII);
+    ByteBuffer out =
+        header(RESETS, Long.BYTES + 1 + name.length + SEGMENT * resets.segments().size());
+    out.putLong(++resetsNumber).put((byte) name.length).put(name);
+    for (TcpSegment segment : resets.segments()) {
+      byte[] client = segment.to().getAddress().getAddress();
+      if (client.length < IPV6_BYTES) {
+        out.putLong(0).putInt(0xFFFF); // RFC 4291, 2.5.5.2
+      }
+      out.put(client).putChar((char) segment.to().getPort()).putChar((char) segment.port());
+      out.putInt(segment.sequence()).putInt(segment.acknowledgment());
+      out.put((byte) (segment.isReset() ? 1 : 0));
+    }
+    return sign(out);
+  }
+
+  private ByteBuffer header(byte kind, int fields) {
+    ByteBuffer out = ByteBuffer.allocate(HEADER + sender.length + fields + TAG);
+    return out.put(kind).put((byte) sender.length).put(sender);
+  }
+
+  private byte[] sign(ByteBuffer out) {
     mac.update(out.array(), 0, out.position());
     return out.put(mac.doFinal()).array();
   }
 
-  /** Returns the message in the first {@code length} bytes; null if they are not authentic. */
-  public @Nullable LinkMessage decode(byte[] datagram, int length) {
+  /** Returns the fields in the first {@code length} bytes; none if they are not authentic. */
+  private ByteBuffer fields(byte kind, byte[] datagram, int length) {
     int start = HEADER + sender.length;
-    if (length < start + FIELDS + TAG) {
-      return null;
+    if (length < start + TAG || datagram[0] != kind) {
+      return ByteBuffer.allocate(0);
     }
     mac.update(datagram, 0, length - TAG);
-    if (!MessageDigest.isEqual(mac.doFinal(), Arrays.copyOfRange(datagram, length - TAG, length))) {
+    return MessageDigest.isEqual(mac.doFinal(), Arrays.copyOfRange(datagram, length - TAG, length))
+        ? ByteBuffer.wrap(datagram, start, length - TAG - start)
+        : ByteBuffer.allocate(0);
+  }
+
+  /** Returns the resets; null unless they are authentic, whole, and newer than all earlier ones. */
+  synchronized @Nullable Resets decodeResets(byte[] datagram, int length) {
+    ByteBuffer in = fields(RESETS, datagram, length);
+    try {
+      long number = in.getLong();
+      if (number <= resetsNumber) {
+        return null;
+      }
+      resetsNumber = number;
+      String name = new String(take(in, Byte.toUnsignedInt(in.get())), StandardCharsets.US_ASCII);
+      List<TcpSegment> segments = new ArrayList<>();
+      while (in.hasRemaining() && segments.size() < Resets.MAX_SEGMENTS) {
+        var client =
+            new InetSocketAddress(InetAddress.getByAddress(take(in, IPV6_BYTES)), in.getChar());
+        segments.add(new TcpSegment(in.getChar(), client, in.getInt(), in.getInt(), in.get() == 1));
+      }
+      return new Resets(name, segments);
+    } catch (BufferUnderflowException | UnknownHostException _) {
       return null;
     }
-    ByteBuffer in = ByteBuffer.wrap(datagram, start, FIELDS);
+  }
+
+  private static byte[] take(ByteBuffer in, int length) {
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
+  }
+
+  /** Returns the message in the first {@code length} bytes; null if they are not authentic. */
+  public synchronized @Nullable LinkMessage decode(byte[] datagram, int length) {
+    ByteBuffer in = fields(HEARTBEAT, datagram, length);
+    if (in.remaining() < FIELDS) {
+      return null;
+    }
     return new LinkMessage(
         in.getLong(),
         in.getLong(),

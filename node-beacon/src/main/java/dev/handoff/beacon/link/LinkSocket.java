@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,7 @@ public final class LinkSocket implements AutoCloseable {
   private final Identity self;
   private final LinkConfig config;
   private final Consumer<Event> events;
+  private final Consumer<Resets> relay;
   private final Logger log;
   private final BlockingQueue<Action.ConfigureLink> requests = new LinkedBlockingQueue<>();
   private final Map<String, PeerChannel> peers = new ConcurrentHashMap<>();
@@ -57,9 +59,16 @@ public final class LinkSocket implements AutoCloseable {
    *
    * @param events receives {@link Event.LinkOpened}, {@link Event.PeerRefused}, and a {@link
    *     Event.Tick} when {@link #drainTo} has an urgent message; from any thread
+   * @param relay receives the resets of peers, and must not block
    * @param log receives each problem once, from any thread
    */
-  public LinkSocket(Identity self, LinkConfig config, Consumer<Event> events, Logger log) {
+  public LinkSocket(
+      Identity self,
+      LinkConfig config,
+      Consumer<Event> events,
+      Consumer<Resets> relay,
+      Logger log) {
+    this.relay = relay;
     this.self = self;
     this.config = config;
     this.events = events;
@@ -79,6 +88,14 @@ public final class LinkSocket implements AutoCloseable {
     PeerChannel peer = peers.get(action.node());
     if (peer != null && peer.send(action.message())) {
       events.accept(new Event.PeerRefused(action.node()));
+    }
+  }
+
+  /** Hands resets to a node without blocking. Drops them if it is not set up. Thread-safe. */
+  public void send(String node, Resets resets) {
+    PeerChannel peer = peers.get(node);
+    if (peer != null) {
+      peer.send(resets);
     }
   }
 
@@ -128,6 +145,11 @@ public final class LinkSocket implements AutoCloseable {
   private void deliver(byte[] datagram, int length) {
     String node = DatagramCodec.sender(datagram, length);
     PeerChannel peer = peers.get(node);
+    if (peer != null && DatagramCodec.hasResets(datagram)) {
+      Optional.ofNullable(peer.acceptResets(datagram, length))
+          .ifPresentOrElse(relay, rejected::incrementAndGet);
+      return;
+    }
     LinkMessage message = peer == null ? null : peer.accept(datagram, length);
     if (peer == null || message == null) {
       rejected.incrementAndGet();

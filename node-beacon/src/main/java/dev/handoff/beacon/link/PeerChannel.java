@@ -84,6 +84,20 @@ final class PeerChannel {
     return refused;
   }
 
+  /** Sends without blocking, from any thread. A datagram may be lost, so the caller repeats it. */
+  void send(Resets resets) {
+    try {
+      socket.write(ByteBuffer.wrap(codecs.outgoing().encode(resets)));
+    } catch (IOException _) {
+      // The heartbeats find out what is wrong with the link.
+    }
+  }
+
+  /** Returns the resets; null unless they are authentic and newer than all earlier ones. */
+  @Nullable Resets acceptResets(byte[] datagram, int length) {
+    return codecs.incoming().decodeResets(datagram, length);
+  }
+
   /** Returns the message; null unless it is authentic and newer than all earlier ones. */
   @Nullable LinkMessage accept(byte[] datagram, int length) {
     LinkMessage message = codecs.incoming().decode(datagram, length);

@@ -7,10 +7,18 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 
 /** Sockets and waits that Java does not have, looked up in the C library at the first call. */
 final class CLibrary {
 
+  static final byte AF_INET = 2;
+  static final byte AF_INET6 = 10;
+  static final int SOCK_RAW = 3;
+  static final byte IPPROTO_TCP = 6;
+
+  private static final int SOL_SOCKET = 1;
   private static final int SOCK_CLOEXEC = 0x80000;
   private static final int MSG_DONTWAIT = 0x40;
   private static final int MSG_NOSIGNAL = 0x4000;
@@ -46,7 +54,37 @@ final class CLibrary {
     static final MethodHandle SYSCALL =
         handle("syscall", FunctionDescriptor.of(LONG, LONG, LONG, LONG));
     static final MethodHandle POLL = handle("poll", FunctionDescriptor.of(INT, POINTER, LONG, INT));
+  }
+
+  /** Loaded lazily: many sockets stay open. */
+  private static final class Closing {
     static final MethodHandle CLOSE = handle("close", FunctionDescriptor.ofVoid(INT));
+  }
+
+  /** Loaded lazily: only a former owner captures packets. */
+  private static final class Options {
+    static final MethodHandle SETSOCKOPT =
+        handle("setsockopt", FunctionDescriptor.of(INT, INT, INT, INT, POINTER, INT));
+  }
+
+  static byte family(InetAddress address) {
+    return address instanceof Inet6Address ? AF_INET6 : AF_INET;
+  }
+
+  /** Calls setsockopt(2) at the level of the socket. */
+  static void setOption(int socket, int name, MemorySegment value) throws IOException {
+    int result;
+    try {
+      result =
+          (int)
+              Options.SETSOCKOPT.invokeExact(
+                  socket, SOL_SOCKET, name, value, (int) value.byteSize());
+    } catch (Throwable e) {
+      throw uncallable(e);
+    }
+    if (result != 0) {
+      throw new IOException("the kernel has refused the socket option " + name);
+    }
   }
 
   /** Calls pidfd_open(2). Returns the file descriptor; negative on failure. */
@@ -70,7 +108,7 @@ final class CLibrary {
   /** Calls close(2). */
   static void close(int file) throws IOException {
     try {
-      Waiting.CLOSE.invokeExact(file);
+      Closing.CLOSE.invokeExact(file);
     } catch (Throwable e) {
       throw uncallable(e);
     }
@@ -114,7 +152,7 @@ final class CLibrary {
     }
   }
 
-  /** Joins the multicast groups of a netlink address, as bind(2). */
+  /** Calls bind(2). For a netlink address, that joins its multicast groups. */
   static void bind(int socket, MemorySegment address) throws IOException {
     int result;
     try {
@@ -123,7 +161,7 @@ final class CLibrary {
       throw uncallable(e);
     }
     if (result != 0) {
-      throw new IOException("the kernel does not let this process listen");
+      throw new IOException("the kernel does not let this process bind a socket");
     }
   }
 

@@ -68,10 +68,10 @@ public final class KernelEvents {
   }
 
   private static KernelEvents open(int groups) throws IOException {
-    int socket = CLibrary.socket(Rtnetlink.AF_NETLINK, Rtnetlink.SOCK_RAW, Rtnetlink.NETLINK_ROUTE);
+    int socket = CLibrary.socket(Netlink.AF_NETLINK, CLibrary.SOCK_RAW, Netlink.NETLINK_ROUTE);
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment address = arena.allocate(ADDRESS, Integer.BYTES);
-      address.set(ValueLayout.JAVA_SHORT, 0, (short) Rtnetlink.AF_NETLINK);
+      address.set(ValueLayout.JAVA_SHORT, 0, (short) Netlink.AF_NETLINK);
       address.set(ValueLayout.JAVA_INT, GROUPS, groups);
       CLibrary.bind(socket, address);
     }

@@ -20,6 +20,7 @@ import dev.handoff.beacon.loop.peer.PeerWatch;
 import dev.handoff.beacon.loop.probe.OutsideChecks;
 import dev.handoff.beacon.loop.probe.ProbeSet;
 import dev.handoff.beacon.loop.service.Group;
+import dev.handoff.beacon.loop.service.MovedAddresses;
 import dev.handoff.beacon.loop.service.ServiceRegistry;
 import dev.handoff.beacon.loop.service.TargetState;
 import dev.handoff.beacon.loop.time.Nanos;
@@ -65,6 +66,7 @@ public final class BeaconLoop {
   private final OrderPoller poller;
   private final IsolationGuard isolation;
   private final AddressLeases leases = new AddressLeases();
+  private final MovedAddresses moved = new MovedAddresses();
   private final PauseDetector pauseDetector;
   private final BeatScheduler scheduler;
   private final ShutdownSequence shutdown = new ShutdownSequence();
@@ -228,6 +230,7 @@ public final class BeaconLoop {
     peers.follow(plan.watch(), plan.beat());
     isolation.follow(plan, nowNanos);
     leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
+    moved.follow(plan);
     pauseDetector.follow(plan);
     scheduler.follow(plan.beat(), plan.isolation());
     poller.follow(plan.beat());
@@ -326,11 +329,13 @@ public final class BeaconLoop {
       shutdown.failed();
       unsureSinceNanos = Nanos.NEVER;
     }
-    shutdown.awaitHandover(orders, scheduler.hasFailedForAnInterval(nowNanos), nowNanos);
+    shutdown.awaitHandover(
+        orders, scheduler.hasFailedForAnInterval(nowNanos), moved.toldByNanos(), nowNanos);
     renewByPromises();
     isolation.advance(nowNanos, out);
     registry.advance(this::desiredState, nowNanos, out);
     leases.advance(isolation, out);
+    moved.advance(registry.groups(), orders, nowNanos, out);
     probes.advance(nowNanos, out);
     outside.advance(orders, link.peers(), nowNanos, out);
     peers.skipQuiet(link);
@@ -388,6 +393,9 @@ public final class BeaconLoop {
       modifiers.add(Group.Modifier.ISOLATING);
     }
     Order order = orders.of(group);
+    if (moved.lingers(order)) {
+      modifiers.add(Group.Modifier.PACKETS_LAG);
+    }
     return new Group.Desired(
         targetState(group), modifiers, order == null ? List.of() : order.stopped());
   }
@@ -470,7 +478,7 @@ public final class BeaconLoop {
     long watchingNanos =
         Math.min(Math.min(peers.nextWakeNanos(), probes.nextWakeNanos()), plans.nextWakeNanos());
     return Math.min(
-        Math.min(beatNanos, isolation.nextWakeNanos()),
+        Math.min(beatNanos, Math.min(isolation.nextWakeNanos(), moved.nextWakeNanos())),
         Math.min(
             Math.min(watchingNanos, outside.nextWakeNanos()), registry.nextWakeNanos(nowNanos)));
   }

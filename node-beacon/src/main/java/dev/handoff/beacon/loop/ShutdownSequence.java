@@ -2,6 +2,7 @@ package dev.handoff.beacon.loop;
 
 import dev.handoff.beacon.loop.orders.AcceptedOrders;
 import dev.handoff.beacon.loop.service.Group;
+import dev.handoff.beacon.loop.service.MovedAddresses;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Order;
 import dev.handoff.events.Role;
@@ -25,9 +26,6 @@ final class ShutdownSequence {
 
   /** How long a node waits for its addresses to leave, once its exclusive programs are down. */
   static final Duration HANDOVER_LIMIT = Duration.ofSeconds(15);
-
-  /** How long packets may still arrive after the cloud has shown an address at another node. */
-  static final Duration PACKET_LAG = Duration.ofSeconds(3);
 
   private Stage stage = Stage.RUNNING;
 
@@ -106,8 +104,9 @@ final class ShutdownSequence {
    * Ends the first stage once the addresses have left, or waiting for that is of no use.
    *
    * @param storeIsAway whether beats have been failing, so that no answer will come
+   * @param toldByNanos when the clients of the addresses that have left will have been told
    */
-  void awaitHandover(AcceptedOrders orders, boolean storeIsAway, long nowNanos) {
+  void awaitHandover(AcceptedOrders orders, boolean storeIsAway, long toldByNanos, long nowNanos) {
     if (stage != Stage.HANDING_OVER) {
       return;
     }
@@ -120,7 +119,8 @@ final class ShutdownSequence {
     if (storeIsAway || wanted.isEmpty() || nowNanos >= handoverEndNanos) {
       stage = Stage.STOPPING;
     } else if (!orders.areBusy() && wanted.stream().noneMatch(o -> o.role() == Role.ACTIVE)) {
-      endHandoverWithin(PACKET_LAG, nowNanos);
+      endHandoverWithin(MovedAddresses.PACKET_LAG, nowNanos);
+      handoverEndNanos = Math.max(handoverEndNanos, toldByNanos);
     }
   }
 

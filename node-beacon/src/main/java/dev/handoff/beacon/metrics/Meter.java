@@ -193,6 +193,8 @@ public final class Meter {
           Action.ConfigureLink _,
           Action.Inspect _,
           Action.Stop _,
+          Action.EndConnections _,
+          Action.RelayResets _,
           Action.Kill _,
           Action.RenewLease _,
           Action.SaveLease _,

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.transport;
 
+import dev.handoff.beacon.linux.Rtnetlink;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.channels.DatagramChannel;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -63,15 +65,24 @@ public final class FloatingAddresses {
 
   /**
    * Returns the primary address among those of an interface that do not float. Only that may have a
-   * public IP. Java lists the addresses in the reverse of the kernel's order.
+   * public IP. It is the first of the widest network in the kernel's list, because some tools add
+   * secondary addresses as {@code /32}, and before DHCP has answered.
+   *
+   * @throws SocketException if there is none, or the kernel does not list them
    */
-  static InetAddress ownAddress(NetworkInterface nic, Class<? extends InetAddress> family)
+  public static InetAddress ownAddress(NetworkInterface nic, Class<? extends InetAddress> family)
       throws SocketException {
-    return nic.inetAddresses()
-        .filter(family::isInstance)
-        .filter(address -> !contains(address) && !address.isLinkLocalAddress())
-        .reduce((_, earlier) -> earlier)
-        .orElseThrow(() -> new SocketException(nic.getName() + " has no address of its own"));
+    try {
+      return Rtnetlink.addresses().stream()
+          .filter(entry -> entry.nic() == nic.getIndex() && family.isInstance(entry.address()))
+          .sorted(Comparator.comparingInt(Rtnetlink.Entry::prefix))
+          .map(Rtnetlink.Entry::address)
+          .filter(address -> !contains(address) && !address.isLinkLocalAddress())
+          .findFirst()
+          .orElseThrow(() -> new SocketException(nic.getName() + " has no address of its own"));
+    } catch (IOException e) {
+      throw new SocketException(e.getMessage(), e);
+    }
   }
 
   private static Stream<String> onInterface(Address address) {

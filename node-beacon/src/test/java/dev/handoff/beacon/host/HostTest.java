@@ -122,7 +122,7 @@ final class HostTest {
       SupervisedPid action = state.starting(service.name()).orElseThrow();
       Host host = new Host(state, config(Plans.ALLOW_ALL), events::add, _ -> {});
 
-      host.stop(new Action.Stop(1, service));
+      host.stop(new Action.Stop(1, service, false));
 
       assertEquals(new Event.StopEnded(1, TaskResult.OK), events.poll(1, TimeUnit.MINUTES));
       assertFalse(action.isAlive());

@@ -2,10 +2,17 @@ package dev.handoff.beacon.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.linux.TcpSegment;
 import dev.handoff.events.link.LinkMessage;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DatagramCodecTest {
@@ -52,5 +59,41 @@ class DatagramCodecTest {
             .array();
 
     assertEquals(MESSAGE, codec.decode(longer, longer.length));
+  }
+
+  private static Resets fullDatagram() {
+    var v4 = new InetSocketAddress(InetAddress.ofLiteral("198.51.100.7"), 65_535);
+    var v6 = new InetSocketAddress(InetAddress.ofLiteral("2001:db8::7"), 1);
+    List<TcpSegment> segments = new ArrayList<>(List.of(TcpSegment.tickle(40_000, v4)));
+    segments.addAll(
+        Collections.nCopies(Resets.MAX_SEGMENTS - 1, new TcpSegment(80, v6, -1, 2, true)));
+    return new Resets("r".repeat(63), segments);
+  }
+
+  @Test
+  void resetsFitBesideTheLongestNames() {
+    String node = "n".repeat(63);
+
+    byte[] full = new DatagramCodec(node, key).encode(fullDatagram());
+
+    assertTrue(full.length <= DatagramCodec.MAX_SIZE);
+    assertEquals(fullDatagram(), new DatagramCodec(node, key).decodeResets(full, full.length));
+  }
+
+  @Test
+  void rejectsResetsWithAnyChangedByte() {
+    byte[] full = codec.encode(fullDatagram());
+    for (int i = 0; i < full.length; i++) {
+      byte[] changed = full.clone();
+      changed[i] ^= 1;
+      assertNull(new DatagramCodec("a", key).decodeResets(changed, full.length), "byte " + i);
+    }
+  }
+
+  @Test
+  void resetsAreNoHeartbeat() {
+    byte[] full = codec.encode(fullDatagram());
+
+    assertNull(codec.decode(full, full.length));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.config.LinkConfig;
+import dev.handoff.beacon.linux.TcpSegment;
 import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
@@ -42,6 +43,7 @@ class LinkSocketTest {
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Resets> resets = new LinkedBlockingQueue<>();
   private final int port = FreeUdpPort.find();
   private final InetSocketAddress peerAddress = new InetSocketAddress(LOOPBACK, FreeUdpPort.find());
   private final LinkKeys keys = new LinkKeys(new Identity("web", "b", "boot"));
@@ -52,6 +54,7 @@ class LinkSocketTest {
           new Identity("web", "a", "boot"),
           new LinkConfig(LinkConfig.parse("127.0.0.1"), LinkConfig.parse("[fd00::5]")),
           events::add,
+          resets::add,
           RecordedLog.into(log));
 
   @AfterEach
@@ -96,6 +99,19 @@ class LinkSocketTest {
 
     assertNull(events.poll());
     assertEquals(List.of(), drain());
+  }
+
+  @Test
+  void resetsGoToTheRelayOnceAndDoNotWakeTheLoop() throws Exception {
+    Resets sent = new Resets("ip", List.of(TcpSegment.tickle(80, peerAddress)));
+    byte[] datagram = connect().outgoing().encode(sent);
+
+    inject(datagram);
+    inject(datagram);
+    awaitRejected(1);
+
+    assertEquals(List.of(sent), List.copyOf(resets));
+    assertNull(events.poll());
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.service.MovedAddresses;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
@@ -38,7 +39,7 @@ class HandoverAtShutdownTest {
     standBy(world, 10, true, false);
     world.run(Duration.ofSeconds(6));
     standBy(world, 11, false, false);
-    world.run(ShutdownSequence.PACKET_LAG);
+    world.run(MovedAddresses.PACKET_LAG);
 
     assertEquals("", world.steps());
     assertTrue(world.beats().stream().allMatch(b -> b.beacon().shuttingDown() && !b.leaving()));
@@ -148,7 +149,7 @@ class HandoverAtShutdownTest {
   }
 
   private static void standBy(LoopHarness world, long revision, boolean busy, boolean unowned) {
-    Order order = new Order("front", 2, Role.STANDBY, Map.of(), List.of(), unowned);
+    Order order = new Order("front", 2, Role.STANDBY, Map.of(), List.of(), unowned, null);
     world.orders =
         new Orders("web", "", revision, LoopHarness.BOOT, "1", List.of(order), null, busy);
   }

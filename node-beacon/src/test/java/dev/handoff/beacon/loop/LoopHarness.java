@@ -248,6 +248,7 @@ public final class LoopHarness {
   private void perform(Action action) {
     switch (action) {
       case Action.ConfigureLink _, Action.SendToPeer _ -> {}
+      case Action.EndConnections _, Action.RelayResets _ -> {}
       case Action.PollOrders a ->
           answer(storeDelay, new Event.OrdersPolled(a.task(), storeAway ? null : orders));
       case Action.Publish a -> publish(a);

@@ -50,7 +50,7 @@ final class BackupFaultsTest extends RecipeCase {
               .formatted(DIGEST));
       node.sh("systemctl restart handoff-beacon");
     }
-    String spec = new RecipeFiles(Recipe.HAPROXY).specFor(Build.OWN);
+    String spec = new RecipeFiles(Recipe.HAPROXY).specText();
     trial.bed.apply(
         spec.replace("runs: everywhere\n", "runs: everywhere\n" + block("text").indent(8))
             + block("yaml"));

@@ -50,7 +50,7 @@ final class HandoffTool implements FailoverTool {
 
   @Override
   public void start() throws IOException {
-    bed.apply(files.specFor(build) + MANY_MOVES);
+    bed.apply(files.specText() + MANY_MOVES);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.handoff.recipes;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.handoff.recipes.LongConnection.Fate;
 import dev.handoff.testbed.VirtualMachine;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,11 @@ final class HaproxyRecipeTest extends RecipeCase {
   }
 
   @Test
-  void theProxyServesThroughARebootUntilItsAddressHasLeft() throws Exception {
-    assertClientsDidNotWaitForTheCloud(play(Event.REBOOT));
+  void theProxyServesThroughARebootUntilItsAddressHasLeftAndItsClientsAreTold() throws Exception {
+    Outcome outcome = play(Event.REBOOT);
+
+    assertClientsDidNotWaitForTheCloud(outcome);
+    assertEquals(Fate.CLOSED, outcome.download());
+    assertEquals(Fate.CLOSED, outcome.idle());
   }
 }

@@ -3,7 +3,6 @@ package dev.handoff.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.handoff.testbed.Build;
 import dev.handoff.testbed.TestBed;
 import dev.handoff.testing.OnDemand;
 import dev.handoff.testing.Program;
@@ -49,7 +48,7 @@ final class HaproxyTyposTest extends RecipeCase {
           """)
   void aTypoIsRefusedOrCostsNothing(String right, String wrong) throws Exception {
     TestBed bed = trial.bed;
-    String spec = new RecipeFiles(Recipe.HAPROXY).specFor(Build.OWN) + HandoffTool.MANY_MOVES;
+    String spec = new RecipeFiles(Recipe.HAPROXY).specText() + HandoffTool.MANY_MOVES;
     String good = bed.account().withIds(spec);
     String value = bed.account().withIds(right);
     String other = value.substring(0, value.length() - 1) + (value.endsWith("1") ? "2" : "1");

@@ -6,14 +6,17 @@ import dev.handoff.testbed.Namespace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A client that holds one HTTP connection open through an event. */
 final class LongConnection implements AutoCloseable {
 
-  /** What has become of the connection. */
+  /** What has become of the connection, the best first. */
   enum Fate {
     KEPT,
 
@@ -29,6 +32,7 @@ final class LongConnection implements AutoCloseable {
   private final Process client;
   private final String request;
   private final Semaphore received = new Semaphore(0);
+  private volatile @Nullable Instant closedAt;
 
   private LongConnection(List<String> command, String request)
       throws IOException, InterruptedException {
@@ -66,6 +70,12 @@ final class LongConnection implements AutoCloseable {
     } catch (IOException _) {
       // The client was killed.
     }
+    closedAt = Instant.now();
+  }
+
+  /** Returns when the client learned that the connection has ended; empty: it has not. */
+  Optional<Instant> closedAt() {
+    return Optional.ofNullable(closedAt);
   }
 
   private boolean receivesWithin(Duration patience) throws InterruptedException {
@@ -84,7 +94,7 @@ final class LongConnection implements AutoCloseable {
    * not count as {@link Fate#CLOSED}, because a client that just listens would never get it.
    */
   Fate fate(Duration patience) throws InterruptedException {
-    if (!client.isAlive()) {
+    if (closedAt != null) {
       return Fate.CLOSED;
     }
     return receivesWithin(patience) ? Fate.KEPT : Fate.HANGS;

@@ -15,14 +15,17 @@ import java.util.stream.IntStream;
 
 /**
  * The command {@code testing/system/benchmarks/many-groups ROUNDS [CHECKOUT]}. One HAProxy serves
- * one private IP, and then six, each in a group of its own. It hangs on the owner, and the command
- * prints the median of the clients' longest wait. Another build takes turns with this one.
+ * one private IP, and then six, each in a group of its own. It hangs on the owner and cannot
+ * restart. The command prints the median of the clients' longest wait. Another build takes turns
+ * with this one.
  */
 public final class ManyGroups {
 
   private static final int MOST = 6;
   private static final Duration QUIET = Duration.ofSeconds(4);
   private static final Recipe RECIPE = Recipe.HAPROXY_PRIVATE_IP;
+
+  private static final String CONFIGURATION = "/etc/haproxy/haproxy.cfg";
 
   private final Build build;
   private final Trial trial;
@@ -89,7 +92,7 @@ public final class ManyGroups {
 
   /** Applies the recipe's spec with copies of its group, and brings them all to one node. */
   private void apply(int groups) throws Exception {
-    String spec = new RecipeFiles(RECIPE).specFor(build);
+    String spec = new RecipeFiles(RECIPE, build).specText();
     String web = spec.substring(spec.indexOf("  web:"));
     StringBuilder all = new StringBuilder(spec);
     for (int i = 1; i < groups; i++) {
@@ -120,7 +123,8 @@ public final class ManyGroups {
     try {
       // The hang comes at any moment between two checks.
       Thread.sleep(ThreadLocalRandom.current().nextLong(1500, 3500));
-      struck.sh(RECIPE.hang());
+      // A proxy that came back would serve the addresses that wait, and so hide their wait.
+      struck.sh("echo broken >>" + CONFIGURATION + "; " + RECIPE.hang());
       Thread.sleep(QUIET);
       bed.await(
           "the end of the outage",
@@ -131,7 +135,7 @@ public final class ManyGroups {
     } finally {
       clients.forEach(Requests::close);
     }
-    struck.sh(RECIPE.repair());
+    struck.sh("sed -i '$d' " + CONFIGURATION + "; systemctl reset-failed; " + RECIPE.repair());
     bed.handoff("cleanup haproxy").orFail();
     awaitOk();
     return clients.stream().map(Requests::gap).max(Comparator.naturalOrder()).orElseThrow();

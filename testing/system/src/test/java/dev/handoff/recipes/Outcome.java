@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param failed the number of short requests without an answer, of ten a second for each address
  * @param download null if there was none
  * @param idle the fate of an idle connection; null if there was none
+ * @param told how long after the packets had moved the last of those clients learned that its
+ *     connection has ended; zero if that was earlier; null if one has not
  * @param disagreements where status or the mails differed from what the clients got
  */
 record Outcome(
@@ -22,5 +24,6 @@ record Outcome(
     int failed,
     @Nullable Fate download,
     @Nullable Fate idle,
+    @Nullable Duration told,
     List<Mail> mails,
     List<String> disagreements) {}

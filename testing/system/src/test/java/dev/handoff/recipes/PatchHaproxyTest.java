@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testbed.Build;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Turn;
 import java.util.List;
@@ -75,7 +74,7 @@ final class PatchHaproxyTest extends PatchCase {
 
   @Test
   void refusesAClusterThatFollowsAPrimary() throws Exception {
-    String spec = new RecipeFiles(Recipe.HAPROXY).specFor(Build.OWN);
+    String spec = new RecipeFiles(Recipe.HAPROXY).specText();
     trial.bed.apply(spec + FOLLOWING_GROUP + HandoffTool.MANY_MOVES);
 
     Run run = patch("");

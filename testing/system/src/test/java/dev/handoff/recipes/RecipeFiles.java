@@ -13,30 +13,35 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The folder of a recipe, as the manual shows it. */
-record RecipeFiles(Recipe recipe) {
+/** The folder of a recipe, as the manual of a build shows it. */
+record RecipeFiles(Recipe recipe, Build build) {
 
   private static final Pattern INSTALL = Pattern.compile("(?m)^apt-get install -y (.*)$");
 
-  private Path specOf(Build build) {
-    return build.checkout().resolve("infra/examples").resolve(recipe.spec).normalize();
+  RecipeFiles(Recipe recipe) {
+    this(recipe, Build.OWN);
+  }
+
+  /** Another build gets its own files if it has the recipe, because they may differ. */
+  private Path specFile() {
+    Path theirs = build.checkout().resolve("infra/examples").resolve(recipe.spec).normalize();
+    return Files.exists(theirs) ? theirs : new RecipeFiles(recipe).specFile();
   }
 
   private Path file(String name) {
-    return specOf(Build.OWN).resolveSibling(name);
+    return specFile().resolveSibling(name);
   }
 
   String read(String name) throws IOException {
     return Files.readString(file(name));
   }
 
-  /** Returns the spec for a build. Another build gets its own if it has one, as keys may differ. */
-  String specFor(Build build) throws IOException {
-    return Files.readString(Files.exists(specOf(build)) ? specOf(build) : specOf(Build.OWN));
+  String specText() throws IOException {
+    return Files.readString(specFile());
   }
 
   ClusterSpec spec() throws IOException {
-    return switch (SpecReader.read(recipe.spec, specFor(Build.OWN))) {
+    return switch (SpecReader.read(recipe.spec, specText())) {
       case SpecResult.Valid valid -> valid.spec();
       case SpecResult.Invalid invalid -> throw new AssertionError(invalid.toString());
     };

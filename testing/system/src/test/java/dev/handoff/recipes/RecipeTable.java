@@ -66,6 +66,12 @@ public final class RecipeTable implements Callable<Integer> {
   private long packets = Delays.USUAL.packets().toMillis();
 
   @Option(
+      names = "--crowd",
+      paramLabel = "N",
+      description = "Further idle connections in each event.")
+  private int crowd;
+
+  @Option(
       names = "--chart",
       paramLabel = "FILE",
       description = "Also draws HAProxy's rows beside keepalived's, as SVG.")
@@ -125,6 +131,7 @@ public final class RecipeTable implements Callable<Integer> {
         trials.put(Row.Column.KEEPALIVED, Trial.withKeepalived(recipe));
       }
       trials.values().forEach(trial -> trial.setDelays(delays()));
+      trials.values().forEach(trial -> trial.setCrowd(crowd));
       for (int round = 0; round < rounds; round++) {
         for (Row row : rows) {
           for (var trial : trials.entrySet()) {
@@ -150,14 +157,15 @@ public final class RecipeTable implements Callable<Integer> {
     PrintWriter log = command.commandLine().getErr();
     log.printf(
         Locale.ROOT,
-        "%s, %s, %s: gap %.1f s, %d failed, download %s, idle %s%n",
+        "%s, %s, %s: gap %.1f s, %d failed, download %s, idle %s, told after %s%n",
         row.recipe(),
         row.event(),
         column.name().toLowerCase(Locale.ROOT),
         outcome.gap().toMillis() / 1000.0,
         outcome.failed(),
         outcome.download(),
-        outcome.idle());
+        outcome.idle(),
+        outcome.told());
     outcome.mails().forEach(mail -> log.println("    " + mail.severity() + ": " + mail.subject()));
     outcome.disagreements().forEach(sentence -> log.println("    WRONG: " + sentence));
     log.flush();

@@ -1,7 +1,9 @@
 package dev.handoff.recipes;
 
 import dev.handoff.recipes.LongConnection.Fate;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,8 +25,8 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
 
   static final String HEADING =
       """
-      | Recipe | Event | Gap | Failed requests | Download | Idle connection | Status and mails | Other build | keepalived |
-      | --- | --- | --- | --- | --- | --- | --- | --- | --- |\
+      | Recipe | Event | Gap | Failed requests | Download | Idle connection | Told after | Status and mails | Other build | keepalived |
+      | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |\
       """;
 
   Row(Recipe recipe, Event event) {
@@ -55,19 +57,27 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
             event.title,
             seconds(gap(Column.OWN)),
             Long.toString(Math.round(median(Column.OWN, Outcome::failed))),
-            fates(Outcome::download),
-            fates(Outcome::idle),
+            fates(Column.OWN, Outcome::download),
+            fates(Column.OWN, Outcome::idle),
+            told(),
             agrees() ? "agree" : "**disagree**",
             compared(Column.OTHER),
             compared(Column.KEEPALIVED))
         + " |";
   }
 
-  /** Returns a column's gap, and this build's gap as a share of it. */
+  /**
+   * Returns a column's gap, this build's gap as a share of it, and another fate of idle clients.
+   */
   private String compared(Column column) {
     if (of(column).isEmpty()) {
       return "";
     }
+    String idle = fates(column, Outcome::idle);
+    return comparedGap(column) + (idle.equals(fates(Column.OWN, Outcome::idle)) ? "" : ", " + idle);
+  }
+
+  private String comparedGap(Column column) {
     double gap = gap(column);
     return gap == 0
             || gap(Column.OWN) == 0
@@ -94,8 +104,17 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
     return gap == 0 ? "none" : String.format(Locale.ROOT, "%.1f s", gap);
   }
 
-  private String fates(Function<Outcome, @Nullable Fate> connection) {
-    return of(Column.OWN).stream()
+  /** Returns the longest time of all rounds, because each client has to be told. */
+  private String told() {
+    List<Duration> times =
+        of(Column.OWN).stream().map(Outcome::told).filter(Objects::nonNull).toList();
+    return times.size() < of(Column.OWN).size()
+        ? ""
+        : String.format(Locale.ROOT, "%.1f s", Collections.max(times).toMillis() / 1000.0);
+  }
+
+  private String fates(Column column, Function<Outcome, @Nullable Fate> connection) {
+    return of(column).stream()
         .map(connection)
         .filter(Objects::nonNull)
         .distinct()

@@ -15,6 +15,7 @@ import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +43,23 @@ final class Trial {
 
   private static final Duration ONE_ANSWER = Duration.ofMillis(1500);
 
+  /** How long a client may take to learn of a move, for each thousand clients and beyond that. */
+  private static final Duration TO_TELL_A_THOUSAND = Duration.ofSeconds(2);
+
+  private static final Duration TO_TELL = Duration.ofSeconds(7);
+
+  /** Argument: the namespace behind the NAT. */
+  private static final String NAT =
+      """
+      sysctl -q net.ipv4.ip_forward=1
+      ip link add name inside up type veth peer name eth0 netns $0
+      ip address add 192.168.77.1/24 dev inside
+      ip -n $0 address add 192.168.77.2/24 dev eth0
+      ip -n $0 link set eth0 up
+      ip -n $0 route add default via 192.168.77.1
+      nft 'table ip nat { chain out { type nat hook postrouting priority 100; iifname inside masquerade; }; }'
+      """;
+
   final TestBed bed;
   private final Recipe recipe;
   private final ClusterSpec spec;
@@ -50,12 +68,19 @@ final class Trial {
   /** The voter of a database, or the receiver of mail; null: the recipe needs neither. */
   private @Nullable VirtualMachine third;
 
+  /** Where the clients with long connections are. For a server, one place is behind a NAT. */
+  private final List<Namespace> places = new ArrayList<>();
+
+  private Delays delays = Delays.USUAL;
+  private int crowdSize;
+
   private interface ToolFactory {
     FailoverTool on(TestBed bed, RecipeFiles files) throws IOException;
   }
 
-  private Trial(Recipe recipe, String morePackages, ToolFactory factory) throws Exception {
-    RecipeFiles files = new RecipeFiles(recipe);
+  private Trial(Recipe recipe, Build build, String morePackages, ToolFactory factory)
+      throws Exception {
+    RecipeFiles files = new RecipeFiles(recipe, build);
     this.recipe = recipe;
     spec = files.spec();
     boolean needsOneSubnet = spec.addresses().anyMatch(Address.PrivateIp.class::isInstance);
@@ -77,11 +102,11 @@ final class Trial {
   static Trial withHandoff(Recipe recipe, String morePackages, Build build, Start start)
       throws Exception {
     return new Trial(
-        recipe, morePackages, (bed, files) -> new HandoffTool(bed, build, start, files));
+        recipe, build, morePackages, (bed, files) -> new HandoffTool(bed, build, start, files));
   }
 
   static Trial withKeepalived(Recipe recipe) throws Exception {
-    return new Trial(recipe, " " + KeepalivedTool.PACKAGES, KeepalivedTool::new);
+    return new Trial(recipe, Build.OWN, " " + KeepalivedTool.PACKAGES, KeepalivedTool::new);
   }
 
   private void setUp(RecipeFiles files) throws Exception {
@@ -93,6 +118,13 @@ final class Trial {
       third = MailReceiver.boot(bed, files.packages());
     }
     FarEnd.start(bed);
+    places.add(clients());
+    if (!recipe.isGateway()) {
+      Namespace inside = Namespace.create("inside");
+      bed.own(inside::remove);
+      clients().sh(NAT, inside.name());
+      places.add(inside);
+    }
     tool.install();
     for (VirtualMachine node : bed.nodes()) {
       files.setUp(node, placeholders);
@@ -111,7 +143,13 @@ final class Trial {
   }
 
   void setDelays(Delays delays) {
+    this.delays = delays;
     bed.api().setDelays(delays);
+  }
+
+  /** Opens so many further idle connections before each event. */
+  void setCrowd(int size) {
+    crowdSize = size;
   }
 
   /** Returns the node that the packets for the spec's first address reach now. */
@@ -175,8 +213,7 @@ final class Trial {
     boolean downloads = isHttp && event != Event.MOVE_WITHOUT_DOWNLOAD;
     String first = recipe.servers().getFirst();
     List<Requests> requests = recipe.servers().stream().map(s -> new Requests(request(s))).toList();
-    try (LongConnection download = downloads ? LongConnection.download(clients(), first) : null;
-        LongConnection idle = isHttp ? LongConnection.idle(clients(), first) : null) {
+    try (LongClients open = isHttp ? new LongClients(places, first, downloads, crowdSize) : null) {
       // The event comes at any moment between two checks, beats or adverts.
       Thread.sleep(ThreadLocalRandom.current().nextLong(1500, 3500));
       int earlier = bed.api().mails().size();
@@ -184,6 +221,8 @@ final class Trial {
       cause(event, struck);
       boolean isServed = awaitQuiet(requests, event, struck);
       requests.forEach(Requests::close);
+      boolean hasMoved = !owner().equals(struck);
+      Duration told = open == null || !hasMoved ? null : awaitTold(open, event);
       Duration gap =
           requests.stream().map(Requests::gap).max(Comparator.naturalOrder()).orElseThrow();
       List<String> disagreements =
@@ -194,8 +233,10 @@ final class Trial {
         disagreements.addAll(new MailReceiver(Objects.requireNonNull(third)).complaints(owner()));
       }
       int failed = requests.stream().mapToInt(Requests::failed).sum();
-      return new Outcome(
-          isServed, gap, failed, fate(download), fate(idle), mails.get(), disagreements);
+      Duration patience = recipe.isGateway() ? RETRANSMISSION : ONE_ANSWER;
+      Fate download = open == null ? null : open.ofDownloads(patience);
+      Fate idle = open == null ? null : open.ofIdle(patience);
+      return new Outcome(isServed, gap, failed, download, idle, told, mails.get(), disagreements);
     } finally {
       requests.forEach(Requests::close);
     }
@@ -235,10 +276,17 @@ final class Trial {
     }
   }
 
-  private @Nullable Fate fate(@Nullable LongConnection connection) throws InterruptedException {
-    return connection == null
-        ? null
-        : connection.fate(recipe.isGateway() ? RETRANSMISSION : ONE_ANSWER);
+  /** Returns {@link Outcome#told}. Nobody tells the clients of a gateway or of a dead machine. */
+  private @Nullable Duration awaitTold(LongClients open, Event event) throws InterruptedException {
+    Instant moved = bed.api().changes().getLast().at().plus(delays.packets());
+    Instant limit = moved.plus(TO_TELL).plus(TO_TELL_A_THOUSAND.multipliedBy(crowdSize / 1000));
+    boolean isExpected = !recipe.isGateway() && event != Event.POWER_LOSS;
+    while (isExpected && open.closedAt().isEmpty() && Instant.now().isBefore(limit)) {
+      Thread.sleep(100);
+    }
+    return open.closedAt()
+        .map(at -> at.isBefore(moved) ? Duration.ZERO : Duration.between(moved, at))
+        .orElse(null);
   }
 
   void close() throws Exception {

@@ -62,7 +62,13 @@ public final class NodeOrders {
             && Sequencing.stopsFirst(record, group.name()).isPresent()
         ? new Order(group.name(), holder.epoch(), Role.LEAVE, forgiven)
         : new Order(
-            group.name(), now.epoch(), Role.STANDBY, forgiven, List.of(), now.owner() == null);
+            group.name(),
+            now.epoch(),
+            Role.STANDBY,
+            forgiven,
+            List.of(),
+            now.owner() == null,
+            now.addressesAt(group).filter(at -> !at.equals(node)).orElse(null));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +128,20 @@ public record Assignment(
     return phase instanceof Phase.Moving moving && moving.handover().addressesTo() != null
         ? moving.handover().addressesTo()
         : owner;
+  }
+
+  /** Returns the owner once the cloud has shown every address of the group there. */
+  public Optional<String> addressesAt(GroupSpec group) {
+    boolean arrived =
+        switch (phase) {
+          case Phase.Stopped _, Phase.Waiting _ -> false;
+          case Phase.Releasing releasing -> releasing.handover().arrived() != null;
+          case Phase.Moving moving -> moving.moved() != null;
+          case Phase.Starting _, Phase.Settled _, Phase.PartiallyActive _ -> true;
+        };
+    List<Address> all = group.addresses();
+    return Optional.ofNullable(
+        arrived && !all.isEmpty() && addresses(group).equals(all) ? owner : null);
   }
 
   /** Whether the addresses are on their way to the next owner, while the present one serves. */

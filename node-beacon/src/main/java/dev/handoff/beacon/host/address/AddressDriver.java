@@ -5,9 +5,11 @@ import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.beacon.host.exec.Programs;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.linux.TrackedFlows;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.transport.LocalAddresses;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
@@ -61,7 +63,7 @@ public final class AddressDriver implements ServiceDriver {
     // A standby inspects the address when its plan arrives, long before a failover has to add it.
     Nic.prime();
     try {
-      if (findInterface(service).isEmpty()) {
+      if (findInterface(service).isEmpty() || Lingering.is(address(kind(service)))) {
         return new InspectionResult.IsStopped();
       }
       watch.begin(address(kind(service)), task.number());
@@ -96,6 +98,7 @@ public final class AddressDriver implements ServiceDriver {
         watch.begin(address(kind), task.number());
         if (nic != null) {
           announce(kind, name);
+          Task.inBackground(() -> forgetEarlyFlows(address(kind)));
           routing.keep(kind);
           return failureOf(routing.update());
         }
@@ -126,6 +129,61 @@ public final class AddressDriver implements ServiceDriver {
       return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
     } finally {
       Nic.CHANGES.unlock();
+    }
+  }
+
+  /**
+   * Stops an address that has moved, but leaves it on the interface for packets that lag.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code ip}
+   */
+  public TaskResult letLinger(Service service, Task task) throws InterruptedException {
+    InetAddress address = address(kind(service));
+    watch.end(address);
+    Nic.CHANGES.lockInterruptibly();
+    try {
+      if (findInterface(service).filter(nic -> removalBlocker(nic, address) == null).isEmpty()) {
+        return stop(service, task);
+      }
+      Lingering.begin(address);
+      routing.updateInBackground();
+      return TaskResult.OK;
+    } catch (IOException _) {
+      return stop(service, task);
+    } finally {
+      Nic.CHANGES.unlock();
+    }
+  }
+
+  /**
+   * Removes an address if it still lingers. If that fails, the kernel removes it soon.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code ip}
+   */
+  public void endLingering(Address moved, Task task) throws InterruptedException {
+    Service service = moved.onMachine().orElse(null);
+    Nic.CHANGES.lockInterruptibly();
+    try {
+      if (service != null && Lingering.is(address(kind(service)))) {
+        stop(service, task);
+      }
+    } catch (IOException _) {
+      // The kernel does not list its addresses.
+    } finally {
+      Nic.CHANGES.unlock();
+    }
+  }
+
+  /**
+   * The cloud delivers packets before the address is added. Docker forwards a port only for local
+   * addresses, so the kernel tracks those flows without a translation, and each further packet of a
+   * UDP flow renews that mistake.
+   */
+  private static void forgetEarlyFlows(InetAddress address) {
+    try {
+      TrackedFlows.forgetEarlyFlowsTo(address);
+    } catch (IOException _) {
+      // This kernel has no netlink interface to its connection tracking. The address works anyway.
     }
   }
 
@@ -181,6 +239,7 @@ public final class AddressDriver implements ServiceDriver {
           task);
     }
     if (Nic.all().stream().anyMatch(each -> each.has(address))) {
+      Lingering.callOff(address);
       return TaskResult.OK;
     }
     List<String> command =

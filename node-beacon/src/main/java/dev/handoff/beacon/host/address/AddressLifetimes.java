@@ -5,7 +5,6 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.events.spec.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -21,7 +20,6 @@ public final class AddressLifetimes {
 
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private final Rtnetlink kernel = new Rtnetlink();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().name("address-lifetimes").daemon().factory());
@@ -86,16 +84,15 @@ public final class AddressLifetimes {
         throw new IOException(refused);
       }
     }
-    NetworkInterface own = NetworkInterface.getByName(nic.get().name());
-    if (own == null) {
-      return; // The interface was removed meanwhile, with its addresses.
-    }
     long leftSeconds =
         action.isPermanent()
             ? Rtnetlink.FOREVER
             : (action.untilNanos() - clock.getAsLong()) / SECOND_NANOS;
-    if (leftSeconds >= 1) {
-      kernel.setLifetime(own.getIndex(), address, nic.get().prefix(address), leftSeconds);
+    for (Rtnetlink.Entry entry : Lingering.entries(address)) {
+      // The renewal has waited in the queue while the address was stopped.
+      if (leftSeconds >= 1 && !Lingering.is(entry)) {
+        Rtnetlink.setLifetime(entry, new Rtnetlink.Lifetime(leftSeconds, leftSeconds));
+      }
     }
   }
 }

@@ -113,11 +113,12 @@ final class AddressRouting {
   private SourceRoutes.@Nullable Source source(List<Nic> nics) throws IOException {
     for (var each : known.entrySet()) {
       Nic nic = holder(each.getKey(), nics).orElse(null);
-      List<InetAddress> own = nic == null ? List.of() : nic.ownAddresses(each.getKey());
-      if (each.getValue().source() && nic != null && !own.isEmpty()) {
-        // Java lists an interface's addresses backwards, so the last one is the primary.
+      if (each.getValue().source()
+          && nic != null
+          && nic.hasOwnAddress(each.getKey())
+          && !Lingering.is(each.getKey())) {
         return new SourceRoutes.Source(
-            each.getValue().address(), nic.name(), own.getLast().getHostAddress(), resolvers());
+            each.getValue().address(), nic.name(), nic.primary().getHostAddress(), resolvers());
       }
     }
     return null;

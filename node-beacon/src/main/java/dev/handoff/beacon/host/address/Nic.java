@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.address;
 import dev.handoff.beacon.transport.FloatingAddresses;
 import inet.ipaddr.IPAddressNetwork.IPAddressGenerator;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
@@ -167,6 +168,15 @@ record Nic(
         .map(Network::address)
         .filter(address -> !FloatingAddresses.contains(address))
         .toList();
+  }
+
+  /** Returns the primary IPv4 address. */
+  InetAddress primary() throws IOException {
+    NetworkInterface nic = NetworkInterface.getByName(name);
+    if (nic == null) {
+      throw new SocketException(name + " is gone");
+    }
+    return FloatingAddresses.ownAddress(nic, Inet4Address.class);
   }
 
   /** For IPv6 an IPv4 address will do, because a node often has none but the one that moves. */

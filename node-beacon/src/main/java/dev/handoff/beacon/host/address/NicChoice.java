@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param cloud lists the addresses assigned to an interface; null: not available
  */
 record NicChoice(@Nullable String configured, @Nullable LocalAddresses cloud) {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** The guess counts after the metadata has said nothing this many times. */
   private static final int MAX_METADATA_FAILURES = 3;

@@ -10,6 +10,7 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -303,6 +304,24 @@ public final class SystemdDriver implements ServiceDriver {
       }
     }
     return failure;
+  }
+
+  /**
+   * Returns the inodes of the sockets that these units and their parts have open.
+   *
+   * @throws IOException if their processes cannot be listed
+   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
+   */
+  public Set<Long> sockets(List<String> names, Task task) throws IOException, InterruptedException {
+    Set<Long> inodes = new HashSet<>();
+    for (String name : names) {
+      UnitProperties whole = systemctl.show(name, task).unit();
+      inodes.addAll(UnitSockets.of(whole));
+      for (String part : whole.parts()) {
+        inodes.addAll(UnitSockets.of(systemctl.show(part, task).unit()));
+      }
+    }
+    return inodes;
   }
 
   @Override

@@ -4,11 +4,14 @@ import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Plan;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +46,34 @@ public sealed interface Action {
   /** Start a service that does not run. */
   record Start(long task, Service service) implements Action {}
 
-  /** Ask a service to stop, and wait until nothing of it is left. */
-  record Stop(long task, Service service) implements Action {}
+  /**
+   * Ask a service to stop, and wait until nothing of it is left.
+   *
+   * @param lingers an address on an interface stays there for a few seconds, and counts as stopped
+   */
+  record Stop(long task, Service service, boolean lingers) implements Action {}
+
+  /**
+   * End the TCP connections of an address that has moved, and hand their resets to its new owner.
+   * No event follows.
+   *
+   * @param units the systemd units of its group
+   * @param delay how long to wait first. An address that lingers is removed then
+   */
+  record EndConnections(
+      long task, Address address, List<String> units, String owner, Duration delay)
+      implements Action {
+    public EndConnections {
+      units = List.copyOf(units);
+    }
+  }
+
+  /** From now on, send the resets that peers hand over for exactly these addresses. */
+  record RelayResets(Set<Address> addresses) implements Action {
+    public RelayResets {
+      addresses = Set.copyOf(addresses);
+    }
+  }
 
   /** Kill the pending start or stop with this task number. */
   record Kill(long task, Service service) implements Action {}
@@ -128,7 +157,7 @@ public sealed interface Action {
   /** Run one probe once. */
   record RunProbe(long task, Probe probe) implements Action {}
 
-  /** Kill an inspection, monitor or probe whose result is no longer needed. */
+  /** Kill an inspection, monitor, probe or end of connections that is no longer needed. */
   record Abandon(long task) implements Action {}
 
   /**

@@ -89,7 +89,9 @@ public final class Group {
      */
     UNCONFIRMED,
     /** The spec has isolation, so a second instance is worse than an unclean stop. */
-    ISOLATING
+    ISOLATING,
+    /** The addresses have just moved, and stay on the interface while packets may still come. */
+    PACKETS_LAG
   }
 
   /** Takes all steps that are possible now. */
@@ -169,7 +171,7 @@ public final class Group {
       clearProblemOnStandby(member);
     } else if ((!wanted || member.mustStop() || aDependencyIsOut(i))
         && holdsInEachGroup(i, Group::isFreeToStop)) {
-      member.stop(nowNanos, out);
+      member.stop(desired.has(Modifier.PACKETS_LAG) && !member.isEverywhere(), nowNanos, out);
     }
   }
 

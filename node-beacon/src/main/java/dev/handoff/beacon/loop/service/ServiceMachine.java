@@ -184,8 +184,12 @@ public final class ServiceMachine {
     phase = starts.begin(isRemoved() ? Purpose.RESTORE : Purpose.START, nowNanos, out);
   }
 
-  /** Takes the next step towards stopped. Does nothing while a step is running. */
-  void stop(long nowNanos, Outbox out) {
+  /**
+   * Takes the next step towards stopped. Does nothing while a step is running.
+   *
+   * @param lingers see {@link Action.Stop}
+   */
+  void stop(boolean lingers, long nowNanos, Outbox out) {
     phase =
         switch (phase) {
           case Phase.Launching p -> starts.abort(p, nowNanos, out);
@@ -202,7 +206,7 @@ public final class ServiceMachine {
               stops.begin(nowNanos, out);
           case Phase.Verifying _, Phase.Running _, Phase.Removed _ -> {
             failures().settled();
-            yield stops.begin(nowNanos, out);
+            yield stops.begin(lingers, nowNanos, out);
           }
           case Phase.Inspecting _, Phase.Stopped _, Phase.Aborting _, Phase.Stopping _ -> phase;
         };

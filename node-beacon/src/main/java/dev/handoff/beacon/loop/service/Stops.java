@@ -28,11 +28,15 @@ final class Stops {
   }
 
   Phase begin(long nowNanos, Outbox out) {
+    return begin(false, nowNanos, out);
+  }
+
+  Phase begin(boolean lingers, long nowNanos, Outbox out) {
     Service spec = definition.current();
     recheck.cancel(out);
     health.monitors().end(out);
     long task = out.nextTask();
-    out.add(new Action.Stop(task, spec));
+    out.add(new Action.Stop(task, spec, lingers));
     return new Phase.Stopping(task, Nanos.after(nowNanos, spec.stopTimeout()), null);
   }
 

@@ -471,6 +471,7 @@ public final class Machine {
       case Action.SaveLease a -> saveLease(a);
       case Action.KillServices a -> later(0, () -> host.killAll(a.services()));
       case Action.RenewLease a -> host.setLifetime(a);
+      case Action.EndConnections _, Action.RelayResets _ -> {} // No connection is simulated.
       case Action.Log a -> log(a.text());
       case Action.Exit _ -> {
         log("its beacon ends");

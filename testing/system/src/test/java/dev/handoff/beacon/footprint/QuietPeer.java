@@ -68,7 +68,11 @@ public final class QuietPeer implements AutoCloseable {
     var config = new LinkConfig(LinkConfig.parse("127.0.0.1"), null);
     try (var socket =
         new LinkSocket(
-            new Identity("web", "b", "boot-b"), config, this::onEvent, NOPLogger.NOP_LOGGER)) {
+            new Identity("web", "b", "boot-b"),
+            config,
+            this::onEvent,
+            _ -> {},
+            NOPLogger.NOP_LOGGER)) {
       long echo = 0;
       for (long time = 1; !thread.isInterrupted(); time++) {
         socket.configure(new Action.ConfigureLink(port, beacon));

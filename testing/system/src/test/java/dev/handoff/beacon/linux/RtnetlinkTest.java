@@ -2,50 +2,60 @@ package dev.handoff.beacon.linux;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testing.HostNetwork;
+import dev.handoff.beacon.linux.Rtnetlink.Entry;
+import dev.handoff.beacon.linux.Rtnetlink.Lifetime;
+import dev.handoff.testbed.Namespace;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
-import java.net.Inet4Address;
-import java.net.NetworkInterface;
+import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
 
-/** Tests kernel errors. The address tests cover successful calls. */
-@Requires(Tool.ROOT)
-@HostNetwork
+/** Tests what the tests of addresses on loopback cannot. */
+@Requires({Tool.ROOT, Tool.IPROUTE2})
 class RtnetlinkTest {
 
   private static final int NO_SUCH_DEVICE = 19;
-  private static final int INVALID_ARGUMENT = 22;
-
-  private final Inet4Address address = Inet4Address.ofLiteral("127.77.0.4");
+  private static final Lifetime SHORT = new Lifetime(0, 5);
 
   @Test
   void anInterfaceThatDoesNotExistIsRefused() {
+    Entry entry = new Entry(Integer.MAX_VALUE, InetAddress.ofLiteral("127.77.0.4"), 32, SHORT);
+
     IOException refused =
-        assertThrows(
-            IOException.class,
-            () -> new Rtnetlink().setLifetime(Integer.MAX_VALUE, address, 32, 10));
+        assertThrows(IOException.class, () -> Rtnetlink.setLifetime(entry, SHORT));
 
     assertEquals("the kernel refused 127.77.0.4: errno " + NO_SUCH_DEVICE, refused.getMessage());
   }
 
+  /** With {@code ip addr change}, Linux lets the shared route expire (inet6_addr_modify). */
   @Test
-  void eachMessageGetsItsOwnAnswer() throws IOException {
-    Rtnetlink kernel = new Rtnetlink();
-    int loopback = NetworkInterface.getByName("lo").getIndex();
+  void theRouteToAnIpv6NetworkOutlastsOneOfItsAddresses() throws Exception {
+    Namespace node = Namespace.create("node");
+    try {
+      node.sh(
+          """
+          ip link add name eth0 up type veth peer name eth1; ip link set eth1 up
+          ip address add fd00::10/64 dev eth0 nodad; ip address add fd00::50/64 dev eth0 nodad
+          """);
 
-    assertEquals(NO_SUCH_DEVICE, errno(kernel, Integer.MAX_VALUE, 10));
-    assertEquals(INVALID_ARGUMENT, errno(kernel, loopback, 0));
-    assertEquals(NO_SUCH_DEVICE, errno(kernel, Integer.MAX_VALUE, 10));
-  }
+      node.open(() -> {
+        for (Entry entry : Rtnetlink.addresses()) {
+          if (entry.address().equals(InetAddress.ofLiteral("fd00::50"))) {
+            Rtnetlink.setLifetime(entry, SHORT);
+          }
+        }
+        return node;
+      });
 
-  private int errno(Rtnetlink kernel, int nic, long seconds) {
-    String refusal =
-        String.valueOf(
-            assertThrows(IOException.class, () -> kernel.setLifetime(nic, address, 32, seconds))
-                .getMessage());
-    return Integer.parseInt(refusal.substring(refusal.lastIndexOf(' ') + 1));
+      assertTrue(node.sh("ip address show to fd00::50").contains("deprecated"));
+      assertEquals(
+          "fd00::/64 dev eth0 proto kernel metric 256 pref medium",
+          node.sh("ip -6 route show fd00::/64"));
+    } finally {
+      node.remove();
+    }
   }
 }

@@ -115,6 +115,42 @@ class AddressLifetimesTest {
     assertTrue(ipOutput().contains("valid_lft 600sec"), this::ipOutput);
   }
 
+  @Test
+  void anAddressThatLingersIsStoppedForTheNextBeaconToo() throws Exception {
+    assertEquals(TaskResult.OK, driver.letLinger(VIP, new Task(2)));
+
+    assertEquals(
+        new InspectionResult.IsStopped(),
+        new AddressDriver("lo", null, _ -> {}).inspect(VIP, new Task(3)));
+    assertTrue(ipOutput().contains("deprecated"), this::ipOutput);
+  }
+
+  @Test
+  void kernelRemovesAnAddressThatLingers() throws Exception {
+    driver.letLinger(VIP, new Task(2));
+
+    await().until(() -> ipOutput().isEmpty());
+  }
+
+  @Test
+  void aMoveBackKeepsAnAddressThatLingers() throws Exception {
+    driver.letLinger(VIP, new Task(2));
+
+    assertEquals(TaskResult.OK, driver.start(VIP, new Task(3)));
+    driver.endLingering(new Address.PrivateIp("vip", "127.77.0.3", 32), new Task(4));
+
+    assertTrue(ipOutput().contains("valid_lft forever preferred_lft forever"), this::ipOutput);
+  }
+
+  @Test
+  void aLateRenewalDoesNotKeepAnAddressThatLingers() throws Exception {
+    driver.letLinger(VIP, new Task(2));
+
+    lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
+
+    assertTrue(ipOutput().contains("deprecated"), this::ipOutput);
+  }
+
   private static Action.RenewLease lease(Duration left) {
     return new Action.RenewLease(VIP, NOW + left.toNanos());
   }

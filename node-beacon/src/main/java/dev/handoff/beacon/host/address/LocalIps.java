@@ -1,0 +1,78 @@
+package dev.handoff.beacon.host.address;
+
+import dev.handoff.beacon.linux.Rtnetlink;
+import dev.handoff.beacon.transport.LocalAddresses;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.Kind;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the IP address at which this machine gets the packets for an address of the spec.
+ *
+ * @param node this node's name
+ * @param configured the interface for addresses; null: the only one that the cloud knows
+ * @param cloud lists the addresses assigned to an interface; null: not available
+ */
+public record LocalIps(String node, @Nullable String configured, @Nullable LocalAddresses cloud) {
+
+  /** Returns all addresses of this machine. */
+  static Set<InetAddress> all() throws IOException {
+    return Rtnetlink.addresses().stream().map(Rtnetlink.Entry::address).collect(Collectors.toSet());
+  }
+
+  /** Returns the IP address if it is the same on each owner; empty if it belongs to the node. */
+  static Optional<InetAddress> floating(Address address) {
+    Optional<String> literal =
+        switch (address) {
+          case Address.PrivateIp ip -> Optional.of(ip.address());
+          case Address.ElasticIp ip -> Optional.ofNullable(ip.privateIp());
+          case Address.PublicIp ip -> Optional.ofNullable(ip.privateIp());
+          case Address.Route route ->
+              route.onMachine().map(onLo -> ((Kind.InterfaceAddress) onLo.kind()).address());
+        };
+    return literal.map(InetAddress::ofLiteral);
+  }
+
+  /**
+   * Returns the address itself, or the private IP behind a public one.
+   *
+   * @throws IOException for a gateway's route, and if the interface is not known
+   */
+  InetAddress behind(Address address) throws IOException {
+    Optional<InetAddress> floating = floating(address);
+    if (floating.isPresent()) {
+      return floating.get();
+    }
+    if (address instanceof Address.Route) {
+      throw new IOException("a gateway only forwards the packets of its route");
+    }
+    String named = address instanceof Address.ElasticIp ip ? ip.privateIpOn(node) : null;
+    return named != null ? InetAddress.ofLiteral(named) : primary();
+  }
+
+  private InetAddress primary() throws IOException {
+    String wanted = configured == null && cloud == null ? Nic.ofDefaultRoute() : configured;
+    List<Nic> found = new ArrayList<>();
+    for (Nic nic : Nic.all()) {
+      if (wanted == null ? isKnownToTheCloud(nic) : nic.name().equals(wanted)) {
+        found.add(nic);
+      }
+    }
+    // A guess could end the connections at the public IP of another interface.
+    if (found.size() != 1) {
+      throw new IOException("its interface is not known: name it as 'interface' in beacon.yaml");
+    }
+    return found.getFirst().primary();
+  }
+
+  private boolean isKnownToTheCloud(Nic nic) throws IOException {
+    return cloud != null && nic.mac() != null && !cloud.of(nic.mac(), false).isEmpty();
+  }
+}

@@ -1,0 +1,132 @@
+package dev.handoff.beacon.linux;
+
+import static dev.handoff.beacon.linux.TcpSegment.IPV4_HEADER;
+import static dev.handoff.beacon.linux.TcpSegment.IPV6_HEADER;
+import static dev.handoff.beacon.linux.TcpSegment.TCP_HEADER;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Captures the TCP resets on all interfaces, like tcpdump (packet(7)). Nothing else tells the
+ * sequence numbers of another process's connection. Needs {@code CAP_NET_RAW}. Only the thread that
+ * opens it may use it.
+ */
+public final class ResetCapture implements AutoCloseable {
+
+  private static final int AF_PACKET = 17;
+  private static final int SOCK_DGRAM = 2;
+  private static final short ETH_P_ALL = 3;
+  private static final int SO_ATTACH_FILTER = 26;
+
+  /** The offset of the flags in a TCP header. */
+  private static final int FLAGS = 13;
+
+  /** Instructions of classic BPF ({@code linux/filter.h}). */
+  private static final int LOAD_BYTE = 0x30;
+
+  private static final int IF_EQUAL = 0x15;
+  private static final int IF_SET = 0x45;
+  private static final int JUMP = 0x05;
+  private static final int RETURN = 0x06;
+
+  /**
+   * Keeps the traffic of a busy node from filling the socket. Each line has an instruction, how
+   * many lines it skips if it is true and if it is false, and its operand.
+   */
+  private static final int[][] ONLY_RESETS = {
+    {LOAD_BYTE, 0, 0, 0},
+    {IF_EQUAL, 0, 4, TcpSegment.IPV4},
+    {LOAD_BYTE, 0, 0, 9}, // IPv4's protocol
+    {IF_EQUAL, 0, 7, CLibrary.IPPROTO_TCP},
+    {LOAD_BYTE, 0, 0, IPV4_HEADER + FLAGS},
+    {JUMP, 0, 0, 3},
+    {LOAD_BYTE, 0, 0, 6}, // IPv6's next header
+    {IF_EQUAL, 0, 3, CLibrary.IPPROTO_TCP},
+    {LOAD_BYTE, 0, 0, IPV6_HEADER + FLAGS},
+    {IF_SET, 0, 1, TcpSegment.RST},
+    {RETURN, 0, 0, IPV6_HEADER + TCP_HEADER},
+    {RETURN, 0, 0, 0}
+  };
+
+  private final int socket;
+  private final Arena arena = Arena.ofConfined();
+  private final MemorySegment packet = arena.allocate(IPV6_HEADER + TCP_HEADER);
+
+  private ResetCapture(int socket) {
+    this.socket = socket;
+  }
+
+  /**
+   * Begins to capture.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public static ResetCapture open() throws IOException {
+    int all = Netlink.payload().putShort(ETH_P_ALL).order(ByteOrder.BIG_ENDIAN).getShort(0);
+    ResetCapture capture = new ResetCapture(CLibrary.socket(AF_PACKET, SOCK_DGRAM, all));
+    try {
+      capture.attachFilter();
+    } catch (IOException e) {
+      capture.close();
+      throw e;
+    }
+    return capture;
+  }
+
+  private void attachFilter() throws IOException {
+    MemorySegment lines = arena.allocate((long) ONLY_RESETS.length * Long.BYTES, Long.BYTES);
+    ByteBuffer code = lines.asByteBuffer().order(ByteOrder.nativeOrder());
+    for (int[] line : ONLY_RESETS) {
+      code.putShort((short) line[0]).put((byte) line[1]).put((byte) line[2]).putInt(line[3]);
+    }
+    MemorySegment program = arena.allocate(ValueLayout.ADDRESS, 2);
+    program.set(ValueLayout.JAVA_SHORT, 0, (short) ONLY_RESETS.length);
+    program.setAtIndex(ValueLayout.ADDRESS, 1, lines);
+    CLibrary.setOption(socket, SO_ATTACH_FILTER, program);
+  }
+
+  /**
+   * Returns the resets from an address since the last call. The socket holds about 200.
+   *
+   * @throws IOException if the C library cannot be called
+   */
+  public List<TcpSegment> takeFrom(InetAddress source) throws IOException {
+    ByteBuffer bytes = packet.asByteBuffer();
+    ByteBuffer own = ByteBuffer.wrap(source.getAddress());
+    int size = own.limit();
+    int tcp = size == Integer.BYTES ? IPV4_HEADER : IPV6_HEADER;
+    List<TcpSegment> resets = new ArrayList<>();
+    for (long length; (length = CLibrary.receive(socket, packet)) > 0; ) {
+      // Both headers end with the source and the destination.
+      if (length >= tcp + TCP_HEADER
+          && bytes.slice(tcp - 2 * size, size).equals(own)
+          && (bytes.get(tcp + FLAGS) & TcpSegment.RST) != 0) {
+        InetAddress to = InetAddress.getByAddress(Netlink.bytes(bytes, tcp - size, size));
+        bytes.position(tcp);
+        resets.add(
+            new TcpSegment(
+                bytes.getChar(),
+                new InetSocketAddress(to, bytes.getChar()),
+                bytes.getInt(),
+                bytes.getInt(),
+                true));
+      }
+    }
+    return resets;
+  }
+
+  @Override
+  public void close() throws IOException {
+    arena.close();
+    CLibrary.close(socket);
+  }
+}

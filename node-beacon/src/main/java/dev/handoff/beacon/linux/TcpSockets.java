@@ -1,0 +1,168 @@
+package dev.handoff.beacon.linux;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Lists and destroys this machine's TCP sockets, like {@code ss -K} (sock_diag(7), {@code
+ * linux/inet_diag.h}). Only the thread that opens it may use it.
+ */
+public final class TcpSockets implements AutoCloseable {
+
+  private static final int SOCK_DIAG_BY_FAMILY = 20;
+  private static final int SOCK_DESTROY = 21;
+  private static final int EOPNOTSUPP = 95;
+
+  private static final int TCP_LISTEN = 10;
+
+  /** ESTABLISHED, SYN_SENT, FIN_WAIT1, FIN_WAIT2, CLOSE_WAIT, LAST_ACK and CLOSING, as bits. */
+  private static final int CONNECTED =
+      1 << 1 | 1 << 2 | 1 << 4 | 1 << 5 | 1 << 8 | 1 << 9 | 1 << 11;
+
+  private static final long NO_COOKIE = -1;
+
+  /** Offsets in {@code inet_diag_msg}. */
+  private static final int STATE = 1;
+
+  private static final int LOCAL_PORT = 4;
+  private static final int REMOTE_PORT = 6;
+  private static final int LOCAL_ADDRESS = 8;
+  private static final int REMOTE_ADDRESS = 24;
+  private static final int NIC = 40;
+  private static final int COOKIE = 44;
+  private static final int INODE = 68;
+
+  /** Each address has this many bytes, of which IPv4 uses the first four. */
+  private static final int ADDRESS_BYTES = 16;
+
+  private final Netlink kernel;
+
+  /**
+   * A socket. An IPv4 connection of a dual-stack listener has IPv4 addresses here.
+   *
+   * @param nic the index of the interface that it is bound to; zero: none
+   * @param cookie tells it from a later socket with the same addresses
+   * @param inode by which {@code /proc} names it; zero: no process has it
+   */
+  public record Socket(
+      InetSocketAddress local, InetSocketAddress remote, int nic, long cookie, long inode) {}
+
+  private TcpSockets(Netlink kernel) {
+    this.kernel = kernel;
+  }
+
+  /**
+   * Opens the way to the kernel.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public static TcpSockets open() throws IOException {
+    return new TcpSockets(Netlink.open(Netlink.NETLINK_SOCK_DIAG));
+  }
+
+  /**
+   * Returns the listening sockets that meet a condition.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public List<Socket> listeners(Predicate<Socket> wanted) throws IOException {
+    return list(1 << TCP_LISTEN, wanted, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Returns the connections that meet a condition, and no more than {@code most}.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public List<Socket> connections(Predicate<Socket> wanted, int most) throws IOException {
+    return list(CONNECTED, wanted, most);
+  }
+
+  private List<Socket> list(int states, Predicate<Socket> wanted, int most) throws IOException {
+    List<Socket> found = new ArrayList<>();
+    for (byte family : new byte[] {CLibrary.AF_INET, CLibrary.AF_INET6}) {
+      ByteBuffer request = header(family, states).put(new byte[COOKIE + Long.BYTES - LOCAL_PORT]);
+      kernel.dump(
+          SOCK_DIAG_BY_FAMILY,
+          request,
+          answer -> {
+            Socket socket = socket(answer);
+            if (found.size() < most && wanted.test(socket)) {
+              found.add(socket);
+            }
+          });
+    }
+    return found;
+  }
+
+  /**
+   * Returns whether this machine has a connection between these ends.
+   *
+   * @throws IOException if the kernel does not answer
+   */
+  public boolean isConnected(InetSocketAddress local, InetSocketAddress remote) throws IOException {
+    List<Byte> states = new ArrayList<>();
+    ByteBuffer request = about(new Socket(local, remote, 0, NO_COOKIE, 0));
+    kernel.request(SOCK_DIAG_BY_FAMILY, 0, request, answer -> states.add(answer.get(STATE)));
+    // Without a connection, the kernel answers with the socket that would accept it.
+    return states.stream().anyMatch(state -> state != TCP_LISTEN);
+  }
+
+  /**
+   * Aborts a connection. Its process gets an error, and the kernel sends a reset if it still has
+   * the local address. Needs {@code CAP_NET_ADMIN}.
+   *
+   * @return false if the kernel was built without {@code CONFIG_INET_DIAG_DESTROY}
+   * @throws IOException if the kernel does not answer
+   */
+  public boolean destroy(Socket socket) throws IOException {
+    return kernel.request(SOCK_DESTROY, 0, about(socket), _ -> {}) != EOPNOTSUPP;
+  }
+
+  private static ByteBuffer header(byte family, int states) {
+    return Netlink.payload()
+        .put(family)
+        .put(CLibrary.IPPROTO_TCP)
+        .putShort((short) 0)
+        .putInt(states);
+  }
+
+  private static ByteBuffer about(Socket socket) {
+    ByteBuffer request = header(CLibrary.family(socket.local().getAddress()), -1);
+    request.order(ByteOrder.BIG_ENDIAN);
+    request.putShort((short) socket.local().getPort()).putShort((short) socket.remote().getPort());
+    for (InetSocketAddress end : List.of(socket.local(), socket.remote())) {
+      int at = request.position();
+      request.put(end.getAddress().getAddress()).position(at + ADDRESS_BYTES);
+    }
+    return request.order(ByteOrder.nativeOrder()).putInt(socket.nic()).putLong(socket.cookie());
+  }
+
+  private static Socket socket(ByteBuffer answer) throws IOException {
+    return new Socket(
+        end(answer, LOCAL_ADDRESS, LOCAL_PORT),
+        end(answer, REMOTE_ADDRESS, REMOTE_PORT),
+        answer.getInt(NIC),
+        answer.getLong(COOKIE),
+        Integer.toUnsignedLong(answer.getInt(INODE)));
+  }
+
+  private static InetSocketAddress end(ByteBuffer answer, int address, int port)
+      throws IOException {
+    int length = answer.get(0) == CLibrary.AF_INET ? Integer.BYTES : ADDRESS_BYTES;
+    return new InetSocketAddress(
+        InetAddress.getByAddress(Netlink.bytes(answer, address, length)),
+        Short.toUnsignedInt(answer.duplicate().order(ByteOrder.BIG_ENDIAN).getShort(port)));
+  }
+
+  @Override
+  public void close() throws IOException {
+    kernel.close();
+  }
+}
