@@ -19,4 +19,3 @@ groups:
         stop-timeout: 5s
       # The owner opens its connections from this address.
       address: {type: private-ip, address: 10.0.1.50, prefix: 24, source: true}
-      flush: {type: systemd, unit: postfix-flush}

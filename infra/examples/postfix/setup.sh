@@ -9,6 +9,11 @@ postconf -e inet_interfaces=all
 postconf -e smtp_bind_address=10.0.1.50 smtp_bind_address_enforce=yes
 # Otherwise mail could still leave from the node's own IPv6 address.
 postconf -e inet_protocols=ipv4
-cp postfix-flush.service /etc/systemd/system/
+# Mail that has waited for the address is tried again within 90 s.
+postconf -e queue_run_delay=30s minimal_backoff_time=30s maximal_backoff_time=60s
+# With this, systemd knows the master process, and sees its crash at once.
+mkdir -p /etc/systemd/system/postfix@-.service.d
+printf '[Service]\nPIDFile=/var/spool/postfix/pid/master.pid\n' \
+  >/etc/systemd/system/postfix@-.service.d/pid.conf
 systemctl daemon-reload
 systemctl restart postfix@-

@@ -21,7 +21,8 @@ record MailReceiver(VirtualMachine machine) {
 
   /** Waits until the owner has sent all its mail, and returns what the receiver has refused. */
   List<String> complaints(VirtualMachine owner) throws Exception {
-    owner.await("an empty queue", () -> owner.sh("postqueue -j").isEmpty());
+    owner.await(
+        "an empty queue", () -> owner.sh("postqueue -f; sleep 0.5; postqueue -j").isEmpty());
     String log = machine.sh("journalctl --unit=postfix@- --output=cat");
     return log.contains("status=sent")
         ? log.lines().filter(line -> line.contains("reject:")).limit(1).toList()

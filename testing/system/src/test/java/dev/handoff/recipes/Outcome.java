@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param idle the fate of an idle connection; null if there was none
  * @param told how long after the packets had moved the last of those clients learned that its
  *     connection has ended; zero if that was earlier; null if one has not
+ * @param called from the event until the call that moved the address; null if it has stayed
  * @param disagreements where status or the mails differed from what the clients got
  */
 record Outcome(
@@ -25,5 +26,6 @@ record Outcome(
     @Nullable Fate download,
     @Nullable Fate idle,
     @Nullable Duration told,
+    @Nullable Duration called,
     List<Mail> mails,
     List<String> disagreements) {}

@@ -1,5 +1,6 @@
 package dev.handoff.recipes;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import dev.handoff.testbed.Host;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;
 import dev.handoff.testing.Turn;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +29,22 @@ final class PostfixRecipeTest extends RecipeCase {
   @Test
   void theReceiverGetsAllMailFromTheFloatingAddressAfterAMove() throws Exception {
     play(Event.MOVE);
+  }
+
+  @Test
+  void mailThatTheBackupHasDeferredLeavesWithinTwoMinutesOfAMove() throws Exception {
+    VirtualMachine backup = trial.bed.peerOf(trial.owner());
+    backup.sh("echo Subject: test | sendmail b@example.org");
+    backup.await("deferred mail", () -> backup.sh("postqueue -j").contains("\"deferred\""));
+
+    trial.bed.handoff("move relay " + backup.name()).orFail();
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> backup.sh("postqueue -j").isEmpty());
+    trial.bed.handoff("clear relay").orFail();
+    trial.awaitRest();
   }
 
   @Test

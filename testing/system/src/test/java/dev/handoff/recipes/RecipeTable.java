@@ -157,7 +157,7 @@ public final class RecipeTable implements Callable<Integer> {
     PrintWriter log = command.commandLine().getErr();
     log.printf(
         Locale.ROOT,
-        "%s, %s, %s: gap %.1f s, %d failed, download %s, idle %s, told after %s%n",
+        "%s, %s, %s: gap %.1f s, %d failed, download %s, idle %s, told after %s, called after %s%n",
         row.recipe(),
         row.event(),
         column.name().toLowerCase(Locale.ROOT),
@@ -165,7 +165,8 @@ public final class RecipeTable implements Callable<Integer> {
         outcome.failed(),
         outcome.download(),
         outcome.idle(),
-        outcome.told());
+        outcome.told(),
+        outcome.called());
     outcome.mails().forEach(mail -> log.println("    " + mail.severity() + ": " + mail.subject()));
     outcome.disagreements().forEach(sentence -> log.println("    WRONG: " + sentence));
     log.flush();

@@ -218,6 +218,7 @@ final class Trial {
       Thread.sleep(ThreadLocalRandom.current().nextLong(1500, 3500));
       int earlier = bed.api().mails().size();
       Supplier<List<Mail>> mails = () -> bed.api().mails().stream().skip(earlier).toList();
+      Instant caused = Instant.now();
       cause(event, struck);
       boolean isServed = awaitQuiet(requests, event, struck);
       requests.forEach(Requests::close);
@@ -236,7 +237,9 @@ final class Trial {
       Duration patience = recipe.isGateway() ? RETRANSMISSION : ONE_ANSWER;
       Fate download = open == null ? null : open.ofDownloads(patience);
       Fate idle = open == null ? null : open.ofIdle(patience);
-      return new Outcome(isServed, gap, failed, download, idle, told, mails.get(), disagreements);
+      Duration called = hasMoved ? Duration.between(caused, bed.api().lastChange()) : null;
+      return new Outcome(
+          isServed, gap, failed, download, idle, told, called, mails.get(), disagreements);
     } finally {
       requests.forEach(Requests::close);
     }
