@@ -1,3 +1,3 @@
-# Added to /etc/handoff/beacon.yaml on each node.
+# Put this into beacon_settings. An edit of beacon.yaml on a node fails the next enroll.
 allow:
   commands: [/usr/lib/handoff-beacon/nat/flows]

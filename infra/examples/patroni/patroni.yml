@@ -1,4 +1,4 @@
-# /etc/patroni/config.yml. setup.sh fills in the node's name and address.
+# /etc/patroni/config.yml. setup.sh fills in the node's name and address, and the version.
 scope: db
 name: OWN-NAME
 etcd3:
@@ -24,8 +24,8 @@ postgresql:
   # This includes the floating address, whenever the node has it.
   listen: 0.0.0.0:5432
   connect_address: OWN-ADDRESS:5432
-  bin_dir: /usr/lib/postgresql/15/bin
-  data_dir: /var/lib/postgresql/15/db
+  bin_dir: /usr/lib/postgresql/VERSION/bin
+  data_dir: /var/lib/postgresql/VERSION/db
   authentication:
     superuser: {username: postgres, password: CHANGE-THIS-PASSWORD}
     replication: {username: replicator, password: CHANGE-THIS-PASSWORD}

@@ -1,11 +1,19 @@
 #!/bin/sh -e
-# Run this as root, in this folder, on both nodes and on a third machine, which only votes.
-apt-get install -y patroni python3-etcd etcd-server postgresql-15
+# For new machines. Run this as root, in this folder, on both nodes and on a third, which only votes.
+# PostgreSQL numbers the files of your tables from 16384 on.
+if find /var/lib/postgresql -path '*/base/*' -printf '%f\n' 2>/dev/null | awk '$1 + 0 >= 16384' |
+  grep -q . || [ -e /etc/patroni/config.yml ] || grep -qs '^ETCD' /etc/default/etcd; then
+  echo "PostgreSQL or etcd is in use. Nothing was changed: see 'If it runs already'." >&2
+  exit 2
+fi
+
+apt-get install -y patroni python3-etcd etcd-server postgresql
 a=10.0.1.10 b=10.0.1.20 voter=10.0.8.10
 own=$(hostname -I | cut -d' ' -f1)
+version=$(ls /usr/lib/postgresql) # 17 on Debian 13, and 15 on Debian 12
 
 # The packages have each started a server of their own. Its data is left alone.
-systemctl disable --now postgresql postgresql@15-main
+systemctl disable --now postgresql "postgresql@$version-main"
 systemctl stop etcd
 
 cat >/etc/default/etcd <<END
@@ -19,7 +27,7 @@ END
 systemctl start --no-block etcd
 
 if [ "$own" != $voter ]; then
-  sed "s/OWN-ADDRESS/$own/; s/OWN-NAME/$(hostname)/" patroni.yml |
+  sed "s/OWN-ADDRESS/$own/; s/OWN-NAME/$(hostname)/; s/VERSION/$version/" patroni.yml |
     install -o postgres -m 600 /dev/stdin /etc/patroni/config.yml
   systemctl restart patroni
 fi

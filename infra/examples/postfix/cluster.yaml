@@ -11,8 +11,8 @@ groups:
     resources:
       postfix:
         type: systemd
-        # On Debian, the unit 'postfix' stays active when the server has died.
-        unit: postfix@-
+        # On Debian 12, write postfix@-. There 'postfix' stays active when the server has died.
+        unit: postfix
         runs: everywhere
         monitor: {tcp: {server: 25, expect: '^220'}, interval: 2s}
         migration-threshold: 1

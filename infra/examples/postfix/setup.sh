@@ -1,5 +1,13 @@
 #!/bin/sh -e
-# Run this on each node, as root, in this folder.
+# For new machines. Run this once on each node, as root, in this folder.
+# A new Postfix relays for nobody, and has had no mail.
+own='^(relayhost|relay_domains|smtp_bind_address|virtual_.*|.*transport_maps|home_mailbox) = .'
+if postconf -n 2>/dev/null | grep -E "$own|^mynetworks = (.* )?([^1[]|1[^2])" ||
+  find /var/mail /var/spool/postfix/deferred -type f -size +0 2>/dev/null | grep -m 1 .; then
+  echo "This Postfix is in use. Nothing was changed: see 'If it runs already'." >&2
+  exit 2
+fi
+
 apt-get install -y postfix
 postconf -e myhostname=relay.example.com mydestination= \
   'mynetworks=127.0.0.0/8 10.0.0.0/16' 'relayhost=[10.0.8.10]'
@@ -11,9 +19,13 @@ postconf -e smtp_bind_address=10.0.1.50 smtp_bind_address_enforce=yes
 postconf -e inet_protocols=ipv4
 # Mail that has waited for the address is tried again within 90 s.
 postconf -e queue_run_delay=30s minimal_backoff_time=30s maximal_backoff_time=60s
-# With this, systemd knows the master process, and sees its crash at once.
-mkdir -p /etc/systemd/system/postfix@-.service.d
-printf '[Service]\nPIDFile=/var/spool/postfix/pid/master.pid\n' \
-  >/etc/systemd/system/postfix@-.service.d/pid.conf
-systemctl daemon-reload
-systemctl restart postfix@-
+# On Debian 12 the server is the unit postfix@-, whose crash systemd sees only with this line.
+if grep -q bookworm /etc/os-release; then
+  mkdir -p /etc/systemd/system/postfix@-.service.d
+  printf '[Service]\nPIDFile=/var/spool/postfix/pid/master.pid\n' \
+    >/etc/systemd/system/postfix@-.service.d/pid.conf
+  systemctl daemon-reload
+  systemctl restart postfix@-
+else
+  systemctl restart postfix
+fi

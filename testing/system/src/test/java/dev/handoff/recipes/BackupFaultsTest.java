@@ -37,7 +37,7 @@ final class BackupFaultsTest extends RecipeCase {
   }
 
   BackupFaultsTest() {
-    super(Recipe.HAPROXY);
+    super(Recipe.HAPROXY, "");
   }
 
   @BeforeAll

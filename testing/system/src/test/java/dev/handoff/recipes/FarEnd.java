@@ -46,7 +46,7 @@ final class FarEnd {
   static VirtualMachine boot(TestBed bed, Host host, String packages)
       throws IOException, InterruptedException {
     bed.vpc().unplug(host);
-    VirtualMachine site = new VirtualMachine(bed.vpc(), host, packages);
+    VirtualMachine site = new VirtualMachine(bed.vpc(), host, bed.suite(), packages);
     bed.own(site::delete);
     site.boot();
     return site;

@@ -20,7 +20,7 @@ final class HaproxyTyposTest extends RecipeCase {
   private static final Duration WATCHED = Duration.ofSeconds(12);
 
   HaproxyTyposTest() {
-    super(Recipe.HAPROXY);
+    super(Recipe.HAPROXY, "");
   }
 
   /** A {@code ~} stands for the same ID with another last character. */

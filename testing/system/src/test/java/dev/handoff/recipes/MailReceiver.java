@@ -14,7 +14,7 @@ record MailReceiver(VirtualMachine machine) {
         postconf -e myhostname=receiver.example.org mydestination= mynetworks=10.0.1.50/32 \\
           smtpd_client_restrictions=permit_mynetworks,reject default_transport=discard \\
           smtpd_peername_lookup=no inet_interfaces=all inet_protocols=ipv4
-        systemctl restart postfix@-
+        systemctl restart postfix@- || systemctl restart postfix
         """);
     return machine;
   }
@@ -23,7 +23,7 @@ record MailReceiver(VirtualMachine machine) {
   List<String> complaints(VirtualMachine owner) throws Exception {
     owner.await(
         "an empty queue", () -> owner.sh("postqueue -f; sleep 0.5; postqueue -j").isEmpty());
-    String log = machine.sh("journalctl --unit=postfix@- --output=cat");
+    String log = machine.sh("journalctl --unit='postfix*'  --output=cat");
     return log.contains("status=sent")
         ? log.lines().filter(line -> line.contains("reject:")).limit(1).toList()
         : List.of("the receiver has got no mail");

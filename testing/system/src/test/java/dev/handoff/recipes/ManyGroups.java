@@ -33,7 +33,7 @@ public final class ManyGroups {
 
   private ManyGroups(Build build) throws Exception {
     this.build = build;
-    trial = Trial.withHandoff(RECIPE, build, Start.FROM_SNAPSHOT);
+    trial = Trial.withHandoff(new RecipeFiles(RECIPE, build), Start.FROM_SNAPSHOT);
     bed = trial.bed;
   }
 

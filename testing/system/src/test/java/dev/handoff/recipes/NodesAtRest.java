@@ -42,7 +42,8 @@ public final class NodesAtRest {
       List<StoredCluster> stores = new ArrayList<>();
       for (String checkout : checkouts) {
         Trial trial =
-            Trial.withHandoff(recipe, new Build(Path.of(checkout)), LambdaService.Start.COLD);
+            Trial.withHandoff(
+                new RecipeFiles(recipe, new Build(Path.of(checkout))), LambdaService.Start.COLD);
         trials.add(trial);
         nodes.addAll(List.of(trial.owner(), trial.bed.peerOf(trial.owner())));
         stores.add(trial.bed.stored(new RecipeFiles(recipe).spec().cluster()));

@@ -159,7 +159,12 @@ enum Recipe {
       return Optional.of(Database.Kind.REDIS);
     }
   },
-  POSTFIX("postfix/cluster.yaml", "postfix@-", Host.CLIENTS, "10.0.1.50") {
+  /** Debian 12 has the server in another unit than Debian 13. */
+  POSTFIX(
+      "postfix/cluster.yaml",
+      "$(systemctl is-active -q postfix@- && echo postfix@- || echo postfix)",
+      Host.CLIENTS,
+      "10.0.1.50") {
     @Override
     Protocol protocol() {
       return Protocol.SMTP;

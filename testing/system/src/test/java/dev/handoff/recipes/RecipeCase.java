@@ -3,15 +3,17 @@ package dev.handoff.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testbed.Build;
 import dev.handoff.testbed.Delays;
 import dev.handoff.testbed.LambdaService.Start;
+import dev.handoff.testbed.VirtualMachine;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
@@ -38,22 +40,42 @@ abstract class RecipeCase {
   static final Duration MOVE = Delays.USUAL.answer().plus(Delays.USUAL.packets());
 
   private final Recipe recipe;
+  private final boolean takesTurns;
   private final String morePackages;
   Trial trial;
 
+  /** Prepares nodes with today's release of Debian. */
   RecipeCase(Recipe recipe) {
-    this(recipe, "");
+    this(recipe, "", true);
   }
 
-  /** Prepares nodes with further packages, each after a blank. */
+  /** Prepares nodes with this machine's release and further packages, each after a blank. */
   RecipeCase(Recipe recipe, String morePackages) {
+    this(recipe, morePackages, false);
+  }
+
+  private RecipeCase(Recipe recipe, String morePackages, boolean takesTurns) {
     this.recipe = recipe;
     this.morePackages = morePackages;
+    this.takesTurns = takesTurns;
   }
 
   @BeforeAll
   void boots() throws Exception {
-    trial = Trial.withHandoff(recipe, morePackages, Build.OWN, Start.COLD);
+    RecipeFiles files = takesTurns ? RecipeFiles.onTodaysRelease(recipe) : new RecipeFiles(recipe);
+    trial = Trial.withHandoff(files, morePackages, Start.COLD);
+  }
+
+  @Test
+  void aSecondSetupStopsWithoutAChange() throws Exception {
+    VirtualMachine node = trial.owner();
+    String files = "find /etc /usr/local -type f -exec md5sum {} + | sort | md5sum";
+    String before = node.sh(files);
+
+    Program.Result second = node.run("cd /root/recipe; sh -e setup.sh");
+
+    assertEquals(2, second.code(), second::output);
+    assertEquals(before, node.sh(files));
   }
 
   @AfterAll

@@ -4,28 +4,49 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.testbed.Build;
+import dev.handoff.testbed.DebianTree;
 import dev.handoff.testbed.VirtualMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The folder of a recipe, as the manual of a build shows it. */
-record RecipeFiles(Recipe recipe, Build build) {
+/**
+ * The folder of a recipe, as the manual of a build shows it.
+ *
+ * @param suite the release of Debian on the machines
+ */
+record RecipeFiles(Recipe recipe, Build build, String suite) {
+
+  static final String DEBIAN_12 = "bookworm";
+  static final String DEBIAN_13 = "trixie";
 
   private static final Pattern INSTALL = Pattern.compile("(?m)^apt-get install -y (.*)$");
 
-  RecipeFiles(Recipe recipe) {
+  RecipeFiles(Recipe recipe) throws IOException {
     this(recipe, Build.OWN);
+  }
+
+  RecipeFiles(Recipe recipe, Build build) throws IOException {
+    this(recipe, build, DebianTree.suite());
+  }
+
+  /** Returns the files on Debian 12 and 13 in turn, for as many days as other recipes rotate. */
+  static RecipeFiles onTodaysRelease(Recipe recipe) {
+    int period = LocalDate.now(ZoneOffset.UTC).getDayOfYear() / 4;
+    String suite = System.getProperty("handoff.suite", period % 2 == 0 ? DEBIAN_12 : DEBIAN_13);
+    return new RecipeFiles(recipe, Build.OWN, suite);
   }
 
   /** Another build gets its own files if it has the recipe, because they may differ. */
   private Path specFile() {
     Path theirs = build.checkout().resolve("infra/examples").resolve(recipe.spec).normalize();
-    return Files.exists(theirs) ? theirs : new RecipeFiles(recipe).specFile();
+    return Files.exists(theirs) ? theirs : new RecipeFiles(recipe, Build.OWN, suite).specFile();
   }
 
   private Path file(String name) {
@@ -37,7 +58,8 @@ record RecipeFiles(Recipe recipe, Build build) {
   }
 
   String specText() throws IOException {
-    return Files.readString(specFile());
+    String text = Files.readString(specFile());
+    return suite.equals(DEBIAN_12) ? text.replace("unit: postfix\n", "unit: postfix@-\n") : text;
   }
 
   ClusterSpec spec() throws IOException {

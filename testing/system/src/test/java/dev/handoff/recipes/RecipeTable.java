@@ -65,6 +65,9 @@ public final class RecipeTable implements Callable<Integer> {
       description = "The time from that answer until packets follow. Default: ${DEFAULT-VALUE}.")
   private long packets = Delays.USUAL.packets().toMillis();
 
+  @Option(names = "--suite", description = "Debian's release. Default: ${DEFAULT-VALUE}.")
+  private String suite = RecipeFiles.DEBIAN_13;
+
   @Option(
       names = "--crowd",
       paramLabel = "N",
@@ -121,14 +124,17 @@ public final class RecipeTable implements Callable<Integer> {
     List<Row> rows =
         recipe.events().stream().filter(events::contains).map(e -> new Row(recipe, e)).toList();
     Map<Row.Column, Trial> trials = new LinkedHashMap<>();
+    RecipeFiles files = new RecipeFiles(recipe, Build.OWN, suite);
     try {
-      trials.put(Row.Column.OWN, Trial.withHandoff(recipe, Build.OWN, Start.FROM_SNAPSHOT));
+      trials.put(Row.Column.OWN, Trial.withHandoff(files, Start.FROM_SNAPSHOT));
       if (other != null) {
         trials.put(
-            Row.Column.OTHER, Trial.withHandoff(recipe, new Build(other), Start.FROM_SNAPSHOT));
+            Row.Column.OTHER,
+            Trial.withHandoff(
+                new RecipeFiles(recipe, new Build(other), suite), Start.FROM_SNAPSHOT));
       }
       if (!withoutKeepalived && (recipe == Recipe.HAPROXY || recipe == Recipe.HAPROXY_PRIVATE_IP)) {
-        trials.put(Row.Column.KEEPALIVED, Trial.withKeepalived(recipe));
+        trials.put(Row.Column.KEEPALIVED, Trial.withKeepalived(files));
       }
       trials.values().forEach(trial -> trial.setDelays(delays()));
       trials.values().forEach(trial -> trial.setCrowd(crowd));

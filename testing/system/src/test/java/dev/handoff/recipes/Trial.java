@@ -3,7 +3,6 @@ package dev.handoff.recipes;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.recipes.LongConnection.Fate;
-import dev.handoff.testbed.Build;
 import dev.handoff.testbed.Delays;
 import dev.handoff.testbed.Host;
 import dev.handoff.testbed.LambdaService.Start;
@@ -78,14 +77,12 @@ final class Trial {
     FailoverTool on(TestBed bed, RecipeFiles files) throws IOException;
   }
 
-  private Trial(Recipe recipe, Build build, String morePackages, ToolFactory factory)
-      throws Exception {
-    RecipeFiles files = new RecipeFiles(recipe, build);
-    this.recipe = recipe;
+  private Trial(RecipeFiles files, String morePackages, ToolFactory factory) throws Exception {
+    recipe = files.recipe();
     spec = files.spec();
     boolean needsOneSubnet = spec.addresses().anyMatch(Address.PrivateIp.class::isInstance);
     List<Host> hosts = List.of(Host.NODE_A, needsOneSubnet ? Host.NODE_B_BESIDE_A : Host.NODE_B);
-    bed = TestBed.boot(hosts, files.packages() + morePackages);
+    bed = TestBed.boot(files.suite(), hosts, files.packages() + morePackages, "");
     try {
       tool = factory.on(bed, files);
       setUp(files);
@@ -95,18 +92,17 @@ final class Trial {
     }
   }
 
-  static Trial withHandoff(Recipe recipe, Build build, Start start) throws Exception {
-    return withHandoff(recipe, "", build, start);
+  static Trial withHandoff(RecipeFiles files, Start start) throws Exception {
+    return withHandoff(files, "", start);
   }
 
-  static Trial withHandoff(Recipe recipe, String morePackages, Build build, Start start)
-      throws Exception {
+  static Trial withHandoff(RecipeFiles files, String morePackages, Start start) throws Exception {
     return new Trial(
-        recipe, build, morePackages, (bed, files) -> new HandoffTool(bed, build, start, files));
+        files, morePackages, (bed, _) -> new HandoffTool(bed, files.build(), start, files));
   }
 
-  static Trial withKeepalived(Recipe recipe) throws Exception {
-    return new Trial(recipe, Build.OWN, " " + KeepalivedTool.PACKAGES, KeepalivedTool::new);
+  static Trial withKeepalived(RecipeFiles files) throws Exception {
+    return new Trial(files, " " + KeepalivedTool.PACKAGES, KeepalivedTool::new);
   }
 
   private void setUp(RecipeFiles files) throws Exception {

@@ -39,7 +39,7 @@ public final class BootedDebian implements Machine {
 
   /** Boots a machine, or skips the test with a reason if that is impossible. */
   public static BootedDebian boot(String name) throws IOException, InterruptedException {
-    BootedDebian machine = powerOn(DebianTree.with(SYSTEMD, name), List.of());
+    BootedDebian machine = powerOn(DebianTree.with(DebianTree.suite(), SYSTEMD, name), List.of());
     machine.awaitBoot();
     return machine;
   }

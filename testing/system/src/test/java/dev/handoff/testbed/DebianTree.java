@@ -48,25 +48,26 @@ public final class DebianTree implements Machine {
 
   /** Creates a clean tree, or skips the test with a reason if that is impossible. */
   public static DebianTree clean(String name) throws IOException, InterruptedException {
-    return copy(pristine(), name);
+    return copy(pristine(suite()), name);
   }
 
   /**
    * One with these packages, as their scripts leave them. It is built once for each list, and the
    * archives stay in apt's cache, so that they can be installed again without a network.
    */
-  public static DebianTree with(String packages, String name)
+  public static DebianTree with(String suite, String packages, String name)
       throws IOException, InterruptedException {
-    return copy(installed(packages), name);
+    return copy(installed(suite, packages), name);
   }
 
-  private static Path installed(String packages) throws IOException, InterruptedException {
+  private static Path installed(String suite, String packages)
+      throws IOException, InterruptedException {
     // Most lists begin with systemd, which is then installed only once.
     Path parent =
         packages.startsWith(BootedDebian.SYSTEMD + " ")
-            ? installed(BootedDebian.SYSTEMD)
-            : pristine();
-    String base = "debian-%s-%08x".formatted(suite(), packages.hashCode());
+            ? installed(suite, BootedDebian.SYSTEMD)
+            : pristine(suite);
+    String base = "debian-%s-%08x".formatted(suite, packages.hashCode());
     once(
         base,
         () -> {
@@ -76,18 +77,18 @@ public final class DebianTree implements Machine {
     return Built.folder().resolve(base);
   }
 
-  private static Path pristine() throws IOException, InterruptedException {
+  private static Path pristine(String suite) throws IOException, InterruptedException {
     assertTrue(
         Program.of("unshare", "--mount", "true").run().code() == 0,
         "this root may not mount anything");
-    String name = "debian-" + suite();
+    String name = "debian-" + suite;
     Path pristine = Built.folder().resolve(name);
     once(
         name,
         () -> {
           Program.of("rm", "-rf", pristine.toString()).run().orFail();
           Result made =
-              Program.of("debootstrap", "--variant=minbase", suite(), pristine.toString(), mirror())
+              Program.of("debootstrap", "--variant=minbase", suite, pristine.toString(), mirror())
                   .run();
           assertTrue(made.code() == 0, () -> "debootstrap failed: " + end(made.output()));
         });
@@ -156,8 +157,8 @@ public final class DebianTree implements Machine {
     Files.createDirectories(file("/run/systemd/system"));
   }
 
-  /** The property {@code handoff.suite}, else the release of this machine. */
-  private static String suite() throws IOException {
+  /** Returns the property {@code handoff.suite}, else the release of this machine. */
+  public static String suite() throws IOException {
     return System.getProperty("handoff.suite", ownSuite());
   }
 

@@ -76,6 +76,7 @@ public final class TestBed {
   private final Vpc vpc = own(new Vpc());
   // The acceptance run refuses an installation whose name does not say that it is disposable.
   private final String installation = "acceptance-" + vpc.router().name();
+  private final String suite;
   private final AwsAccount account;
   private final AwsApi api;
   private @Nullable LambdaService lambda;
@@ -83,7 +84,8 @@ public final class TestBed {
   /** The store's URL for a beacon, and any further variables that it needs for it. */
   private String store = STORE;
 
-  private TestBed(List<Host> hosts) throws IOException {
+  private TestBed(String suite, List<Host> hosts) throws IOException {
+    this.suite = suite;
     account = own(new AwsAccount(installation, hosts));
     api = own(new AwsApi(account, vpc, new PowerSwitch()));
   }
@@ -112,7 +114,13 @@ public final class TestBed {
 
   /** Boots the nodes, after a script has run on their disks. */
   public static TestBed boot(List<Host> hosts, String packages, String script) throws Exception {
-    TestBed bed = new TestBed(hosts);
+    return boot(DebianTree.suite(), hosts, packages, script);
+  }
+
+  /** Boots nodes with a release of Debian, such as {@code trixie}. */
+  public static TestBed boot(String suite, List<Host> hosts, String packages, String script)
+      throws Exception {
+    TestBed bed = new TestBed(suite, hosts);
     try {
       bed.offerServices();
       for (Host host : hosts) {
@@ -145,7 +153,7 @@ public final class TestBed {
         "network/interfaces/macs/" + host.mac() + "/local-ipv4s",
         () -> String.join("\n", vpc.privateIpsOf(host)));
     metadata.put(host, service);
-    VirtualMachine node = new VirtualMachine(vpc, host, packages);
+    VirtualMachine node = new VirtualMachine(vpc, host, suite, packages);
     parts.push(node::delete);
     nodes.add(node);
     node.prepare(script);
@@ -368,6 +376,10 @@ public final class TestBed {
   /** Returns a view of a cluster in the store. */
   public StoredCluster stored(String cluster) {
     return own(new StoredCluster(installation, cluster));
+  }
+
+  public String suite() {
+    return suite;
   }
 
   public Vpc vpc() {

@@ -54,10 +54,17 @@ public final class VirtualMachine {
    */
   public VirtualMachine(Vpc vpc, Host host, String packages)
       throws IOException, InterruptedException {
+    this(vpc, host, DebianTree.suite(), packages);
+  }
+
+  /** Creates a machine with a release of Debian, such as {@code trixie}. */
+  public VirtualMachine(Vpc vpc, Host host, String suite, String packages)
+      throws IOException, InterruptedException {
     this.vpc = vpc;
     this.host = host;
     disk =
-        DebianTree.with((IMAGE + " " + packages).strip(), vpc.router().name() + "-" + host.name());
+        DebianTree.with(
+            suite, (IMAGE + " " + packages).strip(), vpc.router().name() + "-" + host.name());
     prepare(PREPARE, host.name(), Vpc.RESOLVER);
   }
 
