@@ -155,7 +155,7 @@ final class CasesTest {
       delimiter = '|',
       textBlock =
           """
-          clone c web meta promotable=true clone-max=1 | has no roles; it runs on only some nodes
+          clone c web meta promotable=true clone-max=1 | a 'follows' check); it runs on only some nodes
           clone c web meta target-role=Stopped | it is stopped
           clone c web/location l c -inf: n1 | c: # fill in: location of c
           primitive e ethmonitor/clone c e/location l vip rule -inf: link ne 1 | node attribute link

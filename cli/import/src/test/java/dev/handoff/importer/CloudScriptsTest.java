@@ -140,7 +140,7 @@ final class CloudScriptsTest {
     "oci network vnic assign-private-ip --ip-address 10.0.0.5, changes something in the cloud",
     "ip addr add 10.0.0.5/24 dev eth0, changes the node's network",
     "pidof nginx || systemctl restart nginx, starts or stops a service",
-    "pidof nginx || killall keepalived, starts or stops a service"
+    "pidof nginx || killall haproxy, starts or stops a service"
   })
   void aTrackedScriptWithAnEffectIsMarked(String script, String effect) throws IOException {
     String spec = tracking(script).spec();

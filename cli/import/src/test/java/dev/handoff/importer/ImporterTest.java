@@ -117,14 +117,26 @@ final class ImporterTest {
             + " the interface");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "IPaddr2 params ip=2001:DB8:0::1 nic=eth0, 128",
+    "IPv6addr params ipv6addr=2001:db8::1 cidr_netmask=64, 64"
+  })
+  void importsAnIpv6Address(String agent, int prefix) {
+    Imported imported = imported(WEB + "primitive six " + agent);
+
+    Samples.assertSpecContains(imported, "address: \"2001:db8::1\" prefix: " + prefix);
+    Samples.assertNothingLost(imported);
+  }
+
   @Test
-  void leavesOutAnIpv6Address() {
-    Imported imported = imported(WEB + "primitive six IPaddr2 params ip=2001:db8::1 nic=eth0");
+  void leavesOutALinkLocalAddress() {
+    Imported imported = imported(WEB + "primitive six IPaddr2 params ip=fe80::1 nic=eth0");
 
     assertRemarked(
         imported,
-        "in:4: not carried over: six (ocf:heartbeat:IPaddr2) with 2001:db8::1: only IPv4"
-            + " addresses are imported: add a private-ip by hand");
+        "in:4: not carried over: six (ocf:heartbeat:IPaddr2) with fe80::1: a cloud assigns only"
+            + " IPv4 addresses, and IPv6 addresses that are not link-local");
   }
 
   @Test

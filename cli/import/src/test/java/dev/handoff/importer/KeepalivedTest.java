@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,83 @@ final class KeepalivedTest {
     Imported imported = KeepalivedSamples.imported(sample);
     Samples.assertSpecContains(imported, ".sh: its conditions were not evaluated");
     assertFalse(imported.complete());
+  }
+
+  /** Imports two nodes with the priorities 150 and 100, which track one weighted script. */
+  private Imported pair(String script, String weight, String option) throws IOException {
+    Files.writeString(folder.resolve("n.sh"), script);
+    List<Path> files = new ArrayList<>();
+    for (int priority : List.of(150, 100)) {
+      String conf =
+          """
+          global_defs { router_id n%1$d }
+          vrrp_script alive {
+            script /etc/n.sh
+            weight %2$s
+          }
+          vrrp_instance v {
+            priority %1$d
+            %3$s
+            virtual_ipaddress { 10.0.0.5/24 }
+            track_script { alive }
+          }
+          """
+              .formatted(priority, weight, option);
+      files.add(Files.writeString(folder.resolve(priority + ".conf"), conf));
+    }
+    return (Imported)
+        new Importer(files.getFirst().toString(), "spec", null)
+            .read(files.getFirst(), files.getLast());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          systemctl stop keepalived.service; true
+          sudo service keepalived stop; true
+          /etc/init.d/keepalived stop; true
+          sudo killall -9 keepalived; true
+          pkill keepalived; true
+          kill $(cat /run/keepalived.pid); true
+          kill -9 `pidof keepalived`; true
+          pgrep keepalived | xargs kill; true
+          killall -0 keepalived; false
+          pkill -HUP keepalived; false
+          systemctl stop haproxy; false
+          echo stop keepalived; false
+          """)
+  void aCheckThatStopsKeepalivedIsAMonitorWhateverItsWeight(String command, boolean isMonitor)
+      throws IOException {
+    String spec = pair("pidof haproxy || { " + command + "; }\n", "-5", "").spec();
+
+    assertEquals(isMonitor, spec.contains("type: external"), spec);
+    assertEquals(isMonitor, spec.contains("'exit 1'"), spec);
+    assertEquals(!isMonitor, spec.contains("result: exit-code"), spec);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-50, '', true", "-51, '', false", "60, nopreempt, true", "0, nopreempt, false"})
+  void marksAGroupWhoseChecksCanNeverMoveIt(String weight, String option, boolean isMarked)
+      throws IOException {
+    String spec = pair("pidof haproxy\n", weight, option).spec();
+
+    assertEquals(isMarked, spec.contains("its checks can never move it"), spec);
+  }
+
+  @Test
+  void importsAnIpv6AddressOnceHoweverItIsSpelt() throws IOException {
+    String conf = CONF.replace("10.0.0.5", "\n10.0.0.5/24\n2001:DB8:0::5/64\n");
+    String script =
+        "aws ec2 assign-ipv6-addresses --network-interface-id $ENI --ipv6-addresses 2001:db8::5";
+
+    var imported = (Imported) read(conf, script);
+
+    Samples.assertSpecContains(imported, "address: \"2001:db8::5\" prefix: 64");
+    assertEquals(2, imported.spec().lines().filter(line -> line.contains("address:")).count());
+    assertFalse(imported.spec().contains("subnet"), imported::spec);
+    assertFalse(imported.spec().contains("assign-ipv6"), imported::spec);
   }
 
   @ParameterizedTest
@@ -139,8 +217,7 @@ final class KeepalivedTest {
             .toList();
 
     assertEquals(
-        "a.conf a.conf:2 a.conf:5 a.conf:19 a.conf:22 a.conf:24 eip.sh:5 eip.sh:6",
-        String.join(" ", places));
+        "a.conf a.conf:2 a.conf:5 a.conf:22 a.conf:24 eip.sh:5 eip.sh:6", String.join(" ", places));
   }
 
   @ParameterizedTest

@@ -1,8 +1,11 @@
 package dev.handoff.importer.draft;
 
+import inet.ipaddr.IPAddress;
 import inet.ipaddr.IPAddressString;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -19,7 +22,34 @@ public final class ImportedPrivateIps {
       "a cloud assigns addresses only to its own interfaces: unless this is one, replace the"
           + " private-ip with a service of type command";
 
+  /** The reason for a text that {@link #parse} does not accept. */
+  public static final String NO_ADDRESS =
+      "a cloud assigns only IPv4 addresses, and IPv6 addresses that are not link-local";
+
   private ImportedPrivateIps() {}
+
+  /**
+   * Returns an address without a prefix as a spec spells it; empty if it is none, or if it is a
+   * link-local IPv6 address.
+   */
+  public static Optional<String> parse(String text) {
+    if (!text.matches("[0-9a-fA-F]*:[0-9a-fA-F:]+")) {
+      return Optional.of(text).filter(IPV4.asMatchPredicate());
+    }
+    return Optional.ofNullable(new IPAddressString(text).getAddress())
+        .filter(address -> !address.isLinkLocal())
+        .map(IPAddress::toCanonicalString);
+  }
+
+  /** Returns an address as YAML. Without quotes, one that ends with a colon would be a key. */
+  public static String yaml(String ip) {
+    return ip.contains(":") ? '"' + ip + '"' : ip;
+  }
+
+  /** Returns the number of bits of an address: 32 or 128. */
+  public static int bits(String ip) {
+    return ip.contains(":") ? 128 : 32;
+  }
 
   /** Returns false for tunnels, bridges and the like. A missing or unknown name passes. */
   public static boolean isNetworkCard(String device) {
@@ -40,7 +70,7 @@ public final class ImportedPrivateIps {
       Predicate<String> outsideSubnet,
       NodeInterface shared,
       Remarks remarks) {
-    String first = "";
+    Map<Integer, String> firstOfFamily = new HashMap<>();
     for (Map.Entry<String, String> entry : prefixes.entrySet()) {
       String ip = entry.getKey();
       Set<String> names = devices.getOrDefault(ip, Set.of());
@@ -50,20 +80,21 @@ public final class ImportedPrivateIps {
       }
       if (!others.isEmpty()) {
         remarks.leftOut(0, ip + " on " + others.getFirst(), OTHER_DEVICE);
-      } else if (!ip.matches("(10|100|172\\.(1[6-9]|2[0-9]|3[01])|192\\.168)\\..*")) {
+      } else if (bits(ip) == 32
+          && !ip.matches("(10|100|172\\.(1[6-9]|2[0-9]|3[01])|192\\.168)\\..*")) {
         remarks.leftOut(
             0,
             ip,
             "it looks like a public address: unless it is in the nodes' subnet, use an elastic-ip"
                 + " or a public-ip");
-      } else if (outsideSubnet.test(ip)) {
+      } else if (bits(ip) == 32 && outsideSubnet.test(ip)) {
         remarks.leftOut(
             0,
             ip,
             "it seems to be outside the nodes' subnet, so the cloud cannot assign it: delete the"
                 + " private-ip, or replace it with a route that has 'loopback: true'");
-      } else if (!entry.getValue().matches("|32")) {
-        first = first.isEmpty() ? ip : first;
+      } else if (!entry.getValue().matches("|" + bits(ip))) {
+        String first = firstOfFamily.computeIfAbsent(bits(ip), _ -> ip);
         if (!contains(first + "/" + entry.getValue(), ip)) {
           remarks.leftOut(
               0, ip, "it is in another subnet than " + first + ": one interface cannot have both");

@@ -11,19 +11,34 @@ import java.util.Optional;
  */
 record CheckEffects(Remarks remarks, Source.Finder finder) {
 
+  private static final String KEEPALIVED = "keepalived(\\.service|\\.pid)?";
+
+  /** These only test for the process, reload it, or make it write its state. */
+  private static final String HARMLESS_SIGNAL = "-[01]|(-|--signal=)?(SIG)?(HUP|USR[12])";
+
   /**
    * Scans the command line of a {@code vrrp_script}, and marks each command with such an effect.
    */
   void report(Directive check, String commandLine) {
     ShellScan scan = new ShellScan(check, commandLine, finder);
     for (ShellCommand command : scan.commands()) {
+      String what = "the check %s runs '%s'".formatted(check.word(1), command.summary());
+      if (stopsKeepalived(command, scan)) {
+        remarks
+            .in(command.file())
+            .review(
+                command.line(),
+                what,
+                "it fails over by stopping keepalived, so the check is a monitor whatever its weight: replace that command with 'exit 1'");
+        continue;
+      }
       effect(command)
           .ifPresent(effect ->
               remarks
                   .in(command.file())
                   .review(
                       command.line(),
-                      "the check %s runs '%s'".formatted(check.word(1), command.summary()),
+                      what,
                       "it %s, and a monitor runs on every node: remove that from the check"
                           .formatted(effect)));
     }
@@ -34,6 +49,31 @@ record CheckEffects(Remarks remarks, Source.Finder finder) {
           check.word(1),
           "its script was not found, or is not a shell script: make sure that it changes no address or service");
     }
+  }
+
+  /** Returns whether the command line of a {@code vrrp_script} stops or kills keepalived. */
+  boolean stopsKeepalived(Directive check, String commandLine) {
+    ShellScan scan = new ShellScan(check, commandLine, finder);
+    return scan.commands().stream().anyMatch(command -> stopsKeepalived(command, scan));
+  }
+
+  private static boolean stopsKeepalived(ShellCommand command, ShellScan scan) {
+    if (Housekeeping.covers(command) || has(command, HARMLESS_SIGNAL)) {
+      return false;
+    }
+    if (has(command, KEEPALIVED)) {
+      return has(command, "stop|kill|killall|pkill");
+    }
+    // In 'kill $(pidof keepalived)', another command has the name.
+    return has(command, "kill")
+        && scan.commands().stream()
+            .anyMatch(
+                other -> other.program().matches("pidof|pgrep|cat|grep") && has(other, KEEPALIVED));
+  }
+
+  /** Returns whether a word matches, without its directory. */
+  private static boolean has(ShellCommand command, String pattern) {
+    return command.words().stream().anyMatch(word -> ShellCommand.program(word).matches(pattern));
   }
 
   private static Optional<String> effect(ShellCommand command) {

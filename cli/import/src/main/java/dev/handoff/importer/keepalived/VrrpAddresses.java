@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 final class VrrpAddresses {
   private static final String IP = ImportedPrivateIps.IPV4.pattern();
   private static final String PRIVATE_IP = "--private-ip-address";
+  private static final String ASSIGN = "assign-(private-ip|ipv6)(-addresses)?";
   private static final String ID = "[A-Za-z0-9.-]+";
 
   private static final Pattern OCI_DESTINATION = Pattern.compile(IP + "/[0-9]{1,2}");
@@ -65,8 +66,13 @@ final class VrrpAddresses {
     return privateIps.containsKey(withoutPrefix(address));
   }
 
+  private static boolean isAddress(String text) {
+    return ImportedPrivateIps.parse(text).isPresent();
+  }
+
   private static String withoutPrefix(String address) {
-    return address.split("/", 2)[0];
+    String ip = address.split("/", 2)[0];
+    return ImportedPrivateIps.parse(ip).orElse(ip);
   }
 
   /** Adds a line of an instance's {@code virtual_ipaddress}. */
@@ -76,11 +82,7 @@ final class VrrpAddresses {
     if (addLocal(line.word(0), dev < 0 ? instance.peek("interface") : line.word(dev + 1))) {
       moves.add(withoutPrefix(line.word(0)), line.file(), line.line(), Set.of(conf));
     } else {
-      remarks.add(
-          Kind.LEFT_OUT,
-          line,
-          line.word(0),
-          "only IPv4 addresses are imported: add a private-ip by hand");
+      remarks.add(Kind.LEFT_OUT, line, line.word(0), ImportedPrivateIps.NO_ADDRESS);
       return;
     }
     if (line.words().size() > 1) {
@@ -92,7 +94,7 @@ final class VrrpAddresses {
     }
   }
 
-  /** Adds the address of {@code ip address add}; returns false if there is no IPv4 address. */
+  /** Adds the address of {@code ip address add}; returns false if no cloud can assign it. */
   boolean addLocal(ShellCommand call, Set<Directive> confs) {
     boolean valid = addLocal(call.value("add"), call.value("dev"));
     if (valid) {
@@ -102,11 +104,14 @@ final class VrrpAddresses {
   }
 
   private boolean addLocal(String address, String device) {
-    boolean valid = address.matches(IP + "(/([1-9]|[12][0-9]|3[0-2]))?");
+    String ip = withoutPrefix(address);
+    int bits = ImportedPrivateIps.bits(ip);
+    String prefix = address.contains("/") ? address.split("/", 2)[1] : Integer.toString(bits);
+    boolean valid =
+        isAddress(ip) && prefix.matches("[1-9][0-9]{0,2}") && Integer.parseInt(prefix) <= bits;
     if (valid) {
-      String[] parts = (address + "/32").split("/", -1);
-      privateIps.put(parts[0], parts[1]);
-      devices.computeIfAbsent(parts[0], _ -> new TreeSet<>()).add(device);
+      privateIps.put(ip, prefix);
+      devices.computeIfAbsent(ip, _ -> new TreeSet<>()).add(device);
     }
     return valid;
   }
@@ -117,8 +122,7 @@ final class VrrpAddresses {
     oci |= call.program().equals("oci");
     if (words.contains("associate-address")) {
       elasticIp(call, confs);
-    } else if (words.contains("assign-private-ip-addresses")
-        || words.contains("assign-private-ip")) {
+    } else if (words.stream().anyMatch(word -> word.matches(ASSIGN))) {
       assign(call, confs);
     } else if (words.contains("replace-route") || words.contains("create-route")) {
       route(call, confs);
@@ -138,20 +142,28 @@ final class VrrpAddresses {
     List<String> words = call.words();
     return (words.contains("delete-route") && routes.containsKey(destination(call)))
         || (words.contains("disassociate-address") && !publicIps.isEmpty())
-        || (words.stream().anyMatch(word -> word.startsWith("unassign-private-ip"))
-            && has(call.value("--private-ip-addresses") + call.value("--ip-address")));
+        || (words.stream().anyMatch(word -> word.matches("un" + ASSIGN))
+            && has(call.value(addressOption(call))));
+  }
+
+  private static String addressOption(ShellCommand call) {
+    if (call.program().equals("oci")) {
+      return "--ip-address";
+    }
+    boolean ipv6 = call.words().stream().anyMatch(word -> word.endsWith("assign-ipv6-addresses"));
+    return ipv6 ? "--ipv6-addresses" : "--private-ip-addresses";
   }
 
   private void assign(ShellCommand call, Set<Directive> confs) {
-    String option = call.program().equals("oci") ? "--ip-address" : "--private-ip-addresses";
+    String option = addressOption(call);
     List<String> ips = call.values(option);
     ips.stream()
-        .filter(ip -> ip.matches(IP))
+        .flatMap(ip -> ImportedPrivateIps.parse(ip).stream())
         .forEach(ip -> {
           privateIps.putIfAbsent(ip, "");
           moves.add(ip, call, confs, target(call));
         });
-    if (ips.isEmpty() || !ips.stream().allMatch(ip -> ip.matches(IP))) {
+    if (ips.isEmpty() || !ips.stream().allMatch(VrrpAddresses::isAddress)) {
       unknown(call, option);
     }
   }
@@ -330,7 +342,7 @@ final class VrrpAddresses {
             resources.add(
                 Stream.of(
                         Field.of("type", "private-ip"),
-                        Field.of("address", ip),
+                        Field.of("address", ImportedPrivateIps.yaml(ip)),
                         Field.of("prefix", prefix))
                     .filter(field -> !field.yaml().isEmpty())
                     .toList()));

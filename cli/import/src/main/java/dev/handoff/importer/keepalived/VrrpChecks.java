@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -118,6 +119,10 @@ final class VrrpChecks {
   private final List<String> locations = new ArrayList<>();
   private final Map<String, Tracked> checks = new LinkedHashMap<>();
   private final Map<String, Set<Directive>> trackers = new HashMap<>();
+  private boolean hasIgnoredCheck;
+
+  /** The sum of the scores of the checks that have become probes. */
+  private int probeScores;
 
   VrrpChecks(Remarks remarks, Source.Finder finder) {
     this.effects = new CheckEffects(remarks, finder);
@@ -135,13 +140,19 @@ final class VrrpChecks {
           remarks.add(Kind.LEFT_OUT, use, use.word(0), "no check of that name is defined");
           continue;
         }
+        // Such a script usually exits with 0 in any case, so its weight has never mattered.
+        boolean stopsKeepalived =
+            kind.equals("script")
+                && effects.stopsKeepalived(found.getFirst(), found.getFirst().value(kind, ""));
         if (Stream.concat(Stream.of(use), found.getFirst().take("weight").stream())
-            .anyMatch(line -> line.words().contains("reverse"))) {
+                .anyMatch(line -> line.words().contains("reverse"))
+            && !stopsKeepalived) {
           remarks.add(Kind.LEFT_OUT, use, use.word(0), "a monitor cannot be reversed");
           continue;
         }
-        Tracked check = check(found.getFirst(), use, kind);
+        Tracked check = check(found.getFirst(), use, kind, stopsKeepalived);
         if (fixedPriority && kind.equals("script") && check.weight() != 0) {
+          hasIgnoredCheck = true;
           remarks.add(
               Kind.NOT_NEEDED,
               use,
@@ -194,7 +205,7 @@ final class VrrpChecks {
     }
   }
 
-  private Tracked check(Directive block, Directive use, String kind)
+  private Tracked check(Directive block, Directive use, String kind, boolean isFault)
       throws MalformedConfigurationException {
     String written = block.value(kind, "").strip();
     String text = Passwords.replacedIn(written);
@@ -217,7 +228,7 @@ final class VrrpChecks {
     int weight = (int) (use.word(1).equals("weight") ? use.numberAt(2) : block.number("weight", 0));
     return new Tracked(
         block,
-        Math.clamp(weight, -254, 254),
+        isFault ? 0 : Math.clamp(weight, -254, 254),
         process.matches()
             ? new Subject.Processes(process.group(1), quorum)
             : new Subject.Program(command),
@@ -265,7 +276,8 @@ final class VrrpChecks {
     return checks.values().stream()
         .filter(check -> check.weight() != 0)
         .flatMap(check -> check.command().stream())
-        .flatMap(word -> Stream.of(word.split("[^0-9.]+", -1)))
+        .flatMap(word -> Stream.of(word.split("[^0-9.]+", -1), word.split("[^0-9a-fA-F:]+", -1)))
+        .flatMap(Stream::of)
         .anyMatch(address);
   }
 
@@ -296,6 +308,7 @@ final class VrrpChecks {
           "{type: location, group: %s, rule: \"%s = 1\", score: %d}"
               .formatted(Quoting.yaml(group), attribute, score));
       checks.remove(name);
+      probeScores += score;
       remarks.add(
           Kind.CHANGED,
           check.at(),
@@ -304,6 +317,30 @@ final class VrrpChecks {
               + attribute
               + " adds to a node's score while it passes, and 'fall' also stands for 'rise'");
     }
+  }
+
+  /**
+   * Returns why none of the group's checks can move it; empty if one can, or if it has none. Call
+   * it after {@link #convertWeights}.
+   *
+   * @param gap the difference between the two highest priorities
+   */
+  Optional<String> whyNoneMoves(int gap, boolean preempts) {
+    // Each tracked check that has not become a probe is a monitor, or is followed.
+    if (trackers.size() > probes.size()) {
+      return Optional.empty();
+    }
+    if (probes.isEmpty()) {
+      return hasIgnoredCheck ? Optional.of("keepalived ignores their weights") : Optional.empty();
+    }
+    if (!preempts) {
+      return Optional.of("with nopreempt, a weight takes the group from no owner");
+    }
+    return probeScores > gap
+        ? Optional.empty()
+        : Optional.of(
+            "their weights add up to %d, and the priorities differ by %d"
+                .formatted(probeScores, gap));
   }
 
   /** Returns the probes of the weighted checks, by attribute. */

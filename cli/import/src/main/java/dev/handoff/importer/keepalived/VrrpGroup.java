@@ -150,6 +150,16 @@ final class VrrpGroup {
     boolean mayBan =
         ranked.getLast().preempts() && named.onOwner().isEmpty() && !checks.mention(addresses::has);
     checks.convertWeights(name, gap, mayBan, names);
+    checks
+        .whyNoneMoves(gap, first.preempts())
+        .ifPresent(why ->
+            remarks.add(
+                Kind.REVIEW,
+                first.instance(),
+                name,
+                "its checks can never move it: "
+                    + why
+                    + ". If a failure should, remove that check's weight and import again"));
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     BiConsumer<String, List<Field>> add =
         (id, fields) -> resources.put(names.allocate(id, 0), fields);

@@ -144,7 +144,7 @@ record AddressPairs(Layout layout, Remarks remarks) {
   }
 
   private static boolean isLocal(Primitive address) {
-    return address.agent().type().toLowerCase(Locale.ROOT).startsWith("ipaddr");
+    return address.agent().type().toLowerCase(Locale.ROOT).matches("ipaddr.*|ipv6addr");
   }
 
   /**

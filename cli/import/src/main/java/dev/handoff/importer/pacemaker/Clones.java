@@ -106,7 +106,9 @@ final class Clones {
     Settings meta = clone.meta();
     Setting max = meta.get("clone-max");
     if (clone.promotable()) {
-      reasons.add("it is promotable, and a spec has no roles");
+      reasons.add(
+          "it is promotable, and a spec has no roles (let another program, such as Patroni or"
+              + " Sentinel, elect the primary, and give the address's group a 'follows' check)");
     }
     if (meta.isTrue("globally-unique")) {
       reasons.add("its instances differ (globally-unique)");

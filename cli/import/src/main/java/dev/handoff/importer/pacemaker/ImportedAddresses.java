@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** Converts the agents that move addresses into spec addresses. */
 final class ImportedAddresses {
 
-  /** The prefix length if no netmask is given. */
-  private static final int HOST_PREFIX = 32;
-
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9.-]+");
 
   /** This range is reserved for documentation. */
@@ -73,7 +70,7 @@ final class ImportedAddresses {
   private static @Nullable String kind(Primitive primitive) {
     String type = primitive.agent().type().toLowerCase(Locale.ROOT);
     return switch (type) {
-      case "ipaddr", "ipaddr2", "awsvip" -> "private-ip";
+      case "ipaddr", "ipaddr2", "ipv6addr", "awsvip" -> "private-ip";
       case "eip", "awseip" -> "elastic-ip";
       case "aws-vpc-move-ip" -> "route";
       default -> OF_OCI.contains(type) ? "private-ip" : null;
@@ -92,7 +89,7 @@ final class ImportedAddresses {
     for (String name : addressParameters(primitive)) {
       Setting setting = primitive.parameters().get(name);
       if (setting != null) {
-        return setting.value();
+        return ImportedPrivateIps.parse(setting.value()).orElse(setting.value());
       }
     }
     return null;
@@ -102,7 +99,7 @@ final class ImportedAddresses {
   private static String[] addressParameters(Primitive primitive) {
     return primitive.agent().type().matches("awsvip|ocivip")
         ? new String[] {"secondary_private_ip", "ip", "private_ip", "address"}
-        : new String[] {"ip", "secondary_private_ip", "private_ip", "address"};
+        : new String[] {"ip", "ipv6addr", "secondary_private_ip", "private_ip", "address"};
   }
 
   /** Returns the fields of an address; empty if no cloud can move it. */
@@ -222,28 +219,31 @@ final class ImportedAddresses {
   private List<Field> privateIp(Primitive primitive, ConsumableSettings settings) {
     Setting ip = settings.takeFirst(addressParameters(primitive));
     Setting mask = settings.takeFirst("cidr_netmask", "netmask", "prefix");
-    if (ip != null && !IPV4.matcher(ip.value()).matches()) {
-      return none(primitive, ip, "only IPv4 addresses are imported: add a private-ip by hand");
+    String address = ip == null ? "" : ImportedPrivateIps.parse(ip.value()).orElse("");
+    if (ip != null && address.isEmpty()) {
+      return none(primitive, ip, ImportedPrivateIps.NO_ADDRESS);
     }
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "private-ip")));
     fields.add(
         ip == null
             ? Field.toFillIn("address", nextPlaceholder(), "the private address")
-            : Field.of("address", ip.value()));
+            : Field.of("address", ImportedPrivateIps.yaml(address)));
     settings
         .takeAll(name ->
             name.equals("nic")
                 && !ImportedPrivateIps.isNetworkCard(primitive.parameters().value(name, "")))
         .reportRest(remarks, _ -> ImportedPrivateIps.OTHER_DEVICE);
-    int prefix = mask == null ? HOST_PREFIX : prefix(mask.value());
+    int bits = ImportedPrivateIps.bits(address);
+    int prefix = mask == null ? bits : prefix(mask.value(), bits);
     if (mask != null && prefix == 0) {
       remarks.leftOut(
           mask.line(),
           primitive.id() + ": cidr_netmask=" + Quoting.shortened(mask.value()),
-          "not a prefix from 1 to 32; the address goes on the interface as /32");
+          "not a prefix from 1 to %1$d; the address goes on the interface as /%1$d"
+              .formatted(bits));
     }
     if (!primitive.agent().type().equals("awsvip")) {
-      fields.add(Field.of("prefix", Integer.toString(prefix == 0 ? HOST_PREFIX : prefix)));
+      fields.add(Field.of("prefix", Integer.toString(prefix == 0 ? bits : prefix)));
     }
     return fields;
   }
@@ -262,12 +262,12 @@ final class ImportedAddresses {
   }
 
   /** Parses {@code 24} or {@code 255.255.255.0}; returns 0 if invalid. */
-  private static int prefix(String mask) {
-    if (mask.matches("[0-9]{1,2}")) {
+  private static int prefix(String mask, int bits) {
+    if (mask.matches("[0-9]{1,3}")) {
       int prefix = Integer.parseInt(mask);
-      return prefix <= 32 ? prefix : 0;
+      return prefix <= bits ? prefix : 0;
     }
-    if (!IPV4.matcher(mask).matches()) {
+    if (bits != 32 || !IPV4.matcher(mask).matches()) {
       return 0;
     }
     Integer prefix = new IPAddressString(mask).getAddress().getBlockMaskPrefixLength(true);

@@ -28,7 +28,6 @@ final class Services {
           Map.entry("vipcheck", "a guard against two owners: the controller alone names the owner"),
           Map.entry("mailto", "notifications are sent to the topic in 'alerts'"),
           Map.entry("clustermon", "notifications are sent to the topic in 'alerts'"),
-          Map.entry("ipv6addr", "only IPv4 addresses are imported: add a private-ip by hand"),
           Map.entry("portblock", "ports are not blocked during a move"),
           Map.entry("aws-vpc-route53", "Handoff moves addresses, not DNS names: use an elastic-ip"),
           Map.entry("remote", "every node of a cluster runs a beacon of its own"),
