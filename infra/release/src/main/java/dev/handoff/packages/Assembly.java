@@ -130,9 +130,10 @@ public final class Assembly {
     }
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
-    // Only Oracle's SDK needs more than java.base.
+    // The check from outside needs jdk.net, and Oracle's SDK the others beside java.base.
     Runtime25.link(
-        List.of("java.base", "java.logging", "java.naming", "java.xml"), home.resolve("runtime"));
+        List.of("java.base", "java.logging", "java.naming", "java.xml", "jdk.net"),
+        home.resolve("runtime"));
     writeClassList("aws");
     writeClassList("oci");
   }

@@ -294,6 +294,9 @@ public final class Host {
     if (asksItself.isPresent()) {
       return asksItself.get();
     }
+    if (action.isOutsideCheck()) {
+      return MonitorRun.fromOutside(action.monitor(), task);
+    }
     TaskResult outcome =
         MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), task);
     return service.kind() instanceof Kind.Systemd

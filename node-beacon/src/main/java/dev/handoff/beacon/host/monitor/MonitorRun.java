@@ -15,12 +15,14 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * Runs checks that do not depend on the service's kind. Errors of the service are failures. Local
@@ -50,6 +52,47 @@ public final class MonitorRun {
             socket.connect(new InetSocketAddress(address, check.port()), millis(connectTimeout));
             return greeting == null ? TaskResult.OK : greeting.readFrom(socket.getInputStream());
           }
+        });
+  }
+
+  /**
+   * Returns the result of a check from outside. A TCP check then ends before the server sees it,
+   * because MariaDB and OpenSSH lock out a host that keeps connecting without logging in.
+   *
+   * <p>A monitor must not do that. It would start no socket's service, and would never fill the
+   * backlog of a frozen server.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for the check
+   */
+  public static TaskResult fromOutside(Monitor monitor, Task task) throws InterruptedException {
+    return monitor.check() instanceof Check.Tcp check && check.expect() == null
+        ? halfOpen(check, monitor.timeout(), task)
+        : run(monitor, _ -> new TaskResult.Unknown("is no check from outside"), task);
+  }
+
+  /**
+   * The server's kernel must answer a SYN. Our kernel holds back the last ACK of the handshake for
+   * 200 ms, and the close sends a reset in its place. If this thread is paused for longer, the
+   * server sees one connection, and the result is the same.
+   */
+  private static TaskResult halfOpen(Check.Tcp check, Duration timeout, Task task) {
+    return NameLookup.SYSTEM.tryEach(
+        check.host(),
+        timeout,
+        (address, connectTimeout) -> {
+          try (Socket socket = new Socket()) {
+            task.onKill(() -> close(socket));
+            socket.setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
+            socket.setSoLinger(true, 0);
+            socket.connect(new InetSocketAddress(address, check.port()), millis(connectTimeout));
+          } catch (SocketException e) {
+            // During such a pause the server accepts the connection, and resets it. It did answer:
+            // a closed port is reported as "refused".
+            if (!mentions(e, "Connection reset") && !mentions(e, "Broken pipe")) {
+              throw e;
+            }
+          }
+          return TaskResult.OK;
         });
   }
 

@@ -16,6 +16,7 @@ import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +44,68 @@ class MonitorRunTest {
   @ValueSource(ints = {400, 404, 500, 503})
   void failsOnErrorStatus(int status) throws Exception {
     assertEquals(new TaskResult.Failed("answered status " + status), answering(status));
+  }
+
+  @Test
+  @LinuxOnly
+  void aServerDoesNotSeeChecksFromOutside() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 100, InetAddress.ofLiteral("127.0.0.1"))) {
+      for (int i = 0; i < 50; i++) {
+        assertEquals(TaskResult.OK, fromOutside(server.getLocalPort(), TIMEOUT));
+      }
+
+      // None, unless this test itself is held up for 200 ms during a check.
+      assertTrue(acceptAll(server) < 5);
+    }
+  }
+
+  @Test
+  void aServerSeesAMonitor() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT);
+
+      assertEquals(1, acceptAll(server));
+    }
+  }
+
+  @Test
+  @LinuxOnly
+  void aCheckFromOutsideFailsOnAClosedPort() throws Exception {
+    TaskResult.Failed failed =
+        assertInstanceOf(TaskResult.Failed.class, fromOutside(freePort(), TIMEOUT));
+
+    assertTrue(failed.detail().contains("refused"), failed::detail);
+  }
+
+  /** The kernel then drops the SYN, as a firewall does. */
+  @Test
+  @LinuxOnly
+  void aCheckFromOutsideFailsOnAFullBacklog() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      // Linux queues one more than the backlog.
+      run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT);
+      run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT);
+
+      assertEquals(
+          new TaskResult.Failed("no answer within 100ms"),
+          fromOutside(server.getLocalPort(), Duration.ofMillis(100)));
+    }
+  }
+
+  private static TaskResult fromOutside(int port, Duration timeout) throws InterruptedException {
+    return MonitorRun.fromOutside(monitor(new Check.Tcp("127.0.0.1", port), timeout), new Task(1));
+  }
+
+  /** Returns how many connections were waiting. */
+  private static int acceptAll(ServerSocket server) throws IOException {
+    server.setSoTimeout(50);
+    for (int accepted = 0; ; accepted++) {
+      try {
+        server.accept().close();
+      } catch (SocketTimeoutException _) {
+        return accepted;
+      }
+    }
   }
 
   @Test
