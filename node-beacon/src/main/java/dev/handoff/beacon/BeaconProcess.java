@@ -223,8 +223,8 @@ public final class BeaconProcess {
       case Action.Kill a -> host.kill(a.task());
       case Action.Abandon a -> host.kill(a.task());
       case Action.RenewLease a -> lifetimes.renewLease(a);
-      case Action.SaveLease a -> killTimer.save(a);
-      case Action.KillServices a -> killTimer.kill(a);
+      case Action.SaveLease a -> killTimer.save(a, plans.namedUnits());
+      case Action.KillServices a -> killTimer.kill(a, plans.namedUnits());
       case Action.SavePlan a -> savePlan(a.plan());
       case Action.SaveFailureCounts a -> saveFailureCounts(a);
       case Action.Reboot a -> Background.run(() -> reboot(a));

@@ -2,6 +2,7 @@ package dev.handoff.beacon;
 
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.host.systemd.ClusterUnits;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.FloatingAddresses;
@@ -11,6 +12,7 @@ import dev.handoff.config.PlanChecks;
 import dev.handoff.events.Plan;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,12 @@ final class PlanLoader {
         .ifPresent(this::arrived);
   }
 
+  /** Returns the full names of the units in the newest plan. */
+  Set<String> namedUnits() {
+    Plan plan = newest;
+    return plan == null ? Set.of() : ClusterUnits.named(plan);
+  }
+
   void releaseUnits() {
     callSystemd(host::releaseUnits);
   }
@@ -60,6 +68,7 @@ final class PlanLoader {
 
   private void arrived(Plan plan) {
     newest = plan;
+    host.follow(plan);
     FloatingAddresses.follow(plan);
     events.accept(new Event.PlanArrived(plan));
     Background.run(this::manageUnits);

@@ -101,6 +101,11 @@ public final class Host {
     return localIps;
   }
 
+  /** Notes the units that a plan names, so that they do not stop with their triggers. */
+  public void follow(Plan plan) {
+    systemd.spare(ClusterUnits.named(plan));
+  }
+
   /**
    * Marks the systemd units that the beacon manages under this plan.
    *

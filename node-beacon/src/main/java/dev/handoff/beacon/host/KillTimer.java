@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -165,14 +166,18 @@ public final class KillTimer {
     }
   }
 
-  /** Saves the lease, and makes sure that a timer waits for its end. Failures are logged. */
-  public void save(Action.SaveLease action) {
+  /**
+   * Saves the lease, and makes sure that a timer waits for its end. Failures are logged.
+   *
+   * @param named the full names of the spec's units, which are not killed with their triggers
+   */
+  public void save(Action.SaveLease action, Set<String> named) {
     SavedLease lease = action.lease();
     if (lease == null) {
       remove();
       return;
     }
-    List<String> targets = targets(action.kills());
+    List<String> targets = targets(action.kills(), named);
     // A timer sleeps until the end that it has read, and would miss an earlier one.
     boolean outdated =
         timer == null || !timer.processes.getFirst().isAlive() || lease.endNanos() < endNanos;
@@ -200,10 +205,14 @@ public final class KillTimer {
     }
   }
 
-  /** Kills services at once, and does not wait for that. */
-  public void kill(Action.KillServices action) {
+  /**
+   * Kills services at once, and does not wait for that.
+   *
+   * @param named as for {@link #save}
+   */
+  public void kill(Action.KillServices action, Set<String> named) {
     List<String> arguments = new ArrayList<>(List.of("now"));
-    arguments.addAll(targets(action.services()));
+    arguments.addAll(targets(action.services(), named));
     try {
       start(List.of(), arguments);
     } catch (IOException e) {
@@ -241,8 +250,12 @@ public final class KillTimer {
     }
   }
 
-  private List<String> targets(List<Service> services) {
-    return services.stream().map(this::target).toList();
+  private List<String> targets(List<Service> services, Set<String> named) {
+    List<String> targets = new ArrayList<>(services.stream().map(this::target).toList());
+    if (services.stream().anyMatch(service -> service.kind() instanceof Kind.Systemd)) {
+      named.forEach(unit -> targets.add("named:" + unit));
+    }
+    return targets;
   }
 
   private String target(Service service) {

@@ -4,6 +4,7 @@
 # usage: kill-timer.sh FILE NUMBER     waits until the end that FILE names, unless a timer with a higher number runs
 #        kill-timer.sh now TARGET...   kills at once
 # A target is unit:NAME/FLAG with a file in $STANDBY, or mark:NUMBER/FILE with one in $PIDS.
+# named:NAME kills nothing. It is a unit of the spec, which does not end with the unit that triggers it.
 trap 'kill $! 2>/dev/null; exit' TERM
 file=$1
 shift
@@ -39,6 +40,43 @@ family() {
       for (pid in ours) print pid
     }'
 }
+# Prints a property of a unit. systemctl quotes a name that has a backslash.
+show() {
+  systemctl show --property="$1" -- "$2" | sed 's/^[^=]*=//; s/"//g; s/\\\\/\\/g'
+}
+is_named() {
+  for alias in $(show Names "$1"); do
+    case " $targets " in *" named:$alias "*) return ;; esac
+  done
+  false
+}
+# Prints what a timer, a socket or a path starts. After a daemon-reload, a socket's Triggers= lacks its instances.
+triggered() {
+  case $1 in *.timer | *.socket | *.path) ;; *) return ;; esac
+  if [ "$(show Accept "$1")" = yes ]; then
+    prefix=${1%.socket}
+    systemctl list-units --plain --no-legend --full --state=active,activating,deactivating,reloading,inactive \
+      -- "${prefix%%@*}@[0-9]*.service" | awk '{ print $1 }'
+  else
+    show Triggers "$1"
+  fi
+}
+# Kills the units that belong to one, as UnitMembers.java finds them. The other arguments are those on the way to it.
+kill_members() {
+  # A target, or postgresql.service on Debian, has its processes in other units.
+  for part in $(show ConsistsOf "$1"); do kill_member "$part" "$@" & done
+  for job in $(triggered "$1"); do is_named "$job" || kill_member "$job" "$@" & done
+  wait
+}
+kill_member() {
+  member=$1
+  shift
+  case " $* " in *" $member "*) return ;; esac
+  # The stop also cancels a start that still waits for another unit.
+  systemctl stop --no-block -- "$member"
+  systemctl kill --signal=SIGKILL -- "$member"
+  kill_members "$member" "$@"
+}
 for target in $targets; do
   name=${target#*:}
   name=${name%/*}
@@ -47,14 +85,13 @@ for target in $targets; do
       # Or a socket or a timer would start the unit again, beside the new owner.
       mkdir -p "$STANDBY" && true >"$STANDBY/${target#*/}"
       systemctl kill --signal=SIGKILL -- "$name"
-      # A target, or postgresql.service on Debian, has its processes in other units.
-      parts=$(systemctl show --property=ConsistsOf -- "$name")
       # The stop undoes a mount or a oneshot unit, and keeps Restart= from applying.
       systemctl stop --no-block -- "$name"
-      for part in ${parts#*=}; do systemctl kill --signal=SIGKILL -- "$part"; done
+      kill_members "$name" &
       # Restart= may have been faster than the stop.
       systemctl kill --signal=SIGKILL --kill-who=main -- "$name" &&
-        systemctl kill --signal=SIGKILL -- "$name" ;;
+        systemctl kill --signal=SIGKILL -- "$name"
+      wait ;;
     mark:*)
       # More than once, because a process may fork while it is being killed.
       for _ in 1 2 3; do

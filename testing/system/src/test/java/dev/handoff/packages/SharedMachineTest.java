@@ -106,6 +106,88 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
+  void aStopEndsWhatTriggersHaveStarted() throws Exception {
+    serve(triggers());
+    startTheTriggeredUnits();
+
+    order(Role.STANDBY);
+    await(Progress.STANDBY);
+
+    assertEquals("kept.service", triggeredUnits());
+  }
+
+  @Test
+  void theEndOfTheLeaseKillsWhatTriggersHaveStarted() throws Exception {
+    serveWithIsolation(triggers());
+    startTheTriggeredUnits();
+
+    loseTheBeacon();
+
+    node.await("the timer's end", () -> !node.isPopulated(BEACON + ".service"));
+    node.await("the kill", () -> triggeredUnits().equals("kept.service"));
+  }
+
+  @Test
+  void aStandbyStopsTheJobOfAStoppedTimer() throws Exception {
+    node.write("/usr/lib/systemd/system/stray.timer", "[Timer]\nOnActiveSec=1h\n");
+    define("stray", "");
+    standBy(unit("stray.timer"));
+
+    node.sh("systemctl start stray");
+
+    awaitDetail("was started outside the cluster");
+    await(Progress.STANDBY);
+    assertFalse(node.isPopulated("stray.service"));
+  }
+
+  /**
+   * Defines a timer whose job runs, a path whose job waits for another unit, a socket with an
+   * instance for each connection, and a timer whose service the spec runs everywhere.
+   */
+  private Service[] triggers() throws Exception {
+    String folder = "/usr/lib/systemd/system/";
+    String job = "[Service]\nType=oneshot\nExecStart=sleep infinity\n";
+    node.write(
+        folder + "nightly.timer",
+        "[Timer]\nOnActiveSec=0\nAccuracySec=1ms\nUnit=a\\x2djob.service\n");
+    node.write(folder + "a\\x2djob.service", job);
+    node.write(folder + "spool.path", "[Path]\nPathExists=/run\n");
+    node.write(
+        folder + "spool.service", job + "[Unit]\nWants=endless.service\nAfter=endless.service\n");
+    node.write(folder + "endless.service", job);
+    node.write(folder + "each.socket", "[Socket]\nListenStream=127.0.0.1:7001\nAccept=yes\n");
+    node.write(folder + "each@.service", "[Service]\nExecStart=sleep infinity\n");
+    node.write(folder + "hourly.timer", "[Timer]\nOnActiveSec=1h\nUnit=kept.service\n");
+    Service own = define("kept", "");
+    Service kept =
+        new Service(
+            own.name(),
+            own.kind(),
+            own.monitors(),
+            own.startTimeout(),
+            own.stopTimeout(),
+            Service.Runs.EVERYWHERE,
+            null);
+    return new Service[] {
+      unit("hourly.timer"), kept, unit("nightly.timer"), unit("spool.path"), unit("each.socket")
+    };
+  }
+
+  private void startTheTriggeredUnits() throws Exception {
+    node.sh(
+        "bash -c 'exec 3<>/dev/tcp/127.0.0.1/7001; until systemctl -q is-active each@*; do sleep 0.1; done'");
+    node.await("four units", () -> triggeredUnits().lines().count() == 4);
+    node.sh("systemctl daemon-reload");
+  }
+
+  /** Returns those units of {@link #triggers} that run or have a job, one on each line. */
+  private String triggeredUnits() throws Exception {
+    return node.sh(
+        "systemctl list-units --plain --no-legend --full 'a*job.service' spool.service 'each@*' kept.service"
+            + " | awk '$3 != \"failed\" { print $1 }'");
+  }
+
+  @Test
   void aStopKillsWhatAUnitLeavesBehind() throws Exception {
     serve(
         define(
@@ -197,19 +279,23 @@ class SharedMachineTest extends SingleNodeCase {
   /** Serves with isolation. Then the beacon restarts with a mistake in its configuration. */
   private void serveUntilTheBeaconIsLost(Service service) throws Exception {
     serveWithIsolation(service);
+    loseTheBeacon();
+  }
+
+  private void loseTheBeacon() throws Exception {
     node.sh("echo mistake >>%s; systemctl restart %s || :".formatted(LiveBeacon.CONFIG, BEACON));
   }
 
-  private void serveWithIsolation(Service service) throws Exception {
+  private void serveWithIsolation(Service... services) throws Exception {
     cloud.plan(
         Plans.of(
             "1",
             new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(12)),
             new Isolation(Duration.ofSeconds(8), Isolation.Action.STOP),
-            List.of(Plans.group("front", 3, service))));
+            List.of(Plans.group("front", 3, services))));
     join(Role.ACTIVE);
     await(Progress.ACTIVE);
-    String unit = ((Kind.Systemd) service.kind()).unit();
+    String unit = ((Kind.Systemd) services[0].kind()).unit();
     node.await("the drop-in", () -> !node.show(unit, "DropInPaths").isEmpty());
   }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,19 @@ public final class ClusterUnits {
         } else if (service.kind() instanceof Kind.Ocf kind
             && Kind.Ocf.name(kind.agent()).startsWith("heartbeat:docker")) {
           units.putIfAbsent("docker.service", Use.NEEDED);
+        }
+      }
+    }
+    return units;
+  }
+
+  /** Returns the full names of all units in a plan, managed or not. */
+  public static Set<String> named(Plan plan) {
+    Set<String> units = new TreeSet<>();
+    for (GroupSpec group : plan.groups()) {
+      for (Service service : group.services()) {
+        if (service.kind() instanceof Kind.Systemd kind) {
+          units.add(Kind.Systemd.fullName(kind.unit()));
         }
       }
     }

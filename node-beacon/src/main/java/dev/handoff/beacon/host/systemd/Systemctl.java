@@ -71,6 +71,16 @@ final class Systemctl {
     };
   }
 
+  /** Returns the loaded units that match a pattern, except the failed ones, which pile up. */
+  List<String> list(String pattern, Task task) throws InterruptedException {
+    String states = "--state=active,activating,deactivating,reloading,inactive";
+    Result listed =
+        call(task, List.of(pattern), "list-units", "--plain", "--no-legend", "--full", states);
+    return listed instanceof Result.Exited r && r.code() == 0
+        ? r.output().lines().map(line -> line.strip().split(" ", 2)[0]).toList()
+        : List.of();
+  }
+
   /** Whether the unit is known to be down. Callers at the same moment share one process. */
   boolean isDown(String unit, Task task) throws InterruptedException {
     Batch batch;

@@ -30,6 +30,7 @@ public final class SystemdDriver implements ServiceDriver {
 
   private final Systemctl systemctl;
   private final ClusterUnits units;
+  private final UnitMembers members;
   private final LongConsumer down;
   private final Map<String, Run> runs = new ConcurrentHashMap<>();
 
@@ -46,6 +47,7 @@ public final class SystemdDriver implements ServiceDriver {
   public SystemdDriver(String systemctl, ClusterUnits units, LongConsumer down) {
     this.systemctl = new Systemctl(systemctl);
     this.units = units;
+    this.members = new UnitMembers(this.systemctl);
     this.down = down;
   }
 
@@ -69,6 +71,11 @@ public final class SystemdDriver implements ServiceDriver {
       return "the list for the next boot cannot be written: " + e.getMessage();
     }
     return failure;
+  }
+
+  /** Sets the full names of the spec's units. They do not stop with the units that trigger them. */
+  public void spare(Set<String> named) {
+    members.spare(named);
   }
 
   /** Begins the shutdown. Each unit is released to systemd before it is stopped. */
@@ -116,7 +123,9 @@ public final class SystemdDriver implements ServiceDriver {
       watch(service, task);
       return new InspectionResult.Runs();
     }
-    if (shown.unit().isDown() && !hasLeftovers(service, shown.unit())) {
+    if (shown.unit().isDown()
+        && !hasLeftovers(service, shown.unit())
+        && !hasBusyMember(service, shown.unit(), task)) {
       return stopped(service);
     }
     unsettled.add(service.name());
@@ -126,7 +135,9 @@ public final class SystemdDriver implements ServiceDriver {
   @Override
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     restoreDropIns();
-    return !unsettled.contains(service.name()) && systemctl.isDown(unit(service), task)
+    boolean stateSuffices =
+        !unsettled.contains(service.name()) && !UnitMembers.isTrigger(unit(service));
+    return stateSuffices && systemctl.isDown(unit(service), task)
         ? stopped(service)
         : inspect(service, task);
   }
@@ -184,32 +195,50 @@ public final class SystemdDriver implements ServiceDriver {
       return new TaskResult.Failed("cannot be given back to systemd: " + releaseError);
     }
     // Killing the unit ends the job that systemctl waits for.
-    task.onKill(() -> Task.inBackground(() -> kill(unit)));
+    task.onKill(() -> Task.inBackground(() -> killWithMembers(unit)));
     Runnable cancelTimer =
         Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
     TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
     cancelTimer.run();
     return stopped instanceof TaskResult.Ok || systemctl.isDown(unit, new Task(0))
-        ? awaitParts(service, task)
+        ? stopMembers(service, task)
         : stopped;
   }
 
   /**
    * A target, or {@code postgresql.service} on Debian, has its processes in units with {@code
-   * PartOf=}. It is down at once, while they still stop. The next owner would start beside them.
+   * PartOf=}. It is down at once, while they still stop. A timer is down while its job runs on. The
+   * next owner would start beside them.
+   *
+   * <p>The whole has stopped first, or a trigger could start its unit again. Each member is stopped
+   * whatever its state, because one whose start waits for another unit is still inactive.
    */
-  private TaskResult awaitParts(Service service, Task task) throws InterruptedException {
+  private TaskResult stopMembers(Service service, Task task) throws InterruptedException {
     UnitProperties whole = systemctl.show(unit(service), new Task(0)).unit();
-    for (String part : whole.parts()) {
-      task.onKill(() -> Task.inBackground(() -> kill(part)));
-      TaskResult stopped = systemctl.run(new Task(0), part, "stop");
-      if (!(stopped instanceof TaskResult.Ok) && !systemctl.isDown(part, new Task(0))) {
+    List<String> names = List.copyOf(members.of(whole, new Task(0)).keySet());
+    if (!names.isEmpty()) {
+      // All stop at the same time, and Restart= does not undo a kill.
+      systemctl.call(new Task(0), names, "stop", "--no-block");
+    }
+    for (String member : names) {
+      task.onKill(() -> Task.inBackground(() -> kill(member)));
+      TaskResult stopped = systemctl.run(new Task(0), member, "stop");
+      if (!(stopped instanceof TaskResult.Ok) && !systemctl.isDown(member, new Task(0))) {
         return stopped;
       }
-      awaitLeftovers(service, systemctl.show(part, new Task(0)).unit());
+      awaitLeftovers(service, systemctl.show(member, new Task(0)).unit());
     }
     awaitLeftovers(service, whole);
     return TaskResult.OK;
+  }
+
+  /** Returns whether a unit that this trigger starts is running, or is about to. */
+  private boolean hasBusyMember(Service service, UnitProperties unit, Task task)
+      throws InterruptedException {
+    return UnitMembers.isTrigger(unit(service))
+        && service.runs() != Service.Runs.EVERYWHERE
+        && members.of(unit, task).values().stream()
+            .anyMatch(member -> !member.isDown() || member.hasJob() || member.hasProcesses());
   }
 
   /**
@@ -227,6 +256,15 @@ public final class SystemdDriver implements ServiceDriver {
   /** What a service that runs everywhere leaves behind is in no other node's way. */
   private static boolean hasLeftovers(Service service, UnitProperties unit) {
     return service.runs() != Service.Runs.EVERYWHERE && unit.hasProcesses();
+  }
+
+  /** The stop of a socket waits for that of a service that requires it, which may hang. */
+  private void killWithMembers(String unit) throws InterruptedException {
+    kill(unit);
+    Task task = new Task(0);
+    for (String member : members.of(systemctl.show(unit, task).unit(), task).keySet()) {
+      kill(member);
+    }
   }
 
   private void kill(String unit) throws InterruptedException {

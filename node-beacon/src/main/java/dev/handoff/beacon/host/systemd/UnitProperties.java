@@ -20,7 +20,7 @@ record UnitProperties(Map<String, String> values) {
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
           + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
-          + "BindsTo,Id,ControlGroup,KillMode";
+          + "BindsTo,Id,ControlGroup,KillMode,Triggers,Accept,Names";
 
   UnitProperties {
     values = Map.copyOf(values);
@@ -80,8 +80,20 @@ record UnitProperties(Map<String, String> values) {
     return units("ConsistsOf");
   }
 
+  /** Returns the units that it starts, if it is a socket, a timer or a path. */
+  List<String> triggered() {
+    return units("Triggers");
+  }
+
+  /** Returns the unit's full name and its aliases. */
+  List<String> names() {
+    return units("Names");
+  }
+
+  /** systemctl quotes a name that has a backslash. */
   private List<String> units(String name) {
-    return text(name).isEmpty() ? List.of() : List.of(text(name).split(" ", -1));
+    String names = text(name).replace("\"", "").replace("\\\\", "\\");
+    return names.isEmpty() ? List.of() : List.of(names.split(" ", -1));
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,6 @@ class KillTimerTest {
   private void endTheLease() {
     SavedLease ended = new SavedLease(0, 0, false, Map.of(), Map.of(), List.of("web"));
     new KillTimer(state, "boot-1", Map.of(), nanos -> nanos, NOPLogger.NOP_LOGGER)
-        .save(new Action.SaveLease(ended, List.of(WEB)));
+        .save(new Action.SaveLease(ended, List.of(WEB)), Set.of());
   }
 }
