@@ -1,9 +1,11 @@
 package dev.handoff.events;
 
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's command to the controller. Each is safe to repeat. */
@@ -18,8 +20,19 @@ public sealed interface OperatorCommand {
    * Stores a spec, which creates the cluster if it is not there.
    *
    * @param text the YAML that the spec was read from, for {@code handoff spec}; null: there is none
+   * @param agreed the groups whose first start may stop copies of their programs on other nodes
    */
-  record Apply(ClusterSpec spec, @Nullable String text) implements OperatorCommand {
+  record Apply(ClusterSpec spec, @Nullable String text, List<String> agreed)
+      implements OperatorCommand {
+
+    public Apply {
+      agreed = List.copyOf(agreed);
+    }
+
+    /** Creates the command of an operator who has agreed to no stop. */
+    public Apply(ClusterSpec spec, @Nullable String text) {
+      this(spec, text, List.of());
+    }
 
     /** Creates the command for a spec that has no text, such as the first step of a rename. */
     public Apply(ClusterSpec spec) {
@@ -28,7 +41,17 @@ public sealed interface OperatorCommand {
 
     /** Returns the command for the same text, with a spec that the caller has completed. */
     public Apply withSpec(ClusterSpec completed) {
-      return new Apply(completed, text);
+      return new Apply(completed, text, agreed);
+    }
+
+    /** Returns a copy that agrees to what the first start of these groups stops. */
+    public Apply withAgreed(List<String> groups) {
+      return new Apply(spec, text, groups);
+    }
+
+    /** Returns a copy that agrees to what the first start of any group stops, as --yes does. */
+    public Apply withAllAgreed() {
+      return withAgreed(spec.groups().stream().map(GroupSpec::name).toList());
     }
   }
 

@@ -122,6 +122,19 @@ public enum WarningKind {
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, URGENT)),
 
+  SEVERAL_COPIES(
+      WarningDefinition.of(WARNING, "{group} waits, because it runs on several nodes")
+          .withCondition(
+              "a new group's exclusive program runs on several nodes, and nobody has agreed to stop a copy")
+          // The operator may be reading the same question in a terminal.
+          .withDelay(ofSeconds(30))
+          .withSubject("it waits, because it runs on several nodes")
+          .withAdvice(
+              "All copies go on, and nothing fails over. Give the service 'runs: everywhere', replace it by 'follows' if it is a database, stop a copy by hand, or agree to the stop.")
+          .withCommand("apply FILE --yes", "agrees to the stop")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS)),
+
   NEVER_PASSED(
       WarningDefinition.of(WARNING, "{resource} is unproven")
           .withCondition(

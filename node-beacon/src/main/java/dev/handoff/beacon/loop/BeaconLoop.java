@@ -396,6 +396,9 @@ public final class BeaconLoop {
     if (moved.lingers(order)) {
       modifiers.add(Group.Modifier.PACKETS_LAG);
     }
+    if (order != null && order.epoch() == 0) {
+      modifiers.add(Group.Modifier.NEW);
+    }
     return new Group.Desired(
         targetState(group), modifiers, order == null ? List.of() : order.stopped());
   }

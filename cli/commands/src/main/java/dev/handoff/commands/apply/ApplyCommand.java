@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
     description = {
       "Create or update a cluster from its spec.",
       "The controller stores the spec. It then starts, stops and moves resources to match it."
-          + " If that interrupts a group that is served, the command asks first. Without a"
-          + " terminal, it then needs --yes."
+          + " If that interrupts a group that is served, or stops a copy of a new group's program, the"
+          + " command asks first. Without a terminal, it then needs --yes."
     },
     footer = {
       "handoff apply cluster.yaml --dry-run --exit-code",
@@ -98,10 +98,22 @@ public final class ApplyCommand extends BaseCommand {
       if (!verb.isConfirmed()) {
         confirm(cluster, spec);
       }
-      String reply = cluster.operate(apply);
-      out().println(json ? line("applied", spec).with("message", reply) : reply);
+      printReply(spec, cluster.operate(apply));
+      if (!verb.isConfirmed()) {
+        new FirstStarts(
+                cluster,
+                new SystemTime(),
+                json ? null : Confirmation.terminal(),
+                json ? err() : out())
+            .settle(apply)
+            .ifPresent(reply -> printReply(spec, reply));
+      }
       return waits ? await(cluster, spec) : ExitCode.DONE;
     }
+  }
+
+  private void printReply(ClusterSpec spec, String reply) {
+    out().println(json ? line("applied", spec).with("message", reply) : reply);
   }
 
   /** Refuses the faults that are certain, and warns of the others. */

@@ -58,11 +58,16 @@ public final class Confirmation {
           "nothing was changed: clients would notice this, and there is no terminal to ask on;"
               + " add --yes to do it");
     }
-    out.print("Clients will notice this. Go on? [y/N] ");
-    out.flush();
-    String line = answer.get();
-    if (line == null || !line.strip().matches("(?i)y|yes")) {
+    if (!agrees("Clients will notice this. Go on?", answer, out)) {
       throw new InvalidInputException("nothing was changed");
     }
+  }
+
+  /** Returns whether the operator answers a question with yes. */
+  static boolean agrees(String question, Supplier<@Nullable String> answer, PrintWriter out) {
+    out.print(question + " [y/N] ");
+    out.flush();
+    String line = answer.get();
+    return line != null && line.strip().matches("(?i)y|yes");
   }
 }

@@ -2,6 +2,7 @@ package dev.handoff.commands.apply;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.ResourceReport;
@@ -144,6 +145,10 @@ final class Rollout {
   }
 
   private static Optional<String> open(ClusterRecord record, GroupView group) {
+    Copies copies = record.group(group.name()).copies();
+    if (copies != null) {
+      return Optional.of(group.name() + " waits: " + copies.describe());
+    }
     ServiceStatus service = group.service();
     if (!service.isServed() && service.outage() != ServiceStatus.Outage.INTENDED) {
       return Optional.of(service.sentence(group.name()));

@@ -62,14 +62,14 @@ public final class InstallationClient implements ClusterClient {
             ? apply.withSpec(withTopic(apply.spec()))
             : given;
     String cluster =
-        named == null && command instanceof OperatorCommand.Apply(var spec, _)
+        named == null && command instanceof OperatorCommand.Apply(var spec, _, _)
             ? spec.cluster()
             : cluster();
-    if (command instanceof OperatorCommand.Apply(var spec, _)) {
+    if (command instanceof OperatorCommand.Apply(var spec, _, _)) {
       TakenNodes.refuse(installation, spec);
     }
     String note =
-        command instanceof OperatorCommand.Apply(var spec, _)
+        command instanceof OperatorCommand.Apply(var spec, _, _)
                 && installation instanceof OciInstallation
             ? checkCaseClash(spec.cluster())
             : "";

@@ -51,7 +51,10 @@ public final class OperatorVerbs {
             "Show what would change, and what would be stopped, started or moved. Change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--yes", description = "Agree that a served group may be interrupted.")
+    @Option(
+        names = "--yes",
+        description =
+            "Agree that a served group may be interrupted, and that a new group's program is stopped on all nodes but one.")
     private boolean yes;
 
     private String text = "";
@@ -65,7 +68,8 @@ public final class OperatorVerbs {
           warnings = valid.warnings();
           placeholders = Placeholders.in(directory.resolve(file), valid.spec());
           text = Objects.requireNonNullElse(valid.text(), "");
-          yield new OperatorCommand.Apply(valid.spec(), valid.text());
+          var apply = new OperatorCommand.Apply(valid.spec(), valid.text());
+          yield yes ? apply.withAllAgreed() : apply;
         }
         case SpecResult.Invalid invalid -> throw new InvalidInputException(invalid.toString());
       };

@@ -54,9 +54,22 @@ final class FirstStart {
       return Optional.of(
           new Step.RequeueAfter(assignment.withPhase(new Phase.Stopped(missing)), beat.interval()));
     }
-    return group.managed() && (choice.node() != null || !assignment.holders().isEmpty())
-        ? new Adoption(record, group, verdicts, snapshot.places()).step(choice, now)
-        : Optional.empty();
+    if (!group.managed() || (choice.node() == null && assignment.holders().isEmpty())) {
+      return Optional.empty();
+    }
+    Optional<Step> adoption =
+        new Adoption(record, group, verdicts, snapshot.places()).step(choice, now);
+    if (adoption.isPresent() && adoption.get().next().isNew()) {
+      return adoption; // It is not known yet which copy would stay.
+    }
+    String owner = adoption.isPresent() ? adoption.get().next().owner() : choice.node();
+    return RunningCopies.of(record, group, verdicts, owner)
+        .<Step>map(copies ->
+            new Step.NoChange(
+                assignment
+                    .withCopies(copies)
+                    .withPhase(new Phase.Stopped(List.of(copies.describe())))))
+        .or(() -> adoption);
   }
 
   /** Returns the remaining wait; zero or negative: none. */

@@ -41,7 +41,8 @@ public final class GroupSteps {
       Map<String, LivenessVerdict> verdicts,
       Map<String, PlacementDecision> wanted) {
     PlannedMoves planned = PlannedMoves.of(snapshot, placed, verdicts, wanted);
-    ClusterRecord record = planned.record();
+    ClusterRecord record =
+        RunningCopies.withFormerOwners(planned.record(), snapshot.evidence().readings());
     Map<String, PlacementDecision> choices = planned.choices();
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
@@ -62,7 +63,7 @@ public final class GroupSteps {
         step =
             RefusedNodes.note(
                 group.name(),
-                step(snapshot, record, verdicts, group, choice),
+                step(snapshot, withoutCopies(record, group), verdicts, group, choice),
                 constraints,
                 snapshot.now());
       }
@@ -87,6 +88,14 @@ public final class GroupSteps {
       }
     }
     return new Decision(next, verdicts, steps);
+  }
+
+  /** Returns the record without a wait for an agreement, which each round has to find anew. */
+  private static ClusterRecord withoutCopies(ClusterRecord record, GroupSpec group) {
+    Assignment now = record.group(group.name());
+    return now.copies() == null
+        ? record
+        : record.withGroup(group.name(), now.withCopies(null).withPhase(Assignment.NONE.phase()));
   }
 
   private static Step step(

@@ -63,7 +63,7 @@ public final class Operator {
     if (objection.isPresent()) {
       return new Reply.Refused(objection.get());
     }
-    if (command instanceof OperatorCommand.Apply(ClusterSpec spec, _)
+    if (command instanceof OperatorCommand.Apply(ClusterSpec spec, _, _)
         && !spec.pools().isEmpty()
         && ports.pools().equals(Pools.NONE)) {
       return new Reply.Refused(
@@ -104,14 +104,17 @@ public final class Operator {
         && last.getLast().details() instanceof ClusterEvent.ClusterDestroyed) {
       return new Reply.Done("cluster " + cluster + " is already destroyed");
     }
-    if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec, String text))) {
+    if (!(command
+        instanceof OperatorCommand.Apply(ClusterSpec spec, String text, List<String> agreed))) {
       return new Reply.Refused("there is no cluster '" + cluster + "'; apply a spec first");
     }
     if (!spec.cluster().equals(cluster)) {
       return new Reply.Refused("the spec is for cluster " + spec.cluster());
     }
     ClusterRecord first =
-        Operations.create(spec, entryAfter(last), ports.time().now(), by).withSpecText(text);
+        Operations.create(spec, entryAfter(last), ports.time().now(), by)
+            .withSpecText(text)
+            .withAgreementTo(agreed);
     Commit commit = ports.store().commit(cluster, 0, first);
     return commit instanceof Commit.Conflict
         ? null
@@ -240,7 +243,7 @@ public final class Operator {
    * once the record is known to name this text, so that a failed apply leaves the live one's text.
    */
   private String storeText(String cluster, OperatorCommand command) {
-    if (command instanceof OperatorCommand.Apply(_, String text) && text != null) {
+    if (command instanceof OperatorCommand.Apply(_, String text, _) && text != null) {
       try {
         ports.store().writeSpecText(cluster, text);
       } catch (CloudUnavailableException e) {

@@ -117,7 +117,9 @@ public record ApplyPreview(
 
   private static String firstStart(GroupSpec group, List<Located> located) {
     String others =
-        group.controlledServices().isEmpty() ? "" : "; its services are stopped on all other nodes";
+        !group.hasExclusiveProgram()
+            ? ""
+            : "; if several nodes run its programs, it waits until you agree to stop all copies but one";
     return located.stream()
             .filter(found -> group.addresses().contains(found.address()))
             .flatMap(found ->

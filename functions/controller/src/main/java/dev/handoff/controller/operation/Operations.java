@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies operators' commands to the record, with Pacemaker's meaning of each. */
@@ -127,7 +128,8 @@ public final class Operations {
     }
     return switch (command) {
       case OperatorCommand.Apply apply ->
-          withText(apply(apply.spec().withMembersOf(record.spec())), apply.text());
+          withText(
+              withAgreement(apply(apply.spec().withMembersOf(record.spec())), apply), apply.text());
       case OperatorCommand.Move move -> new MoveAndBan(request).move(move);
       case OperatorCommand.Ban ban -> new MoveAndBan(request).ban(ban);
       case OperatorCommand.Clear clear -> new MoveAndBan(request).clear(clear);
@@ -136,6 +138,31 @@ public final class Operations {
       case OperatorCommand.Online online -> standby(online.node(), false);
       case OperatorCommand.Maintenance maintenance -> maintenance(maintenance);
       case OperatorCommand.Destroy destroy -> new DeleteCluster(request).destroy(destroy);
+    };
+  }
+
+  /** Notes what the operator has agreed to. An agreement does not outlast its spec. */
+  private OperationResult withAgreement(OperationResult result, OperatorCommand.Apply apply) {
+    List<String> added =
+        record.newGroupsWithPrograms().stream()
+            .filter(group -> apply.agreed().contains(group) && !record.agreed().contains(group))
+            .toList();
+    return switch (result) {
+      case Granted(ClusterRecord next, String message) ->
+          new Granted(next.withAgreementTo(apply.agreed()), message);
+      case Unchanged _ when !added.isEmpty() -> {
+        String change =
+            "the first start of %s may stop copies on other nodes"
+                .formatted(String.join(", ", added));
+        yield new Granted(
+            record
+                .withAgreed(Stream.concat(record.agreed().stream(), added.stream()).toList())
+                .withEvent(
+                    request.now(),
+                    new ClusterEvent.SpecApplied(List.of(change), request.by(), null)),
+            "agreed: " + change);
+      }
+      case Unchanged _, Refused _ -> result;
     };
   }
 

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     phase that orders it to start, so a holder is always committed before its order is sent
  * @param fallback null: no route of the group belongs to a NAT gateway
  * @param probation null: no {@code handoff standby} waits for the owner, or has failed
+ * @param copies what keeps a new group waiting for an agreement; null: nothing does
  */
 @RecordBuilder
 public record Assignment(
@@ -46,7 +47,8 @@ public record Assignment(
     List<String> awaitingProbes,
     Map<String, Holder> holders,
     @Nullable Fallback fallback,
-    @Nullable Probation probation)
+    @Nullable Probation probation,
+    @Nullable Copies copies)
     implements AssignmentBuilder.With {
 
   public static final Assignment NONE =
@@ -75,7 +77,9 @@ public record Assignment(
       @Nullable Instant late,
       List<Instant> moves,
       @Nullable Hold hold) {
-    this(epoch, owner, boot, phase, late, moves, hold, List.of(), List.of(), Map.of(), null, null);
+    this(
+        epoch, owner, boot, phase, late, moves, hold, List.of(), List.of(), Map.of(), null, null,
+        null);
   }
 
   /** Returns the assignment to a new owner, under the next epoch. */
@@ -93,7 +97,8 @@ public record Assignment(
         awaitingProbes,
         holders,
         fallback == null ? null : fallback.withHealthySince(null),
-        probation);
+        probation,
+        null);
   }
 
   /** Returns whether the group may still return to a node on standby. */

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param graceSince when the last hold ended: no node counts as silent before a whole timeout has
  *     passed since
  * @param firstStartSince when new groups began to wait for nodes that have not reported yet
+ * @param agreed the new groups whose first start may stop {@link Copies}, sorted by name
  * @param pending the changes of the spec that the nodes have not shown yet
  * @param trials which definitions have not passed on any node yet
  * @param wanted the spec that was applied, while {@code spec} is only its first step, which drops
@@ -72,6 +74,7 @@ public record ClusterRecord(
     @Nullable Hold hold,
     @Nullable Instant graceSince,
     @Nullable Instant firstStartSince,
+    List<String> agreed,
     PendingChanges pending,
     Trials trials,
     @Nullable ClusterSpec wanted,
@@ -107,6 +110,7 @@ public record ClusterRecord(
         hold,
         graceSince,
         graceSince,
+        List.of(),
         PendingChanges.NONE,
         Trials.NONE,
         null,
@@ -122,6 +126,7 @@ public record ClusterRecord(
     members = SortedCopy.of(members);
     peers = List.copyOf(peers);
     constraints = List.copyOf(constraints);
+    agreed = List.copyOf(new TreeSet<>(agreed));
   }
 
   public List<JournalEntry> outbox() {
@@ -376,6 +381,19 @@ public record ClusterRecord(
   /** Whether the records are equal apart from newer beats and what is reported. */
   public boolean hasSameDecisionsAs(ClusterRecord earlier) {
     return withAlerting(earlier.alerting).equalsIgnoringBeats(earlier);
+  }
+
+  /** Returns the groups of the applied spec that have never started, and could stop a program. */
+  public List<String> newGroupsWithPrograms() {
+    return appliedSpec().groups().stream()
+        .filter(group -> group(group.name()).isNew() && group.hasExclusiveProgram())
+        .map(GroupSpec::name)
+        .toList();
+  }
+
+  /** Returns a copy in which those of these groups are agreed that need it, and no others. */
+  public ClusterRecord withAgreementTo(List<String> names) {
+    return withAgreed(newGroupsWithPrograms().stream().filter(names::contains).toList());
   }
 
   /** Whether a group has never started, and a node's beacon has yet to report. */

@@ -289,7 +289,7 @@ public final class Serving {
       return false;
     }
     if (owner == null) {
-      return assignment.epoch() == 0;
+      return assignment.isNew() && assignment.copies() == null;
     }
     boolean refused = assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null;
     return assignment.phase().handoverUnderWay() != null

@@ -7,6 +7,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.KeptGroups;
@@ -91,6 +92,7 @@ public final class Conditions {
       conditions.ofOutsideCheck(new Reachability(record, group, verdicts, now));
       Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
       conditions.ofBackups(group);
+      conditions.ofCopies(group);
     }
     verdicts.values().stream()
         .flatMap(verdict -> verdict.heard().stream())
@@ -190,6 +192,16 @@ public final class Conditions {
       found.add(warning);
     } else if (measured.size() < Math.min(2, record.spec().nodes().size())) {
       keepIfRaised(warning); // One node of a pair reboots. That does not make them alike.
+    }
+  }
+
+  private void ofCopies(GroupSpec group) {
+    Copies copies = record.group(group.name()).copies();
+    if (copies != null) {
+      String detail =
+          copies.describe()
+              + ". Use 'runs: everywhere' or 'follows', stop a copy by hand, or agree with 'handoff apply FILE --yes'";
+      found.add(new Warning(WarningKind.SEVERAL_COPIES, group.name(), null, null, detail));
     }
   }
 

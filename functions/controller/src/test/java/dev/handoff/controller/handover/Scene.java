@@ -192,6 +192,7 @@ final class Scene {
             now.awaitingProbes(),
             Map.of(),
             null,
+            null,
             null));
   }
 

@@ -91,7 +91,10 @@ public final class Group {
     /** The spec has isolation, so a second instance is worse than an unclean stop. */
     ISOLATING,
     /** The addresses have just moved, and stay on the interface while packets may still come. */
-    PACKETS_LAG
+    PACKETS_LAG,
+
+    /** The group has never had an owner. Its first start may wait for a person to stop a copy. */
+    NEW
   }
 
   /** Takes all steps that are possible now. */
@@ -101,6 +104,7 @@ public final class Group {
       return;
     }
     for (int i = members.size() - 1; i >= 0; i--) {
+      members.get(i).recheckWhenBroken(desired.has(Modifier.NEW) && !members.get(i).isEverywhere());
       stopIfNeeded(i, nowNanos, out);
     }
     for (int i = 0; i < members.size(); i++) {

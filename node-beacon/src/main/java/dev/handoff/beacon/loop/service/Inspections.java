@@ -48,6 +48,9 @@ final class Inspections {
       return phase;
     }
     recheck.note(finding);
+    if (phase instanceof Phase.Broken && !(finding instanceof InspectionResult.IsStopped)) {
+      return phase;
+    }
     if (phase instanceof Phase.Stopped) {
       if (finding instanceof InspectionResult.IsStopped) {
         return phase;

@@ -37,6 +37,7 @@ public final class ServiceMachine {
   private final Monitoring monitoring;
   private final Stops stops;
   private Phase phase;
+  private boolean rechecksWhenBroken;
 
   ServiceMachine(Service spec, FailureRecord record, long nowNanos) {
     definition = new Definition(spec);
@@ -225,6 +226,14 @@ public final class ServiceMachine {
     }
   }
 
+  /**
+   * Sets whether a failed service that is left alone is inspected until it is found stopped. A
+   * failed check does not show whether a person has stopped it, or it still runs.
+   */
+  void recheckWhenBroken(boolean on) {
+    rechecksWhenBroken = on;
+  }
+
   /** Inspects the service again, because it is wanted after a failed stop. */
   void reinspect(long nowNanos) {
     phase = new Phase.Unknown(nowNanos, false);
@@ -287,6 +296,7 @@ public final class ServiceMachine {
           phase = nowNanos >= p.tryAtNanos() ? inspections.begin(nowNanos, out) : p;
       case Phase.Monitored p -> phase = monitoring.advance(p, nowNanos, out);
       case Phase.Idle _ -> recheck.advance(spec(), nowNanos, out);
+      case Phase.Broken _ when rechecksWhenBroken -> recheck.advance(spec(), nowNanos, out);
       case Phase.Inspecting _, Phase.Launching _, Phase.Aborting _, Phase.Stopping _ -> {}
       case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
     }
@@ -335,7 +345,7 @@ public final class ServiceMachine {
           Math.min(health.monitors().nextWakeNanos(), restartCheck.nextWakeNanos());
       case Phase.Unhealthy _ ->
           Math.min(failures().nextTryNanos(nowNanos), health.monitors().nextWakeNanos());
-      case Phase.Broken _ -> Nanos.NEVER;
+      case Phase.Broken _ -> rechecksWhenBroken ? recheck.nextWakeNanos() : Nanos.NEVER;
       case Phase.Timed p -> p.nextPollNanos(spec(), nowNanos);
       case Phase.Stuck p -> p.retryAtNanos() > nowNanos ? p.retryAtNanos() : Nanos.NEVER;
     };

@@ -132,7 +132,7 @@ public final class Intent {
   Intent after(
       OperatorCommand command, Announced announced, Function<@Nullable Lifetime, Expiry> expiry) {
     return switch (command) {
-      case OperatorCommand.Apply(ClusterSpec next, _) ->
+      case OperatorCommand.Apply(ClusterSpec next, _, _) ->
           without(effect -> effect.kind() == Kind.DESTROY).under(next.withMembersOf(spec));
       case OperatorCommand.Move(String target, String node, Lifetime lifetime, _) -> {
         String group = groupOf(target);

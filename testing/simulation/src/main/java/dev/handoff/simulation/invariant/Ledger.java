@@ -34,7 +34,8 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
     for (ClusterEvent event : commit.events()) {
       if (event instanceof ClusterEvent.SpecApplied applied
           && applied.created() != null
-          && truth.commandOf(commit.view()) instanceof OperatorCommand.Apply(ClusterSpec spec, _)) {
+          && truth.commandOf(commit.view())
+              instanceof OperatorCommand.Apply(ClusterSpec spec, _, _)) {
         ledger = new Ledger(new Intent(spec.withoutMembers()), new Announced(), null, 0);
       } else if (ledger != null) {
         Intent intent = ledger.intentAfter(event, commit.view(), truth);

@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.record.Copies;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.HandoverBegun;
 import dev.handoff.events.DeletionPolicy;
@@ -36,10 +37,99 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
 
   @Test
   void theNodeWithTheAddressServesOnAndTheOtherStops() {
-    apply(serving(SPEC, "b", "a", "b"));
+    agreeTo(serving(SPEC, "b", "a", "b"));
 
     assertServedWithoutABreak();
     assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void withoutAnAgreementBothCopiesGoOnAndAWarningNamesThem() {
+    apply(serving(SPEC, "b", "a", "b"));
+
+    assertEquals(List.of("a", "b"), running("httpd"));
+    assertEquals(
+        new Copies(List.of("httpd"), List.of("a", "b"), "b"), record().group("web").copies());
+    assertEquals(
+        List.of(WarningKind.SEVERAL_COPIES),
+        events(ClusterEvent.WarningRaised.class).stream().map(e -> e.warning().kind()).toList());
+  }
+
+  @Test
+  void aLaterAgreementKeepsTheCopyThatWasNamed() {
+    ClusterSpec spec = serving(SPEC, "b", "a", "b");
+    apply(spec);
+    pass(Duration.ofMinutes(1));
+
+    agreeTo(spec);
+
+    assertServedWithoutABreak();
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", monitor: {tcp: 80, interval: 1s}"})
+  void stoppingACopyByHandEndsTheWait(String monitor) {
+    apply(serving(SPEC.replace("unit: httpd", "unit: httpd" + monitor), "b", "a", "b"));
+    pass(Duration.ofMinutes(1));
+
+    fault("a", FaultKind.SERVICE_CRASH);
+
+    assertEquals("b", record().group("web").owner());
+  }
+
+  @Test
+  void aCopyThatFailsItsCheckIsNotStoppedEither() {
+    ClusterSpec spec =
+        serving(
+            SPEC.replace("unit: httpd", "unit: httpd, monitor: {tcp: 80, interval: 1s}"),
+            "b",
+            "a",
+            "b");
+    begin("a", FaultKind.SERVICE_FAILS);
+
+    apply(spec);
+
+    assertEquals(List.of("a", "b"), running("httpd"));
+  }
+
+  @Test
+  void runsEverywhereEndsTheWait() {
+    apply(serving(SPEC, "b", "a", "b"));
+    pass(Duration.ofMinutes(1));
+
+    apply(SPEC.replace("unit: httpd", "unit: httpd, runs: everywhere"));
+
+    assertEquals(List.of("a", "b"), running("httpd"));
+    assertEquals("b", record().group("web").owner());
+  }
+
+  @Test
+  void theProgramsOfAGroupThatRunOnDifferentNodesWaitToo() {
+    ClusterSpec spec = serving(SPEC + "      mail: {type: systemd, unit: mail}\n", "b", "b");
+    Objects.requireNonNull(machines.get("a"))
+        .runsAlready(spec.groups().getFirst().services().getLast());
+
+    apply(spec);
+
+    assertEquals(List.of("a"), running("mail"));
+  }
+
+  @Test
+  void aCopyOnALateNodeIsStoppedOnceTheGroupHasAnOwner() {
+    ClusterSpec spec = serving(SPEC, "b", "a", "b");
+    Runnable connect = begin("a", FaultKind.CUT);
+    apply(spec);
+    pass(Duration.ofMinutes(1));
+
+    connect.run();
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  private void agreeTo(ClusterSpec spec) {
+    functions.operate("c", new OperatorCommand.Apply(spec).withAllAgreed(), _ -> {});
+    functions.schedule("c");
   }
 
   @Test
@@ -52,7 +142,7 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
 
   @Test
   void aServiceThatDoesNotRunYetIsStartedBesideTheOneThatDoes() {
-    apply(serving(SPEC + "      exporter: {type: systemd, unit: exporter}\n", "b", "a", "b"));
+    agreeTo(serving(SPEC + "      exporter: {type: systemd, unit: exporter}\n", "b", "a", "b"));
 
     assertServedWithoutABreak();
     assertEquals(List.of("b"), running("exporter"));
@@ -89,7 +179,8 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
   void theFirstStartWaitsForTheBeaconOfTheNodeWithTheAddress() {
     ClusterSpec spec = serving(SPEC, "b", "a", "b");
     Runnable connect = begin("b", FaultKind.CUT);
-    apply(spec);
+
+    agreeTo(spec);
 
     assertServedWithoutABreak();
     assertEquals(List.of(), events(HandoverBegun.class));

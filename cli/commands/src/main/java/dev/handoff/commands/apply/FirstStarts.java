@@ -1,0 +1,103 @@
+package dev.handoff.commands.apply;
+
+import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Copies;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks whether the first start of a group may stop copies of its programs. The nodes report those
+ * only once they have the spec, so the question follows the apply. The controller waits for the
+ * answer, and nothing is stopped if the command is interrupted.
+ *
+ * @param answer reads a line from the terminal; null: there is none
+ */
+record FirstStarts(
+    ClusterClient cluster,
+    Time time,
+    @Nullable Supplier<@Nullable String> answer,
+    PrintWriter out) {
+
+  /** After this time it is left to {@code status} and the mail to report the copies. */
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private static final String WAYS_ON =
+      """
+      Nothing was stopped. To go on, do one of these:
+        - If all copies may run, add 'runs: everywhere' to the service, and apply again.
+        - If it is a database with replicas, replace the service by 'follows', and apply again.
+        - Stop the copies that are not needed by hand. The group then starts by itself.
+        - Agree to the stop: answer yes on a terminal, or apply again with --yes.\
+      """;
+
+  /**
+   * Returns the controller's reply to the operator's agreement; empty: none was needed.
+   *
+   * @param applied the command that the controller has accepted
+   * @throws InvalidInputException if the operator does not agree, or cannot be asked
+   * @throws ClusterClientException if the agreement does not reach the controller
+   */
+  Optional<String> settle(OperatorCommand.Apply applied)
+      throws InvalidInputException, ClusterClientException {
+    Map<String, Copies> waiting = awaitReports();
+    if (waiting.isEmpty()) {
+      return Optional.empty();
+    }
+    waiting.forEach((group, copies) -> out.println(group + " waits: " + copies.describe() + "."));
+    out.println(WAYS_ON);
+    if (answer == null || !Confirmation.agrees("Stop as shown above?", answer, out)) {
+      throw new InvalidInputException(
+          "the spec is stored, but nothing of %s is started, stopped or moved yet"
+              .formatted(String.join(", ", waiting.keySet())));
+    }
+    return Optional.of(cluster.operate(applied.withAgreed(List.copyOf(waiting.keySet()))));
+  }
+
+  /** Returns the copies by group, once the controller has decided on each new group. */
+  private Map<String, Copies> awaitReports() {
+    long start = time.nanos();
+    Map<String, Copies> waiting = new TreeMap<>();
+    try {
+      while (true) {
+        ClusterRecord record = cluster.record();
+        waiting.clear();
+        boolean undecided = false;
+        for (String group : record.newGroupsWithPrograms()) {
+          Assignment now = record.group(group);
+          if (now.copies() != null) {
+            waiting.put(group, now.copies());
+          } else {
+            undecided = true;
+          }
+        }
+        if (!undecided || !expectsReports(record) || time.nanos() - start >= PATIENCE.toNanos()) {
+          return waiting;
+        }
+        time.pause(Duration.ofMillis(500));
+      }
+    } catch (ClusterClientException e) {
+      // The spec is applied, so a failed read must not look like a failed apply.
+      out.println(
+          "It is not known whether a new group waits; see 'handoff status': " + e.getMessage());
+      return Map.of();
+    }
+  }
+
+  /** The spec may be applied before any beacon is installed. */
+  private boolean expectsReports(ClusterRecord record) throws ClusterClientException {
+    return !record.maintenance()
+        && cluster.newestBeats().nodes().stream().filter(node -> node.boot() != null).count() > 1;
+  }
+}

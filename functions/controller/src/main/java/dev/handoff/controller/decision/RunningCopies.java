@@ -1,0 +1,92 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Copies;
+import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * <em>A first start stops nothing that nobody has agreed to.</em> For example, a spec names Redis
+ * as an ordinary service, while its master and its replica run. Handoff would keep one of them,
+ * perhaps the replica.
+ */
+final class RunningCopies {
+
+  private RunningCopies() {}
+
+  /**
+   * Returns the copies that keep a new group waiting; empty: it may start.
+   *
+   * @param owner the node that would get the group; null: none
+   */
+  static Optional<Copies> of(
+      ClusterRecord record,
+      GroupSpec group,
+      Map<String, LivenessVerdict> verdicts,
+      @Nullable String owner) {
+    // A spec that stops the group says itself that no copy is to run.
+    if (record.agreed().contains(group.name())
+        || RequiredResources.isStoppedBySpec(group)
+        || record.spec().stopsAll()) {
+      return Optional.empty();
+    }
+    List<Beat> beats =
+        verdicts.values().stream().flatMap(verdict -> verdict.heard().stream()).toList();
+    List<String> programs =
+        group.controlledServices().stream()
+            .filter(service -> !(service.kind() instanceof Kind.InterfaceAddress))
+            .map(Service::name)
+            .filter(name -> beats.stream().anyMatch(beat -> runs(beat, name)))
+            .toList();
+    List<String> nodes =
+        beats.stream()
+            .filter(beat -> programs.stream().anyMatch(name -> runs(beat, name)))
+            .map(Beat::node)
+            .sorted()
+            .toList();
+    return nodes.size() > 1 ? Optional.of(new Copies(programs, nodes, owner)) : Optional.empty();
+  }
+
+  /** A copy whose check fails, or cannot be made, may still hold the only good data. */
+  private static boolean runs(Beat beat, String program) {
+    return beat.resource(program)
+        .filter(report -> report.state() != ResourceReport.State.STOPPED)
+        .isPresent();
+  }
+
+  /**
+   * Returns the record in which a new group counts as agreed if it has had an owner under a former
+   * record. For example, the record is lost in the middle of a failover. Only the stored orders
+   * show that, and this evaluation replaces them.
+   */
+  static ClusterRecord withFormerOwners(ClusterRecord record, Map<String, NodeReading> readings) {
+    List<Orders> former =
+        readings.values().stream()
+            .map(NodeReading::orders)
+            .filter(Objects::nonNull)
+            .filter(orders -> !orders.areLast() && !record.hasIssued(orders))
+            .toList();
+    Stream<String> owned =
+        record.newGroupsWithPrograms().stream()
+            .filter(group ->
+                former.stream()
+                    .flatMap(orders -> orders.of(group).stream())
+                    .anyMatch(order -> order.epoch() > 0));
+    return former.isEmpty()
+        ? record
+        : record.withAgreed(Stream.concat(record.agreed().stream(), owned).toList());
+  }
+}
