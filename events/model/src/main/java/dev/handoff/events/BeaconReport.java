@@ -2,10 +2,13 @@ package dev.handoff.events;
 
 import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SortedCopy;
 import dev.handoff.events.text.PlainText;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     less than a day; null: they are not, or it took no time. It only shows when an outage began
  * @param wavering the groups whose {@code follows} check has passed here, and has failed since, but
  *     fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
+ * @param notPrimary why the last {@code follows} check did not pass here, by group, in at most
+ *     {@value #MAX_REASON_LENGTH} characters each
  */
 @RecordBuilder
 public record BeaconReport(
@@ -42,12 +47,16 @@ public record BeaconReport(
     @OmittedIfFalse boolean measuring,
     @OmittedIfFalse boolean shuttingDown,
     @Nullable Duration shutdownTook,
-    List<String> wavering)
+    List<String> wavering,
+    Map<String, String> notPrimary)
     implements BeaconReportBuilder.With {
+
+  /** Each beat of a replica carries a reason, and the store charges by size. */
+  public static final int MAX_REASON_LENGTH = 130;
 
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
-      new BeaconReport(null, null, null, null, null, null, false, false, null, List.of());
+      new BeaconReport(null, null, null, null, null, null, false, false, null, List.of(), Map.of());
 
   public BeaconReport {
     version = plain(version);
@@ -60,6 +69,14 @@ public record BeaconReport(
             .limit(Beat.MAX_ELEMENTS)
             .map(name -> PlainText.line(name, Beat.MAX_LENGTH))
             .toList();
+    Map<String, String> reasons = new TreeMap<>();
+    notPrimary.entrySet().stream()
+        .limit(Beat.MAX_ELEMENTS)
+        .forEach(each ->
+            reasons.put(
+                PlainText.line(each.getKey(), Beat.MAX_LENGTH),
+                PlainText.line(each.getValue(), MAX_REASON_LENGTH)));
+    notPrimary = SortedCopy.of(reasons);
   }
 
   private static @Nullable String plain(@Nullable String text) {

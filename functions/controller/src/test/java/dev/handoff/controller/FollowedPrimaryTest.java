@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A group follows a check that passes on the primary of a database. */
 class FollowedPrimaryTest {
@@ -103,6 +105,25 @@ class FollowedPrimaryTest {
     cluster.schedule();
 
     assertTrue(pages().getFirst().contains("no node is the primary"), pages()::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void withoutAPrimaryTheMailAndExplainSayWhyTheCheckFails(boolean hadOne) {
+    if (hadOne) {
+      elect("node-b");
+    }
+    cluster.node("node-a").isNoPrimary("web", "exit 1: NOAUTH");
+    cluster.node("node-b").isNoPrimary("web", "connection refused");
+
+    elect();
+    cluster.schedule();
+
+    String why = "(on node-a: exit 1: NOAUTH; on node-b: connection refused)";
+    assertTrue(cluster.explain("web").why().getFirst().contains(why));
+    assertTrue(
+        cluster.pages().getFirst().toString().replaceAll("\\s+", " ").contains(why),
+        cluster.pages()::toString);
   }
 
   @Test

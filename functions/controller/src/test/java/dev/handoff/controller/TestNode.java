@@ -301,6 +301,10 @@ final class TestNode {
     attributes.put(attribute, value);
   }
 
+  void isNoPrimary(String group, String why) {
+    beacon = beacon.withNotPrimary(Map.of(group, why));
+  }
+
   void wavers(String... groups) {
     beacon = beacon.withWavering(List.of(groups));
     changed = true;

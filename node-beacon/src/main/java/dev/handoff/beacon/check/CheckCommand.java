@@ -206,6 +206,7 @@ public final class CheckCommand {
     static Finding of(Measurement measurement) {
       return switch (measurement) {
         case Measurement.Value m -> new Finding(true, "ok", m.value());
+        case Measurement.NotPrimary m -> new Finding(true, "not primary", m.detail());
         case Measurement.Level m ->
             new Finding(true, "ok", String.format(Locale.ROOT, "%.1f %%", m.percent()));
         case Measurement.Unknown m -> new Finding(false, "unknown", m.detail());

@@ -1,6 +1,7 @@
 package dev.handoff.beacon.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
@@ -94,6 +95,29 @@ class ProbesTest {
     world.run(second.multipliedBy(2));
 
     assertEquals(Map.of("db-primary", "unknown"), world.lastBeat().attributes());
+  }
+
+  @Test
+  void theReasonOfAReplicaTravelsWithOrdinaryBeatsAndCausesNone() {
+    Duration second = Duration.ofSeconds(1);
+    Probe primary =
+        new Probe.Primary(
+            "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
+    LoopHarness world = new LoopHarness();
+    world.plan = PLAN.with(List.of(), List.of(primary));
+    world.measurements.put("db-primary", new Measurement.NotPrimary("lag 0"));
+    world.feed(new Event.PlanArrived(world.plan));
+    world.run(Duration.ofMinutes(1));
+
+    for (int lag = 1; lag <= 30; lag++) {
+      world.measurements.put("db-primary", new Measurement.NotPrimary("lag " + lag));
+      world.run(second);
+      assertFalse(world.lastBeat().urgent());
+    }
+    world.run(Duration.ofSeconds(30));
+
+    assertEquals(Map.of("db-primary", "0"), world.lastBeat().attributes());
+    assertEquals(Map.of("db", "lag 30"), world.lastBeat().beacon().notPrimary());
   }
 
   @Test

@@ -10,6 +10,8 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,13 +138,32 @@ public record Primaries(
       return Optional.of(node + " is not the primary" + elsewhere);
     }
     if (cannotCheck(node)) {
-      return Optional.of(node + ": " + whyNoPrimary(node));
+      return Optional.of(node + ": " + whyNoPrimary(node) + failures());
     }
     return Optional.of(
         verdicts.keySet().stream()
             .filter(this::refusesTheCheck)
             .map(refusing -> "; " + refusing + " refuses the spec, so it does not run the check")
-            .collect(Collectors.joining("", "no node is the primary", "")));
+            .collect(Collectors.joining("", "no node is the primary", failures())));
+  }
+
+  /**
+   * Returns why the check last failed on each node, to append to a sentence. It is empty if a node
+   * passes, because the others are then ordinary replicas.
+   */
+  public String failures() {
+    Map<String, List<String>> nodesByReason = new LinkedHashMap<>();
+    for (NodeSpec node : record.spec().nodes()) {
+      beat(node.name())
+          .map(beat -> beat.beacon().notPrimary().get(group.name()))
+          .ifPresent(
+              why -> nodesByReason.computeIfAbsent(why, _ -> new ArrayList<>()).add(node.name()));
+    }
+    return nodesByReason.isEmpty() || !nodes().isEmpty()
+        ? ""
+        : nodesByReason.entrySet().stream()
+            .map(same -> "on " + String.join(" and ", same.getValue()) + ": " + same.getKey())
+            .collect(Collectors.joining("; ", " (", ")"));
   }
 
   /** Returns the value of the probe on a node; null if the node is lost, or has none. */

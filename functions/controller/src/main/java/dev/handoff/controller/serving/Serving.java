@@ -172,7 +172,10 @@ public final class Serving {
       return status.withOutage(Outage.INTENDED);
     }
     if (record.group(group.name()).isNew() && awaitsElection(group)) {
-      return ServiceStatus.notServed(null, "it starts when exactly one node is the primary");
+      return ServiceStatus.notServed(
+          null,
+          "it starts when exactly one node is the primary"
+              + primaries(group).orElseThrow().failures());
     }
     return isProgressing(group) ? status.withOutage(Outage.TRANSIENT) : status;
   }

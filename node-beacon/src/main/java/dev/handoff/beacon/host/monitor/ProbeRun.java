@@ -87,7 +87,7 @@ public final class ProbeRun {
     MonitorRun.OwnCheck none = _ -> new TaskResult.Unknown("there is no check");
     return switch (MonitorRun.run(probe.asMonitor(), none, task)) {
       case TaskResult.Ok _ -> new Measurement.Value(Probe.Primary.PASSES);
-      case TaskResult.Failed _ -> new Measurement.Value(Probe.Primary.FAILS);
+      case TaskResult.Failed failed -> new Measurement.NotPrimary(failed.detail());
       case TaskResult.Unknown unknown -> new Measurement.Unknown(unknown.detail());
     };
   }

@@ -88,7 +88,9 @@ public final class StatusTracker {
   /** Returns the status for a beat that is sent now. */
   public Status publish() {
     published = current;
-    return current;
+    // A replica's check fails all the time, perhaps with a timestamp in its output. So that text is
+    // no part of the tracked status: it causes no beat, and travels with those that are due anyway.
+    return current.withBeacon(current.beacon().withNotPrimary(probes.notPrimary()));
   }
 
   /** Whether nothing has changed since the last beat was sent. */

@@ -13,6 +13,9 @@ public sealed interface Measurement {
    */
   record Level(double percent) implements Measurement {}
 
+  /** The check that a group follows has failed, as it does on every replica. */
+  record NotPrimary(String detail) implements Measurement {}
+
   /** The probe could not run. This says nothing about its target. */
   record Unknown(String detail) implements Measurement {}
 }

@@ -34,4 +34,8 @@ public record Status(
     outside = List.copyOf(outside);
     missed = List.copyOf(missed);
   }
+
+  public Status withBeacon(BeaconReport next) {
+    return new Status(planVersion, next, groups, resources, attributes, outside, missed, link);
+  }
 }

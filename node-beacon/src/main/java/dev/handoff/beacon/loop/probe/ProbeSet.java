@@ -100,6 +100,17 @@ public final class ProbeSet {
     return groups;
   }
 
+  /** Returns why the last {@code follows} check did not pass, by group. */
+  public Map<String, String> notPrimary() {
+    Map<String, String> reasons = new TreeMap<>();
+    for (Round round : rounds) {
+      if (round.probe instanceof Probe.Primary primary && round.lastError != null) {
+        reasons.put(primary.group(), round.lastError);
+      }
+    }
+    return reasons;
+  }
+
   /** Whether an attribute is undefined only because its probe has not finished yet. */
   public boolean lacksAFirstResult() {
     for (Round round : rounds) {
@@ -147,7 +158,8 @@ public final class ProbeSet {
     /** The results since a primary's check last passed; very many if it never has. */
     long sincePass = Integer.MAX_VALUE;
 
-    private @Nullable String lastError;
+    /** Why the last round could not run, or found no primary; null: neither. */
+    @Nullable String lastError;
 
     Round(Probe probe, @Nullable Round former, long firstRunNanos) {
       this.probe = probe;
@@ -169,11 +181,14 @@ public final class ProbeSet {
         abandon(out);
         String roundTimeout = Durations.format(probe.timing().timeout());
         // A check that hangs has failed. As "unknown" it would keep its last success for a while.
-        Measurement late =
-            Probe.Command.publishesExitCode(probe) || probe instanceof Probe.Primary
-                ? new Measurement.Value("0")
-                : new Measurement.Unknown("no result within " + roundTimeout);
-        conclude(late, nowNanos, out);
+        String late = "no result within " + roundTimeout;
+        if (probe instanceof Probe.Primary) {
+          conclude(new Measurement.NotPrimary(late), nowNanos, out);
+        } else if (Probe.Command.publishesExitCode(probe)) {
+          conclude(new Measurement.Value("0"), nowNanos, out);
+        } else {
+          conclude(new Measurement.Unknown(late), nowNanos, out);
+        }
       }
       if (candidate != null && nowNanos >= candidateDueNanos) {
         published = candidate;
@@ -206,6 +221,10 @@ public final class ProbeSet {
         case Measurement.Value measured -> {
           lastError = null;
           take(measured.value(), nowNanos, true);
+        }
+        case Measurement.NotPrimary failed -> {
+          lastError = failed.detail();
+          take(Probe.Primary.FAILS, nowNanos, true);
         }
         case Measurement.Level level -> {
           lastError = null;
