@@ -1,3 +1,3 @@
-# Added to /etc/handoff/beacon.yaml on each node.
+# This goes into beacon_settings. 'handoff init' puts it there.
 allow:
-  commands: [/usr/local/bin/redis-is-primary]
+  commands: [/usr/lib/handoff-beacon/redis-is-primary]

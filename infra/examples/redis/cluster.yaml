@@ -8,7 +8,7 @@ nodes:
 
 groups:
   writer:
-    follows: {command: [/usr/local/bin/redis-is-primary]}
+    follows: {command: [/usr/lib/handoff-beacon/redis-is-primary]}
     resources:
       # Never add 'source: true'. Sentinel would then make the master a replica of itself.
       address: {type: private-ip, address: 10.0.1.50, prefix: 24}

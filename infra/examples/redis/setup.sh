@@ -1,5 +1,25 @@
 #!/bin/sh -e
-# Run this as root, in this folder, on both nodes and on a third machine, which only votes.
+# For new machines. Run this as root on both nodes and on a third machine, which only votes.
+refuse() {
+  echo "Nothing was changed: $1. See 'If it runs already' in the recipe." >&2
+  exit 1
+}
+# dpkg knows the checksum of redis.conf. Sentinel rewrites its own file, so look at what it watches.
+if [ -e /etc/redis/redis.conf ]; then
+  dpkg-query -W -f '${Conffiles}\n' redis-server | awk '$1 == "/etc/redis/redis.conf" { print $2, $1 }' |
+    md5sum --check --status || refuse "/etc/redis/redis.conf has been changed"
+fi
+if grep -Eis '^(sentinel (monitor|auth-pass|known-)|requirepass)' /etc/redis/sentinel.conf |
+  grep -qvx 'sentinel monitor mymaster 127.0.0.1 6379 2'; then
+  refuse "/etc/redis/sentinel.conf has been changed"
+fi
+[ ! -e /etc/redis/password ] || refuse "/etc/redis/password exists"
+# A Redis that has never had a key saves a file of about 90 bytes.
+if redis-cli info keyspace 2>/dev/null | grep -q '^db\|NOAUTH' ||
+  find /var/lib/redis -type f -size +100c 2>/dev/null | grep -q .; then
+  refuse "Redis has data"
+fi
+
 apt-get install -y redis-server redis-sentinel
 first=10.0.1.10 voter=10.0.8.10 password=CHANGE-THIS-PASSWORD
 own=$(hostname -I | cut -d' ' -f1)
@@ -29,4 +49,3 @@ END
 systemctl start redis-server
 
 echo "$password" | install -m 600 /dev/stdin /etc/redis/password
-install redis-is-primary /usr/local/bin/

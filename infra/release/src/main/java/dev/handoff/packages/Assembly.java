@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * <pre>
  * usr/bin/handoff-beacon
  * usr/lib/handoff-beacon/        runtime/, lib/*.jar, jvm.options, class-path,
- *                                classes-*.lst, create-class-archive, find-java, block-units, nat/
+ *                                classes-*.lst, create-class-archive, find-java, block-units, nat/,
+ *                                redis-is-primary
  * usr/lib/systemd/system/        the units, and a drop-in for login sessions
  * usr/share/doc/handoff-beacon/  copyright, changelog.gz, beacon.yaml
  * usr/share/man/man8/handoff-beacon.8.gz
@@ -118,7 +119,8 @@ public final class Assembly {
     copyProgram(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
     copy(sources.resolve("find-java"), home.resolve("find-java"));
     copy(sources.resolve("block-units"), home.resolve("block-units"));
-    for (String program : List.of("nat/flows", "nat/relay", "nat/upkeep", "nat/setup")) {
+    for (String program :
+        List.of("redis-is-primary", "nat/flows", "nat/relay", "nat/upkeep", "nat/setup")) {
       copyProgram(sources.resolve(program), home.resolve(program));
     }
     for (String file : NAT_FILES) {
