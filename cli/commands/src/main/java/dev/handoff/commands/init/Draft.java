@@ -4,6 +4,8 @@ import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.ui.InvalidInputException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,6 +38,20 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
                 + line.strip());
       }
     };
+  }
+
+  /** Returns the programs that {@code init} has put into a spec, which the nodes must allow. */
+  static List<String> programsOf(ClusterSpec spec) {
+    Stream<String> checks =
+        spec.probes().stream()
+            .flatMap(probe ->
+                probe instanceof Probe.Primary primary
+                        && primary.check() instanceof Monitor.Check.Command check
+                    ? Stream.of(check.command().getFirst())
+                    : Stream.empty());
+    return Stream.concat(
+            checks, NatGateway.isIn(spec) ? Stream.of(NatGateway.HOOK) : Stream.empty())
+        .toList();
   }
 
   /** Quotes a value unless both Handoff and Terraform read it as this text. */

@@ -110,7 +110,7 @@ public final class InitCommand implements Callable<Integer> {
   private int withLookup(CloudName cloud, Prompter prompter, String installation, Writing writing)
       throws InvalidInputException, IOException {
     if (options.offline) {
-      return writing.with(new OfflineLookup(cloud));
+      return writing.with(new OfflineLookup(cloud, options.sam));
     }
     String compartment = cloud == CloudName.oci ? compartment(prompter) : "";
     try (CloudAccount account =
@@ -167,10 +167,12 @@ public final class InitCommand implements Callable<Integer> {
       notes.addAll(project.missingCompartments(lookup.variables(draft.spec())));
     }
     notes.addAll(toFinish(cloud, draft, lookup));
-    if (NatGateway.isIn(draft.spec()) && !project.variables().contains(NatGateway.HOOK)) {
-      notes.add(
-          "Allow %s in terraform.tfvars: beacon_settings = { allow = { commands = [\"%1$s\"] } }"
-              .formatted(NatGateway.HOOK));
+    for (String program : Draft.programsOf(draft.spec())) {
+      if (!project.variables().contains(program)) {
+        notes.add(
+            "Allow %s in terraform.tfvars: beacon_settings = { allow = { commands = [\"%1$s\"] } }"
+                .formatted(program));
+      }
     }
     notes.addAll(new TerraformFiles(cloud).notes(project.settings(), endpointTables));
     command

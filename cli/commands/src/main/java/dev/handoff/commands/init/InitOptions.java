@@ -48,6 +48,15 @@ final class InitOptions {
   String privateIp = "";
 
   @Option(
+      names = "--route",
+      split = ",",
+      paramLabel = "BLOCK",
+      description =
+          "A route that moves together with a public address, such as that to the network behind a"
+              + " VPN gateway. Can be repeated.")
+  List<String> routes = new ArrayList<>();
+
+  @Option(
       names = "--route-table",
       split = ",",
       paramLabel = "TABLE",
@@ -64,8 +73,24 @@ final class InitOptions {
       names = "--port",
       paramLabel = "PORT",
       description =
-          "The port of the last service, or none. The other nodes check it, and so does its own node at 127.0.0.1, except for HAProxy.")
+          "The port of the last service, or none. The other nodes check it, and so does its own node at 127.0.0.1, except for HAProxy."
+              + " PORT/udp is not checked. A VPN's port is UDP unless you write PORT/tcp.")
   String port = "";
+
+  @Option(
+      names = "--tunnel-check",
+      paramLabel = "HOST:PORT",
+      description =
+          "For a VPN's unit: a TCP port behind the tunnel that its owner checks, or none.")
+  String tunnelCheck = "";
+
+  @Option(
+      names = "--elected-by",
+      paramLabel = "WHO",
+      description =
+          "For a database's unit: who elects the primary. patroni, sentinel, hand (Redis), or the"
+              + " path of your check that passes on the primary. none: only the owner runs the unit.")
+  String electedBy = "";
 
   @Option(
       names = "--cluster",
@@ -175,9 +200,12 @@ final class InitOptions {
       throw new InvalidInputException(
           "CloudFormation keeps the state of a stack; remove --state-bucket");
     }
-    if (pacemaker != null && !((address + port).isEmpty() && services.isEmpty())) {
+    if (pacemaker != null
+        && !((address + port + tunnelCheck + electedBy).isEmpty()
+            && services.isEmpty()
+            && routes.isEmpty())) {
       throw new InvalidInputException(
-          "--from-pacemaker supplies addresses and services; remove --address, --service and --port");
+          "--from-pacemaker supplies addresses and services; remove --address, --service and their options");
     }
     Prompter.require(
         region, region.matches("([a-z]+(-[a-z0-9]+)+)?"), "a --region such as eu-central-1");

@@ -18,6 +18,8 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
 
   static final String ADDRESS = "address";
   private static final String NONE = "none";
+  private static final String NO_ROUTE =
+      "--route-table applies only to --route, and to --address route or nat-gateway";
   private static final String LINK =
       """
 
@@ -51,6 +53,21 @@ outside-check: {tcp: PORT}
       throw new InvalidInputException("a nat-gateway has two nodes, and no --service or --port");
     }
     String address = address(nat ? publicKind() : kind);
+    List<String> units = nat ? List.of() : units();
+    boolean tunnel = units.stream().anyMatch(Tunnel::isUnit);
+    if (!tunnel && !options.tunnelCheck.isEmpty()) {
+      throw new InvalidInputException(
+          "--tunnel-check needs a --service such as wg-quick@wg0 or strongswan");
+    }
+    if (Database.among(units).isEmpty() && !options.electedBy.isEmpty()) {
+      throw new InvalidInputException(
+          "--elected-by needs a --service of Redis, Valkey, PostgreSQL, MariaDB or MySQL");
+    }
+    if (tunnel && address.contains("\nprivate-ip: ")) {
+      address +=
+          "\n# The gateway begins the tunnel, so its packets must leave from this IP.\nsource: true";
+    }
+    String routes = kind.equals(publicKind()) ? routes(tunnel) : "";
     // A proxy that binds a private IP cannot start on a node that does not have it.
     Services services =
         nat
@@ -59,7 +76,7 @@ outside-check: {tcp: PORT}
                 "",
                 "",
                 List.of())
-            : services(!kind.equals("private-ip"));
+            : services(units, !kind.equals("private-ip"));
     // Without a private IP, only the link shows the nodes each other's address.
     boolean checked = !services.port().isEmpty() && (linked || kind.equals("private-ip"));
     String text =
@@ -79,7 +96,7 @@ outside-check: {tcp: PORT}
                 Draft.scalar(cluster),
                 nodes,
                 address.indent(8),
-                services.yaml().indent(6)
+                (routes + services.yaml()).indent(6)
                     + (checked ? OUTSIDE.replace("PORT", services.port()).indent(4) : ""),
                 linked ? LINK : "",
                 services.follows().indent(4));
@@ -144,9 +161,9 @@ outside-check: {tcp: PORT}
     String request =
         """
         Which kind of address should move?
-          %-11s  for clients on the internet
+          %-11s  for clients on the internet, and for VPN gateways
           private-ip   for internal clients, if all nodes are in one subnet
-          route        for internal clients across subnets, and for VPN gateways
+          route        for internal clients across subnets
           nat-gateway  a public address and the default route; connections survive a failover (AWS)\
         """
             .formatted(kinds.getFirst());
@@ -166,9 +183,11 @@ outside-check: {tcp: PORT}
               + "On Oracle Cloud, use Oracle's NAT gateway, or move the route to your own gateways"
               + " with --address route.");
     }
-    if (!List.of("route", NatGateway.KIND).contains(kind) && !options.routeTables.isEmpty()) {
-      throw new InvalidInputException(
-          "--route-table applies only to --address route or nat-gateway");
+    if (!kind.equals(publicKind()) && !options.routes.isEmpty()) {
+      throw new InvalidInputException("--route applies only to --address " + publicKind());
+    }
+    if (kind.equals("private-ip") && !options.routeTables.isEmpty()) {
+      throw new InvalidInputException(NO_ROUTE);
     }
     return kind;
   }
@@ -211,25 +230,65 @@ outside-check: {tcp: PORT}
   }
 
   private String route() throws InvalidInputException, IOException {
-    String given =
+    String destination =
         prompter.get(
             "--ip",
             options.ip,
             "What is the destination of the route? Give an IP outside your network, or a block.",
-            text ->
-                Prompter.require(
-                    text,
-                    text.matches("pl-\\w+|[\\p{XDigit}.:]+(/\\d+)?"),
-                    "192.168.100.1, 0.0.0.0/0 or similar"));
-    String single = given.contains(":") ? "/128" : "/32";
-    String destination = given.contains("/") || given.startsWith("pl-") ? given : given + single;
+            NewSpec::destination);
     return "destination: %s\ntables: [%s]\n%s"
         .formatted(
             Draft.scalar(destination),
             String.join(", ", lookup.routeTables(ADDRESS, options.routeTables)),
-            destination.endsWith(single)
+            destination.endsWith(singleHost(destination))
                 ? "loopback: true  # The nodes serve this IP themselves."
                 : "");
+  }
+
+  /** Returns the resources of the routes that move with a public address; empty: there are none. */
+  private String routes(boolean tunnel) throws InvalidInputException, IOException {
+    List<String> destinations =
+        !tunnel && options.routes.isEmpty()
+            ? List.of()
+            : prompter.get(
+                "--route",
+                String.join(",", options.routes),
+                "Which networks lie behind the tunnel? Their routes move too. For example 192.168.50.0/24. [none]",
+                NewSpec::destinations);
+    if (destinations.isEmpty()) {
+      if (!options.routeTables.isEmpty()) {
+        throw new InvalidInputException(NO_ROUTE);
+      }
+      return "";
+    }
+    String tables = String.join(", ", lookup.routeTables("route", options.routeTables));
+    StringBuilder yaml = new StringBuilder();
+    for (int i = 0; i < destinations.size(); i++) {
+      yaml.append(
+          "route%s:\n  type: route\n  destination: %s\n  tables: [%s]\n"
+              .formatted(i == 0 ? "" : "-" + (i + 1), Draft.scalar(destinations.get(i)), tables));
+    }
+    return yaml.toString();
+  }
+
+  private static List<String> destinations(String text) throws InvalidInputException {
+    List<String> all = new ArrayList<>();
+    for (String word : Prompter.words(text.equals(NONE) ? "" : text)) {
+      all.add(destination(word));
+    }
+    return all;
+  }
+
+  private static String destination(String text) throws InvalidInputException {
+    Prompter.require(
+        text,
+        text.matches("pl-\\w+|[\\p{XDigit}.:]+(/\\d+)?"),
+        "192.168.100.1, 0.0.0.0/0 or similar");
+    return text.contains("/") || text.startsWith("pl-") ? text : text + singleHost(text);
+  }
+
+  private static String singleHost(String ip) {
+    return ip.contains(":") ? "/128" : "/32";
   }
 
   /**
@@ -241,7 +300,7 @@ outside-check: {tcp: PORT}
    */
   private record Services(String yaml, String follows, String port, List<String> notes) {}
 
-  private Services services(boolean mayRunEverywhere) throws InvalidInputException, IOException {
+  private List<String> units() throws InvalidInputException, IOException {
     List<String> units =
         prompter.get(
             "--service",
@@ -251,12 +310,23 @@ outside-check: {tcp: PORT}
     if (units.isEmpty() && !options.port.isEmpty()) {
       throw new InvalidInputException("--port needs a --service");
     }
-    StringBuilder yaml = new StringBuilder();
-    Optional<ElectedServer> elected = ElectedServer.among(units);
+    return units;
+  }
+
+  private Services services(List<String> units, boolean mayRunEverywhere)
+      throws InvalidInputException, IOException {
+    Optional<Database> database = Database.among(units);
+    Optional<Database.Election> election =
+        database.isEmpty()
+            ? Optional.empty()
+            : database.get().election(units, options.electedBy, prompter);
     List<String> others =
-        units.stream().filter(unit -> elected.filter(db -> db.includes(unit)).isEmpty()).toList();
-    String port = others.isEmpty() && options.port.matches("[0-9]+") ? options.port : "";
-    List<String> notes = new ArrayList<>(elected.map(db -> db.note).stream().toList());
+        units.stream()
+            .filter(unit -> election.isEmpty() || !database.orElseThrow().includes(unit))
+            .toList();
+    StringBuilder yaml = new StringBuilder();
+    String port = others.isEmpty() ? tcpPort(options.port, false).replace(NONE, "") : "";
+    List<String> notes = new ArrayList<>(election.map(Database.Election::note).stream().toList());
     for (String unit : others) {
       String name = unit.replaceFirst("\\.service$", "").replaceAll("[^\\w-]", "-");
       KnownServer server = KnownServer.of(unit);
@@ -268,33 +338,44 @@ outside-check: {tcp: PORT}
             "%s is checked on port %s of 127.0.0.1. If it does not listen there, correct its 'monitor' in cluster.yaml."
                 .formatted(unit, checked));
       }
+      String keys =
+          Tunnel.isUnit(unit)
+              ? Tunnel.yaml(options.tunnelCheck, prompter)
+              : server.yaml(checked, mayRunEverywhere);
       yaml.append(
               "%s:\n  type: systemd\n  unit: %s\n"
                   .formatted(Draft.scalar(name), Draft.scalar(unit)))
-          .append(server.yaml(checked, mayRunEverywhere).indent(2));
+          .append(keys.indent(2));
     }
-    return new Services(yaml.toString(), elected.map(db -> db.yaml).orElse(""), port, notes);
+    return new Services(
+        yaml.toString(), election.map(Database.Election::yaml).orElse(""), port, notes);
   }
 
-  /** Returns a port, {@link #NONE}, or an empty text for no answer. */
+  /** Returns a TCP port, {@link #NONE}, or an empty text for no answer. */
   private String port(String unit, KnownServer server) throws InvalidInputException, IOException {
+    if (Tunnel.isUnit(unit)) {
+      return tcpPort(options.port, true);
+    }
     String request =
         server.needsPort()
             ? "On which TCP port of 127.0.0.1 does %s listen? With none, Handoff checks only that the unit is active. [%s]"
                 .formatted(unit, server.usualPort().isEmpty() ? NONE : server.usualPort())
             : "On which TCP port do clients reach %s? The other nodes then check it as a client would. [none]"
                 .formatted(unit);
-    return prompter.get(
-        "--port",
-        options.port,
-        request,
-        text ->
-            text.isEmpty() || text.equals(NONE)
-                ? text
-                : Prompter.require(
-                    text,
-                    text.matches("[1-9]\\d{0,4}") && Integer.parseInt(text) <= 65_535,
-                    "a port from 1 to 65535, or none"));
+    return prompter.get("--port", options.port, request, text -> tcpPort(text, false));
+  }
+
+  /** Returns the number of a TCP port, {@link #NONE} for any other, or empty for no answer. */
+  private static String tcpPort(String text, boolean usuallyUdp) throws InvalidInputException {
+    if (text.isEmpty() || text.equals(NONE)) {
+      return text;
+    }
+    String number = text.replaceFirst("/(tcp|udp)$", "");
+    Prompter.require(
+        text,
+        number.matches("[1-9]\\d{0,4}") && Integer.parseInt(number) <= 65_535,
+        "a port from 1 to 65535, perhaps with /udp, or none");
+    return text.endsWith("/udp") || (usuallyUdp && !text.endsWith("/tcp")) ? NONE : number;
   }
 
   private static List<String> units(String text) throws InvalidInputException {

@@ -29,11 +29,18 @@ final class NextSteps {
         terraform apply               # creates the controller; then confirm the subscription e-mail\
       """;
 
+  private static final String OWN_STACK =
+      """
+      If a stack of your own (CloudFormation or CDK) says where the address points, an update of that
+      resource can undo a failover. Give it 'DeletionPolicy: Retain', and then remove it from that stack.
+      After an update of the nodes, 'handoff enroll' restores their tags and security groups.
+      """;
+
   /** Returns the message for a new installation. */
   static String of(Path directory, CloudName cloud, ClusterSpec spec, List<String> notes) {
     String backend = Files.exists(directory.resolve(ProjectFiles.BACKEND)) ? " backend.tf," : "";
     String files = "cluster.yaml, main.tf," + backend + " terraform.tfvars and vendor/";
-    return text(files, TERRAFORM, directory, cloud, spec, notes);
+    return text(files, TERRAFORM, directory, ownTerraform(cloud, spec), spec, notes);
   }
 
   /** Returns the message for a new installation that SAM deploys. */
@@ -41,7 +48,7 @@ final class NextSteps {
     String files = "cluster.yaml, samconfig.toml, beacon_settings.yaml and vendor/";
     String deploy =
         "sam deploy                    # creates the controller; then confirm the subscription e-mail";
-    return text(files, deploy, directory, CloudName.aws, spec, notes);
+    return text(files, deploy, directory, OWN_STACK, spec, notes);
   }
 
   /** Returns what the next steps will do to the user's own resources on AWS. */
@@ -64,14 +71,23 @@ final class NextSteps {
         "terraform apply               # adds this cluster; the others go on serving\n  cd "
             + folder;
     String files = folder + "/cluster.yaml" + (spec.pools().isEmpty() ? "" : " and vendor/beacon/");
-    return text(files, terraform, directory, cloud, spec, notes);
+    return text(files, terraform, directory, ownTerraform(cloud, spec), spec, notes);
+  }
+
+  private static String ownTerraform(CloudName cloud, ClusterSpec spec) {
+    return """
+    If your own Terraform manages the nodes or the address, add these lines to it first.
+    Otherwise its next apply can undo a failover, or replace the node that serves.
+
+    """
+        + OwnTerraform.additions(cloud, spec).indent(2);
   }
 
   private static String text(
       String files,
       String deploy,
       Path directory,
-      CloudName cloud,
+      String ownTools,
       ClusterSpec spec,
       List<String> notes) {
     String nodes =
@@ -84,9 +100,6 @@ final class NextSteps {
     Wrote %s in %s. Commit all changes there.
     Cluster %s moves %s between these nodes: %s
     %s
-    If your own Terraform manages the nodes or the address, add these lines to it first.
-    Otherwise its next apply can undo a failover, or replace the node that serves.
-
     %s
     Run these commands in that directory:
 
@@ -103,7 +116,7 @@ final class NextSteps {
                 notes.isEmpty()
                     ? ""
                     : "\nBefore you continue:\n- " + String.join("\n- ", notes) + "\n",
-                OwnTerraform.additions(cloud, spec).indent(2),
+                ownTools,
                 deploy,
                 spec.pools().isEmpty() ? ENROLL : MEMBERS)
         + (spec.pools().isEmpty() ? "" : LATER_MEMBERS);

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Accepts IDs as they are given, and returns placeholders for the others. */
-record OfflineLookup(CloudName cloud) implements IdLookup {
+record OfflineLookup(CloudName cloud, boolean sam) implements IdLookup {
 
   @Override
   public String instanceChoices() {
@@ -60,7 +60,9 @@ record OfflineLookup(CloudName cloud) implements IdLookup {
     return cloud == CloudName.aws
         ? List.of(
             "If a node reaches DynamoDB only by a public IP, add the route table of its subnet to"
-                + " 'dynamodb_route_tables' in terraform.tfvars, or to the parameter EndpointRouteTables in samconfig.toml.")
+                + (sam
+                    ? " the parameter EndpointRouteTables in samconfig.toml."
+                    : " 'dynamodb_route_tables' in terraform.tfvars."))
         : List.of(
             "The nodes and the function must reach Oracle's services, whichever node has the address."
                 + " In a public subnet, each node needs a public IP of its own for that.");

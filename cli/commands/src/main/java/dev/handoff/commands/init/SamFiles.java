@@ -43,12 +43,13 @@ record SamFiles(
     parameters.put("VpcId", known.getOrDefault("vpc_id", ""));
     parameters.put("LinkPort", link == null ? "" : "" + link.port());
     parameters.put("EndpointRouteTables", String.join(",", endpointTables));
-    String hook = NatGateway.isIn(spec) ? "allow: {commands: [" + NatGateway.HOOK + "]}\n" : "";
+    List<String> programs = Draft.programsOf(spec);
+    String allow = programs.isEmpty() ? "" : "allow: {commands: " + programs + "}\n";
     return Map.of(
         SamConfig.FILE,
         new SamConfig(name, known.getOrDefault("region", "")).text(parameters),
         SamConfig.BEACON_SETTINGS,
-        SETTINGS + hook);
+        SETTINGS + allow);
   }
 
   /** Returns what the files still lack. */

@@ -56,10 +56,9 @@ record TerraformFiles(CloudName cloud) {
         }
       }
     }
-    if (NatGateway.isIn(spec)) {
-      entries.add(
-          "beacon_settings = { allow = { commands = %s } }"
-              .formatted(list(List.of(NatGateway.HOOK))));
+    List<String> programs = Draft.programsOf(spec);
+    if (!programs.isEmpty()) {
+      entries.add("beacon_settings = { allow = { commands = %s } }".formatted(list(programs)));
     }
     return "# main.tf describes these variables.\n\n" + String.join("\n\n", entries) + "\n";
   }

@@ -60,14 +60,14 @@ public record SamConfig(String stack, String region) {
             .map(parameter -> "  \"%s=%s\",\n".formatted(parameter.getKey(), parameter.getValue()))
             .collect(Collectors.joining());
     return """
-    # The options of 'sam deploy' and 'sam delete'. 'handoff enroll' finds the stack by this file.
+    # The options of 'sam validate', 'sam deploy' and 'sam delete'. 'handoff enroll' finds the stack by this file.
     version = 0.1
 
     [default.global.parameters]
     stack_name = "%s"
+    template_file = "vendor/template.yaml"
     %s
     [default.deploy.parameters]
-    template_file = "vendor/template.yaml"
     capabilities = "CAPABILITY_NAMED_IAM"
     resolve_s3 = true
     fail_on_empty_changeset = false

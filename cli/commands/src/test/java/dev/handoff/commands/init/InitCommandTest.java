@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,6 +91,11 @@ final class InitCommandTest {
     "--address elastic-ip --email ops, an e-mail address",
     "--address elastic-ip --port 65536, a port from 1",
     "--address nat-gateway, no --service",
+    "--address private-ip --route 10.9.0.0/16, --route applies only to",
+    "--address elastic-ip --elected-by sentinel, needs a --service of Redis",
+    "--address elastic-ip --service mysql --elected-by sentinel, expected: one of",
+    "--address elastic-ip --service mysql --service redis, several databases",
+    "--address elastic-ip --tunnel-check a:1, needs a --service such as",
     "--node a, given twice",
     "--node $(reboot), is not valid",
     "--image x, only to --cloud oci",
@@ -124,7 +130,7 @@ final class InitCommandTest {
 
     assertEquals("eu-west-1", SamConfig.read(folder).region());
     assertTrue(Files.exists(folder.resolve("vendor/template.yaml")));
-    assertFalse(out.toString().contains("terraform apply"), out::toString);
+    assertFalse(out.toString().toLowerCase(Locale.ROOT).contains("terraform"), out::toString);
     assertFalse(
         Files.exists(folder.resolve("main.tf"))
             || Files.exists(folder.resolve("vendor/terraform")));
@@ -238,7 +244,7 @@ final class InitCommandTest {
   @CsvSource({
     "haproxy, elastic-ip, EVERYWHERE",
     "haproxy, private-ip --ip 10.0.0.5/24, ACTIVE",
-    "postgresql, elastic-ip, ACTIVE"
+    "postgresql --elected-by none, elastic-ip, ACTIVE"
   })
   void onlyAProxyThatNeedsNoMovingIpRunsEverywhere(String unit, String address, Service.Runs runs)
       throws Exception {
@@ -318,8 +324,10 @@ final class InitCommandTest {
         arguments("nginx --port none", new Check.Own()),
         arguments("unbound", new Check.Dns("127.0.0.1", 53, "localhost", "A", null)),
         arguments("postfix@-", new Check.Tcp("127.0.0.1", 25, "^220")),
-        arguments("mariadb --port 3307", new Check.Tcp("127.0.0.1", 3307, "^...\\x00")),
+        arguments(
+            "mariadb --elected-by none --port 3307", new Check.Tcp("127.0.0.1", 3307, "^...\\x00")),
         arguments("envoy --port 443", new Check.Tcp("127.0.0.1", 443)),
+        arguments("app --port 53/udp", new Check.Own()),
         arguments("app", new Check.Own()));
   }
 
@@ -343,6 +351,88 @@ final class InitCommandTest {
     GroupSpec group = spec().groups().getFirst();
     assertTrue(spec().followedBy(group.name()).isPresent());
     assertEquals(List.of(), group.services());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"redis-server", "valkey", "postgresql@17-main.service", "mariadb", "mysqld"})
+  void aDatabaseNeedsAnAnswerOnWhoElectsItsPrimary(String unit) throws IOException {
+    Exception error =
+        assertThrows(
+            InvalidInputException.class,
+            () -> init("--cloud aws --node a,b --address elastic-ip --service " + unit));
+
+    assertTrue(
+        String.valueOf(error.getMessage()).matches("(?s)--elected-by is missing.*/PATH.*none.*"),
+        error::getMessage);
+    assertEquals(List.of(), files());
+  }
+
+  @Test
+  void redisGetsTheCheckAndTheAllowListOfItsRecipe() throws Exception {
+    terminal = Optional.of(new BufferedReader(new StringReader("\nsentinel\n")));
+
+    init(
+        "--sam --cluster writer --email none --node a,b --address private-ip --ip 10.0.1.50/24 --service redis-server");
+
+    Path recipe = Path.of("../../infra/examples/redis");
+    assertEquals(
+        ((SpecResult.Valid) SpecReader.read(recipe.resolve("cluster.yaml"))).spec().probes(),
+        spec().probes());
+    assertFalse(spec().groups().getFirst().hasExclusiveProgram());
+    assertTrue(
+        Files.readString(folder.resolve("beacon_settings.yaml"))
+            .endsWith("\nallow: {commands: [/usr/lib/handoff-beacon/redis-is-primary]}\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mariadb, /opt/is-primary, /opt/is-primary",
+    "valkey-server, hand, /usr/lib/handoff-beacon/redis-is-primary"
+  })
+  void theProgramThatAGroupFollowsIsAllowed(String unit, String who, String program)
+      throws Exception {
+    init(
+        "--cloud aws --node a,b --address elastic-ip --service %s --elected-by %s"
+            .formatted(unit, who));
+
+    assertEquals(List.of(), spec().groups().getFirst().services());
+    assertTrue(
+        Files.readString(folder.resolve("terraform.tfvars"))
+            .contains("commands = [\"" + program + "\"]"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"wireguard, wg-quick@wg0, 51820", "strongswan, strongswan, 4500"})
+  void aVpnGatewayGetsTheGroupOfItsRecipe(String recipe, String unit, int port) throws Exception {
+    init(
+        "--cloud aws --node a,b --address elastic-ip --route 192.168.50.0/24 --tunnel-check 192.168.50.1:443 --service %s --port %d"
+            .formatted(unit, port));
+
+    Path file = Path.of("../../infra/examples", recipe, "cluster.yaml");
+    Service tested =
+        ((SpecResult.Valid) SpecReader.read(file)).spec().groups().getFirst().services().getLast();
+    GroupSpec written = spec().groups().getFirst();
+    assertEquals(
+        List.of("eipalloc-FILL-IN-address", "192.168.50.0/24"),
+        spec().addresses().map(Address::displayName).toList());
+    assertEquals(tested.monitors(), written.services().getLast().monitors());
+    assertEquals(tested.stopTimeout(), written.services().getLast().stopTimeout());
+    assertNull(written.outside());
+  }
+
+  @Test
+  void aTunnelOnOracleCloudSendsFromItsPublicIpAndAsksForItsRoutes() throws Exception {
+    terminal = Optional.of(new BufferedReader(new StringReader("10.8.0.0/24, 10.9.0.1\n\n")));
+
+    init(
+        "--cloud oci --cluster vpn --email none --image r/h:1 --node a,b --address public-ip --private-ip 10.0.0.5/24 --service wg-quick@wg0");
+
+    List<Address> addresses = spec().addresses().toList();
+    assertTrue(assertInstanceOf(Address.PublicIp.class, addresses.getFirst()).source());
+    assertEquals(
+        List.of("10.8.0.0/24", "10.9.0.1/32"),
+        addresses.stream().skip(1).map(Address::displayName).toList());
   }
 
   /** Patroni 3.0.2 was seen to answer 200 with the state "stopping" until its lease ended. */
