@@ -18,7 +18,7 @@ class FirstPreviewTest {
 
     assertEquals(
         List.of(
-            "node-b has 203.0.113.10; if it serves web, it is adopted untouched; its services are stopped on all other nodes"),
+            "node-b has 203.0.113.10; if it serves web, it is adopted untouched; if several nodes run its programs, it waits until you agree to stop all copies but one"),
         preview.effects());
   }
 }

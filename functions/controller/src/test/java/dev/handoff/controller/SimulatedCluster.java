@@ -34,6 +34,7 @@ public final class SimulatedCluster {
           case "standby-check-failed" -> withStandbyCheck("exit status 1", null);
           case "outside-check-passed" -> checkedFromOutside(true);
           case "outside-check-blocked" -> checkedFromOutside(false);
+          case "two-copies" -> withTwoCopies();
           case "backup-checked" -> withCheckedBackup();
           case "backup-has-recovered" -> withRecoveredBackup();
           case "stopped-everywhere" -> failedOnAllNodes(Service.Runs.ACTIVE);
@@ -61,6 +62,16 @@ public final class SimulatedCluster {
                 false,
                 null));
     cluster.advance(2);
+    return cluster;
+  }
+
+  /** The first spec meets a service that runs on both nodes. */
+  private static TestCluster withTwoCopies() {
+    TestCluster cluster = new TestCluster(Specs.twoNodes().spec());
+    var running = new ResourceReport("httpd", ResourceReport.State.RUNNING, 0, null);
+    cluster.actors.values().forEach(node -> node.reports(running));
+    cluster.apply(cluster.spec);
+    cluster.advance(6);
     return cluster;
   }
 

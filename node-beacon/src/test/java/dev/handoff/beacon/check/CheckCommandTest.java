@@ -89,6 +89,20 @@ class CheckCommandTest {
   }
 
   @Test
+  @LinuxOnly
+  void showsWhyANodeIsNotThePrimary() throws Exception {
+    Duration minute = Duration.ofMinutes(1);
+    var check = new Command(List.of("sh", "-c", "echo NOAUTH; exit 1"));
+    keep(
+        plan(
+            List.of(
+                new Probe.Primary("db", check, new Probe.Timing(minute, minute, Duration.ZERO)))));
+
+    assertEquals(0, check());
+    assertTrue(output(out).endsWith("not primary  exited with 1: NOAUTH\n"), output(out));
+  }
+
+  @Test
   void killsCheckThatTimesOut() throws Exception {
     Monitor slow =
         new Monitor(

@@ -63,6 +63,10 @@ final class Runbook {
       2. If the service has failed, read its log on a node with 'journalctl -u UNIT', and fix the cause.
       3. After a failure of the service, let Handoff start it again:
           handoff cleanup GROUP
+      # several-copies
+      1. If all copies may run, give the service 'runs: everywhere'. If it is a database with replicas, replace the service by 'follows'. Then apply the spec.
+      2. Otherwise stop the spare copies by hand, or let Handoff stop those that the mail names:
+          handoff apply cluster.yaml --yes
       # never-reached
       1. Try the address as a client, to see whether the group is served at all.
       2. Compare the port or the URL in the mail with what the service listens on, and correct the spec.

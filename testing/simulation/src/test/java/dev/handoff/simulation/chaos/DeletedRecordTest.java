@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,33 @@ class DeletedRecordTest extends ScriptedCluster {
     pass(Duration.ofMinutes(5));
 
     assertTrue(minutes.size() >= 3, minutes::toString);
+  }
+
+  @Test
+  void aGroupThatHadAnOwnerUnderTheLostRecordNeedsNoAgreement() {
+    start(SPEC);
+    maintenance(true);
+    fault("b", FaultKind.FOREIGN_START);
+    cloud.records().restore("c", 0);
+
+    apply(history.truth("c").spec());
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void aGroupThatWaitedUnderTheLostRecordStillWaits() {
+    ClusterSpec spec = boot(SPEC);
+    machines
+        .values()
+        .forEach(node -> node.runsAlready(spec.groups().getFirst().services().getFirst()));
+    apply(spec);
+    pass(Duration.ofMinutes(1));
+    cloud.records().restore("c", 0);
+
+    apply(spec);
+
+    assertEquals(List.of("a", "b"), running("httpd"));
   }
 
   @Test
