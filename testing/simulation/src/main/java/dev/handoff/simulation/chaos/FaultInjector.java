@@ -223,13 +223,13 @@ final class FaultInjector {
             fault.kind() == FaultKind.WRONG_SPEC
                 ? Operators.wrong(spec, random)
                 : SpecVariants.draw(spec, random);
-        operate(spec, new OperatorCommand.Apply(other));
-        yield () -> operate(spec, new OperatorCommand.Apply(spec));
+        operate(spec, new OperatorCommand.Apply(other).withAllAgreed());
+        yield () -> operate(spec, new OperatorCommand.Apply(spec).withAllAgreed());
       }
       case RENAME -> {
         ClusterSpec renamed = SpecVariants.withARename(spec, new SeededRandom(fault.choice()));
-        operate(spec, new OperatorCommand.Apply(renamed));
-        yield () -> operate(spec, new OperatorCommand.Apply(spec));
+        operate(spec, new OperatorCommand.Apply(renamed).withAllAgreed());
+        yield () -> operate(spec, new OperatorCommand.Apply(spec).withAllAgreed());
       }
       case REPLACED, BAD_IMAGE, SPOT_NOTICE, TERMINATED, LIVES_ON -> pool(fault).inject(fault);
       case RESTORE -> {
@@ -243,7 +243,9 @@ final class FaultInjector {
         SeededRandom random = new SeededRandom(fault.choice());
         operate(spec, Operators.destroy(spec, random));
         Duration gap = random.between(Duration.ofSeconds(1), RECREATE_WITHIN);
-        cloud.queue().after(gap, () -> operate(spec, new OperatorCommand.Apply(spec)));
+        cloud
+            .queue()
+            .after(gap, () -> operate(spec, new OperatorCommand.Apply(spec).withAllAgreed()));
         yield () -> {};
       }
       default -> fault.kind().isNodeFault() ? ofNode(fault, spec) : ofCloud(fault);
@@ -263,7 +265,8 @@ final class FaultInjector {
             pause,
             () -> {
               if (!over) {
-                functions.operate(spec.cluster(), new OperatorCommand.Apply(spec), answer);
+                functions.operate(
+                    spec.cluster(), new OperatorCommand.Apply(spec).withAllAgreed(), answer);
               }
             });
   }

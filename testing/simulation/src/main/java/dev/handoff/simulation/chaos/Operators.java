@@ -95,7 +95,7 @@ final class Operators {
   /** Returns the commands that repair a cluster after all faults have ended. */
   static List<OperatorCommand> repairs(ClusterSpec spec, boolean thoroughly) {
     List<OperatorCommand> commands = new ArrayList<>();
-    commands.add(new OperatorCommand.Apply(spec));
+    commands.add(new OperatorCommand.Apply(spec).withAllAgreed());
     commands.add(new OperatorCommand.Maintenance(false));
     if (thoroughly) {
       spec.nodes().forEach(node -> commands.add(new OperatorCommand.Online(node.name())));

@@ -135,7 +135,8 @@ final class Simulation {
           its.between(Duration.ZERO, STARTS_WITHIN),
           () ->
               runWithRetry(
-                  spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec)))));
+                  spec.cluster(),
+                  new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec).withAllAgreed()))));
       queue.after(
           its.between(Duration.ZERO, Bounds.SCHEDULE),
           () -> functions.watch(spec.cluster(), ofCluster));
@@ -219,7 +220,8 @@ final class Simulation {
           if (!isInForce(spec)) {
             // An earlier destroy or wrong spec landed late. The operator applies the spec again.
             runWithRetry(
-                spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
+                spec.cluster(),
+                new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec).withAllAgreed())));
           }
           List<String> problems = problems(spec);
           boolean late = passed.compareTo(bound(spec)) > 0;
@@ -240,7 +242,9 @@ final class Simulation {
     for (ClusterSpec spec : scenario.specs()) {
       if (!isInForce(spec) && mayComeLate()) {
         // A command landed after the cluster had converged. The operator applies the spec again.
-        runWithRetry(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
+        runWithRetry(
+            spec.cluster(),
+            new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec).withAllAgreed())));
         queue.runUntil(queue.nowNanos() + bound(spec).toNanos());
       }
       boolean changes = forgetsFailures(spec) || undecided.contains(spec.cluster());
