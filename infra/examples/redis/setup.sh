@@ -2,7 +2,7 @@
 # For new machines. Run this as root on both nodes and on a third machine, which only votes.
 refuse() {
   echo "Nothing was changed: $1. See 'If it runs already' in the recipe." >&2
-  exit 1
+  exit 2
 }
 # dpkg knows the checksum of redis.conf. Sentinel rewrites its own file, so look at what it watches.
 if [ -e /etc/redis/redis.conf ]; then

@@ -23,7 +23,7 @@ record Database(Kind kind, TestBed bed, VirtualMachine voter) {
         // Sentinel begins no election for twice its failover-timeout after the last one.
         """
         export REDISCLI_AUTH=$(cat /etc/redis/password)
-        /usr/local/bin/redis-is-primary | grep -q 'OK 3 usable'
+        /usr/lib/handoff-beacon/redis-is-primary | grep -q 'OK 3 usable'
         redis-cli info replication | grep -q state=online
         redis-cli -p 26379 sentinel replicas main | grep -A1 master-link-status | grep -qx ok
         [ $(redis-cli -p 26379 sentinel master main | grep -A1 role-reported-time | tail -n 1) -gt 25000 ]
