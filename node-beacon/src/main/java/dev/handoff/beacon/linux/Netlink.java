@@ -110,7 +110,7 @@ final class Netlink implements AutoCloseable {
     int size = HEADER + payload.position();
     ByteBuffer bytes = buffer.asByteBuffer().order(ByteOrder.nativeOrder());
     bytes.putInt(size).putShort((short) type).putShort((short) (NLM_F_REQUEST | flags)).putLong(0);
-    bytes.put(payload.array(), 0, payload.position());
+    bytes.put(payload.duplicate().flip());
     if (CLibrary.sendTo(socket, buffer.asSlice(0, size), kernel, KERNEL_ADDRESS) != size) {
       throw new IOException("the kernel did not take a netlink message");
     }

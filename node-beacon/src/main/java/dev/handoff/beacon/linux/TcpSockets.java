@@ -17,7 +17,9 @@ public final class TcpSockets implements AutoCloseable {
 
   private static final int SOCK_DIAG_BY_FAMILY = 20;
   private static final int SOCK_DESTROY = 21;
+  private static final int ENOENT = 2;
   private static final int EOPNOTSUPP = 95;
+  private static final int ESTALE = 116;
 
   private static final int TCP_LISTEN = 10;
 
@@ -109,7 +111,7 @@ public final class TcpSockets implements AutoCloseable {
   public boolean isConnected(InetSocketAddress local, InetSocketAddress remote) throws IOException {
     List<Byte> states = new ArrayList<>();
     ByteBuffer request = about(new Socket(local, remote, 0, NO_COOKIE, 0));
-    kernel.request(SOCK_DIAG_BY_FAMILY, 0, request, answer -> states.add(answer.get(STATE)));
+    check(kernel.request(SOCK_DIAG_BY_FAMILY, 0, request, answer -> states.add(answer.get(STATE))));
     // Without a connection, the kernel answers with the socket that would accept it.
     return states.stream().anyMatch(state -> state != TCP_LISTEN);
   }
@@ -118,11 +120,22 @@ public final class TcpSockets implements AutoCloseable {
    * Aborts a connection. Its process gets an error, and the kernel sends a reset if it still has
    * the local address. Needs {@code CAP_NET_ADMIN}.
    *
-   * @return false if the kernel was built without {@code CONFIG_INET_DIAG_DESTROY}
-   * @throws IOException if the kernel does not answer
+   * @throws IOException if the kernel refuses, or lacks {@code CONFIG_INET_DIAG_DESTROY}
    */
-  public boolean destroy(Socket socket) throws IOException {
-    return kernel.request(SOCK_DESTROY, 0, about(socket), _ -> {}) != EOPNOTSUPP;
+  public void destroy(Socket socket) throws IOException {
+    int errno = kernel.request(SOCK_DESTROY, 0, about(socket), _ -> {});
+    if (errno == EOPNOTSUPP) {
+      throw new IOException(
+          "this kernel cannot destroy sockets, so they stay until their servers time out");
+    }
+    check(errno);
+  }
+
+  /** A socket that has ended meanwhile is no error. */
+  private static void check(int errno) throws IOException {
+    if (errno != 0 && errno != ENOENT && errno != ESTALE) {
+      throw new IOException("the kernel has refused a request about a socket: errno " + errno);
+    }
   }
 
   private static ByteBuffer header(byte family, int states) {

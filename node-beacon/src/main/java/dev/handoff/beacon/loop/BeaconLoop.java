@@ -230,7 +230,7 @@ public final class BeaconLoop {
     peers.follow(plan.watch(), plan.beat());
     isolation.follow(plan, nowNanos);
     leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
-    moved.follow(plan);
+    moved.follow(plan, nowNanos, out);
     pauseDetector.follow(plan);
     scheduler.follow(plan.beat(), plan.isolation());
     poller.follow(plan.beat());

@@ -185,6 +185,38 @@ class MovedAddressesTest {
   }
 
   @Test
+  void afterASecondMoveTheResetsGoToTheThirdNode() {
+    LoopHarness world = moved(PLAN);
+
+    order(world, Role.STANDBY, null);
+    order(world, Role.STANDBY, "c");
+
+    assertEquals("c", world.actions(Action.EndConnections.class).getLast().owner());
+  }
+
+  @Test
+  void aLaterMoveBetweenOtherNodesEndsNothingHere() {
+    LoopHarness world = moved(PLAN);
+    world.run(Duration.ofMinutes(1));
+
+    order(world, Role.STANDBY, "c");
+
+    assertEquals(1, endings(world).size());
+  }
+
+  @Test
+  void aRenameCallsTheEndOfConnectionsOff() {
+    LoopHarness world = moved(PLAN);
+    long task = world.actions(Action.EndConnections.class).getFirst().task();
+
+    world.plan = PLAN.withVersion("2").withGroups(List.of(Plans.group("renamed", 3, IP, PROXY)));
+    world.order(0, Role.LEAVE);
+    world.run(A_WHILE);
+
+    assertTrue(world.actions(Action.Abandon.class).contains(new Action.Abandon(task)));
+  }
+
+  @Test
   void aShutdownWaitsUntilTheClientsWereTold() {
     LoopHarness world = LoopHarness.active(PLAN);
     world.feed(new Event.ShutdownAsked(false));

@@ -7,6 +7,7 @@ import dev.handoff.beacon.linux.TcpSegment;
 import dev.handoff.beacon.linux.TcpSockets;
 import dev.handoff.beacon.linux.TcpSockets.Socket;
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.service.MovedAddresses;
 import dev.handoff.events.spec.Address;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -28,10 +29,10 @@ import org.slf4j.Logger;
  */
 public final class Connections {
 
-  /** Packets may lag for longer than expected, and the new owner may lack the address so far. */
-  private static final int ROUNDS = 10;
-
   private static final Duration ROUND = Duration.ofSeconds(1);
+
+  /** Packets may lag for longer than expected, and the new owner may lack the address so far. */
+  private static final long ROUNDS = MovedAddresses.REPEATING.dividedBy(ROUND);
 
   /** This round ends the connections of clients that have returned because packets lagged. */
   private static final int SECOND_LOOK = 4;
@@ -179,10 +180,7 @@ public final class Connections {
       throws IOException {
     try (ResetCapture capture = ResetCapture.open()) {
       for (int i = 0; i < found.size() && !task.isKilled(); i++) {
-        if (!sockets.destroy(found.get(i))) {
-          throw new IOException(
-              "this kernel cannot destroy sockets, so they stay until their servers time out");
-        }
+        sockets.destroy(found.get(i));
         if (i % BATCH == 0 || i == found.size() - 1) {
           for (TcpSegment reset : capture.takeFrom(local)) {
             segments.replace(new Ends(reset.port(), reset.to()), reset);

@@ -93,7 +93,7 @@ public final class ResetRelay {
       if (!allowed.isEmpty() && SegmentSender.send(takeover.source, allowed) == 0) {
         throw new IOException("the firewall or the routes of this node refuse the segments");
       }
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       if (!takeover.hasWarned) {
         log.warn(
             "cannot tell the former clients of {}: {}", takeover.address.name(), e.getMessage());

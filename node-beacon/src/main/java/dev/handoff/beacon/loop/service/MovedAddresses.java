@@ -16,11 +16,12 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +40,16 @@ public final class MovedAddresses {
   /** How long the former owner needs to hand over a reset, and then an empty ACK, for each. */
   private static final Duration TELLING = Duration.ofSeconds(2);
 
+  /** How long the former owner repeats that. */
+  public static final Duration REPEATING = Duration.ofSeconds(10);
+
   /** How long after a takeover a node sends what the former owner hands over. */
   static final Duration RELAY_PERIOD = Duration.ofSeconds(30);
 
   /** The groups whose addresses stay on the interface while packets lag. */
   private Set<String> lingering = Set.of();
 
-  private final Map<String, Tenure> tenures = new HashMap<>();
+  private final Map<String, Tenure> tenures = new TreeMap<>();
   private Set<Address> relayed = Set.of();
   private long toldByNanos;
   private long wakeNanos = Nanos.NEVER;
@@ -61,18 +65,37 @@ public final class MovedAddresses {
 
     long relaysUntilNanos;
 
-    /** The tasks that end connections. They may have finished. */
+    /** The tasks that end connections, the owner that they hand the resets to, and their end. */
     final List<Long> tasks = new ArrayList<>();
+
+    @Nullable String endsFor;
+    long endsUntilNanos;
+
+    /** Abandons the tasks. What they had yet to do is done once the group has settled elsewhere. */
+    void callOff(long nowNanos, Outbox out) {
+      if (nowNanos < endsUntilNanos) {
+        tasks.forEach(task -> out.add(new Action.Abandon(task)));
+        hasConnections = true;
+      }
+      tasks.clear();
+      endsFor = null;
+      endsUntilNanos = 0;
+    }
   }
 
   /** Applies a plan. */
-  public void follow(Plan plan) {
+  public void follow(Plan plan, long nowNanos, Outbox out) {
     lingering =
         plan.groups().stream()
             .filter(group -> mayLinger(group, plan))
             .map(GroupSpec::name)
             .collect(Collectors.toSet());
-    tenures.keySet().retainAll(plan.groups().stream().map(GroupSpec::name).toList());
+    for (String name : List.copyOf(tenures.keySet())) {
+      // The address of a group that was renamed may come back under the new name.
+      if (plan.groups().stream().noneMatch(group -> group.name().equals(name))) {
+        tenures.remove(name).callOff(nowNanos, out);
+      }
+    }
   }
 
   /**
@@ -108,11 +131,11 @@ public final class MovedAddresses {
       if (order != null && order.role() != Role.LEAVE) {
         note(order.role(), tenure, nowNanos);
       }
-      // The group is on its way back. The next connections to its address are good ones.
-      if (movedTo == null) {
-        tenure.tasks.forEach(task -> out.add(new Action.Abandon(task)));
-        tenure.tasks.clear();
-      } else if (tenure.hasConnections && group.progress() == Progress.STANDBY) {
+      // The group moves again. If it comes back, the next connections to its address are good ones.
+      if (!Objects.equals(movedTo, tenure.endsFor)) {
+        tenure.callOff(nowNanos, out);
+      }
+      if (movedTo != null && tenure.hasConnections && group.progress() == Progress.STANDBY) {
         tenure.hasConnections = false;
         endConnections(group.spec(), movedTo, tenure, nowNanos, out);
       }
@@ -155,6 +178,8 @@ public final class MovedAddresses {
         Duration delay = isGone ? Duration.ZERO : PACKET_LAG;
         long task = out.nextTask();
         tenure.tasks.add(task);
+        tenure.endsFor = owner;
+        tenure.endsUntilNanos = Nanos.after(nowNanos, PACKET_LAG.plus(REPEATING));
         out.add(new Action.EndConnections(task, address, units, owner, delay));
         toldByNanos = Math.max(toldByNanos, Nanos.after(nowNanos, delay.plus(TELLING)));
       }
