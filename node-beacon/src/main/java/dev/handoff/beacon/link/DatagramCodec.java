@@ -115,8 +115,8 @@ public final class DatagramCodec {
   }
 
   private byte[] sign(ByteBuffer out) {
-    mac.update(out.array(), 0, out.position());
-    return out.put(mac.doFinal()).array();
+    mac.update(out.duplicate().flip());
+    return take(out.put(mac.doFinal()).flip(), out.limit());
   }
 
   /** Returns the fields in the first {@code length} bytes; none if they are not authentic. */

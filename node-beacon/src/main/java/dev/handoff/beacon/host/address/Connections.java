@@ -135,7 +135,8 @@ public final class Connections {
       Set<InetAddress> own = LocalIps.all();
       return socket -> !own.contains(socket.remote().getAddress());
     }
-    if (LocalIps.floating(action.address()).isPresent()) {
+    if (!(action.address() instanceof Address.ElasticIp)
+        && LocalIps.floating(action.address()).isPresent()) {
       return _ -> true;
     }
     // The node's own address also has an operator's SSH, the backends, and other services.

@@ -93,7 +93,7 @@ public final class MovedAddresses {
     for (String name : List.copyOf(tenures.keySet())) {
       // The address of a group that was renamed may come back under the new name.
       if (plan.groups().stream().noneMatch(group -> group.name().equals(name))) {
-        tenures.remove(name).callOff(nowNanos, out);
+        Objects.requireNonNull(tenures.remove(name)).callOff(nowNanos, out);
       }
     }
   }
