@@ -229,6 +229,9 @@ final class Trial {
       if (recipe == Recipe.POSTFIX) {
         disagreements.addAll(new MailReceiver(Objects.requireNonNull(third)).complaints(owner()));
       }
+      if (crowdSize > 0 && event == Event.MOVE && hasLostALink(caused)) {
+        disagreements.add("the resets have taken a link down");
+      }
       int failed = requests.stream().mapToInt(Requests::failed).sum();
       Duration patience = recipe.isGateway() ? RETRANSMISSION : ONE_ANSWER;
       Fate download = open == null ? null : open.ofDownloads(patience);
@@ -239,6 +242,16 @@ final class Trial {
     } finally {
       requests.forEach(Requests::close);
     }
+  }
+
+  private boolean hasLostALink(Instant since) throws Exception {
+    String lines = "journalctl -u handoff-beacon --since @%d | grep -c 'link to .*: down' || :";
+    for (VirtualMachine node : bed.nodes()) {
+      if (!node.sh(lines.formatted(since.getEpochSecond())).equals("0")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void cause(Event event, VirtualMachine struck) throws Exception {
