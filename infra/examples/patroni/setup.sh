@@ -1,8 +1,10 @@
 #!/bin/sh -e
 # For new machines. Run this as root, in this folder, on both nodes and on a third, which only votes.
 # PostgreSQL numbers the files of your tables from 16384 on.
-if find /var/lib/postgresql -path '*/base/*' -printf '%f\n' 2>/dev/null | awk '$1 + 0 >= 16384' |
-  grep -q . || [ -e /etc/patroni/config.yml ] || grep -qs '^ETCD' /etc/default/etcd; then
+tables=$(pg_lsclusters -h 2>/dev/null | while read -r _ _ _ _ _ data _; do
+  find -L "$data/base" -type f -printf '%f\n'
+done | awk '$1 + 0 >= 16384')
+if [ -n "$tables" ] || [ -e /etc/patroni/config.yml ] || grep -qs '^ETCD' /etc/default/etcd; then
   echo "PostgreSQL or etcd is in use. Nothing was changed: see 'If it runs already'." >&2
   exit 2
 fi

@@ -1,7 +1,7 @@
 #!/bin/sh -e
 # For new machines. Run this once on each node, as root, in this folder.
 # dpkg knows the checksum of each configuration file that a package has brought.
-find /etc/swanctl /etc/strongswan.d/retransmit.conf -type f 2>/dev/null | while read -r file; do
+find -L /etc/swanctl /etc/ipsec.conf /etc/strongswan.d/retransmit.conf -type f 2>/dev/null | while read -r file; do
   grep -q "$(md5sum <"$file" | cut -c -32)" /var/lib/dpkg/status && continue
   echo "$file is yours. Nothing was changed: see 'If it runs already'." >&2
   exit 2
