@@ -40,7 +40,7 @@ public record TcpSegment(
   }
 
   /** Returns an empty ACK that is too old for the other end's window, and so gets an answer. */
-  public TcpSegment asTickle() {
+  public TcpSegment withoutReset() {
     return isReset ? new TcpSegment(port, to, sequence - MAX_WINDOW, acknowledgment, false) : this;
   }
 
