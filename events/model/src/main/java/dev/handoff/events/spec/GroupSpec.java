@@ -238,6 +238,16 @@ public record GroupSpec(
     return new GroupSpec(name, resources, meta, targetRole, false, overlap);
   }
 
+  /** Returns a copy in which these resources are only watched. */
+  public GroupSpec withoutManagementOf(List<String> names) {
+    Map<String, ResourceOptions> all = new HashMap<>(own);
+    for (String each : names) {
+      ResourceOptions was = options(each);
+      all.put(each, new ResourceOptions(was.meta(), was.targetRole(), false, was.critical()));
+    }
+    return new GroupSpec(name, resources, meta, targetRole, managed, overlap, all, outside);
+  }
+
   /**
    * Returns a copy without these resources. It may be empty. The check from outside goes with the
    * address that it asks.

@@ -63,7 +63,8 @@ final class FirstStart {
       return adoption; // It is not known yet which copy would stay.
     }
     String owner = adoption.isPresent() ? adoption.get().next().owner() : choice.node();
-    return RunningCopies.of(record, group, verdicts, owner)
+    return RunningCopies.of(
+            record, group, verdicts, owner, snapshot.record().group(group.name()).copies())
         .<Step>map(copies ->
             new Step.NoChange(
                 assignment

@@ -31,20 +31,29 @@ final class RunningCopies {
    * Returns the copies that keep a new group waiting; empty: it may start.
    *
    * @param owner the node that would get the group; null: none
+   * @param before the copies for which the group has waited so far; null: none
    */
   static Optional<Copies> of(
       ClusterRecord record,
       GroupSpec group,
       Map<String, LivenessVerdict> verdicts,
-      @Nullable String owner) {
+      @Nullable String owner,
+      @Nullable Copies before) {
     // A spec that stops the group says itself that no copy is to run.
     if (record.agreed().contains(group.name())
         || RequiredResources.isStoppedBySpec(group)
         || record.spec().stopsAll()) {
       return Optional.empty();
     }
+    // The master's node reboots during the wait. If only nodes that are heard counted, the replica
+    // would get the group, and the master would be stopped when it is back.
+    List<String> named = before == null ? List.of() : before.nodes();
     List<Beat> beats =
-        verdicts.values().stream().flatMap(verdict -> verdict.heard().stream()).toList();
+        verdicts.values().stream()
+            .flatMap(verdict ->
+                verdict.lastBeat().stream()
+                    .filter(beat -> verdict.heard().isPresent() || named.contains(beat.node())))
+            .toList();
     List<String> programs =
         group.controlledServices().stream()
             .filter(service -> !(service.kind() instanceof Kind.InterfaceAddress))

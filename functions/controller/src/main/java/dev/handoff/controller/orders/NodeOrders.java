@@ -72,16 +72,23 @@ public final class NodeOrders {
   }
 
   /**
-   * Returns the spec from which a node's plan is made. In maintenance it manages no group. For an
-   * owner it omits the services that await other nodes' probes.
+   * Returns the spec from which a node's plan is made. In maintenance it manages no group, nor the
+   * programs of a first start that waits. For an owner it omits the services that await other
+   * nodes' probes.
    */
   public static ClusterSpec seenBy(ClusterRecord record, String node, String boot) {
     ClusterSpec spec = record.maintenance() ? record.spec().withoutManagement() : record.spec();
-    if (record.groups().values().stream().allMatch(now -> now.awaitingProbes().isEmpty())) {
+    if (record.groups().values().stream()
+        .allMatch(now -> now.awaitingProbes().isEmpty() && now.copies() == null)) {
       return spec;
     }
     return spec.withEachGroup(group -> {
       Assignment now = record.group(group.name());
+      // The wait may last for days. Meanwhile systemd must restart a database that crashes, and a
+      // beacon that is stopped must not take it along.
+      if (now.copies() != null) {
+        return group.withoutManagementOf(now.copies().programs());
+      }
       return now.ordersStart(node, boot) ? group.without(now.awaitingProbes()) : group;
     });
   }

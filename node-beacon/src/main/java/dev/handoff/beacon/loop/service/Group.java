@@ -100,11 +100,14 @@ public final class Group {
   /** Takes all steps that are possible now. */
   void advance(Desired to, long nowNanos, Outbox out) {
     desired = to;
+    for (ServiceMachine member : members) {
+      member.recheckWhenBroken(desired.has(Modifier.NEW) && !member.isEverywhere());
+    }
     if (!managed) {
       return;
     }
     for (int i = members.size() - 1; i >= 0; i--) {
-      members.get(i).recheckWhenBroken(desired.has(Modifier.NEW) && !members.get(i).isEverywhere());
+
       stopIfNeeded(i, nowNanos, out);
     }
     for (int i = 0; i < members.size(); i++) {

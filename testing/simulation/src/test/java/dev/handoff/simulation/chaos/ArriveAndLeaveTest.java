@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.orders.NodeOrders;
 import dev.handoff.controller.record.Copies;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.HandoverBegun;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first spec meets machines that serve, and the cluster is destroyed while they do. */
@@ -91,6 +93,28 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     apply(spec);
 
     assertEquals(List.of("a", "b"), running("httpd"));
+  }
+
+  @Test
+  void whileItWaitsTheNodesOnlyWatchTheProgram() {
+    apply(serving(SPEC, "b", "a", "b"));
+    pass(Duration.ofMinutes(1));
+
+    ClusterSpec seen = NodeOrders.seenBy(record(), "b", "");
+
+    assertEquals(List.of(), seen.groups().getFirst().controlledServices());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NODE_LEAVE", "BEACON_CRASH", "CUT"})
+  void theWaitGoesOnWhileANodeWithACopyIsAway(FaultKind kind) {
+    apply(serving(SPEC, "b", "a", "b"));
+    pass(Duration.ofMinutes(1));
+
+    begin("b", kind);
+    pass(Duration.ofMinutes(1));
+
+    assertTrue(record().group("web").isNew());
   }
 
   @Test
