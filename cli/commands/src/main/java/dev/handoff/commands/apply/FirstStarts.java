@@ -5,9 +5,10 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.ui.InvalidInputException;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.ClusterClientException.Kind;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -46,21 +47,29 @@ record FirstStarts(
    * Returns the controller's reply to the operator's agreement; empty: none was needed.
    *
    * @param applied the command that the controller has accepted
-   * @throws InvalidInputException if the operator does not agree, or cannot be asked
-   * @throws ClusterClientException if the agreement does not reach the controller
+   * @throws ClusterClientException if the operator does not agree or cannot be asked, if what they
+   *     were shown is no longer true, or if the agreement does not reach the controller
    */
-  Optional<String> settle(OperatorCommand.Apply applied)
-      throws InvalidInputException, ClusterClientException {
+  Optional<String> settle(OperatorCommand.Apply applied) throws ClusterClientException {
     Map<String, Copies> waiting = awaitReports();
     if (waiting.isEmpty()) {
       return Optional.empty();
     }
+    ClusterSpec shown = cluster.record().spec();
     waiting.forEach((group, copies) -> out.println(group + " waits: " + copies.describe() + "."));
     out.println(WAYS_ON);
     if (answer == null || !Confirmation.agrees("Stop as shown above?", answer, out)) {
-      throw new InvalidInputException(
+      throw new ClusterClientException(
           "the spec is stored, but nothing of %s is started, stopped or moved yet"
-              .formatted(String.join(", ", waiting.keySet())));
+              .formatted(String.join(", ", waiting.keySet())),
+          Kind.REFUSED);
+    }
+    // The question was open over lunch. A yes must neither stop the copy that was to stay, nor
+    // undo a colleague's spec.
+    if (!awaitReports().equals(waiting) || !cluster.record().spec().equals(shown)) {
+      throw new ClusterClientException(
+          "nothing was agreed, because the cluster has changed since the question; see 'handoff status', and apply again",
+          Kind.REFUSED);
     }
     return Optional.of(cluster.operate(applied.withAgreed(List.copyOf(waiting.keySet()))));
   }

@@ -1,5 +1,6 @@
 package dev.handoff.commands.apply;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
-import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,14 +36,31 @@ final class FirstStartsTest {
 
   @Test
   void noLeavesTheGroupWaiting() throws Exception {
-    assertThrows(InvalidInputException.class, () -> settle(() -> "n"));
+    ClusterClientException error =
+        assertThrows(ClusterClientException.class, () -> settle(() -> "n"));
+
+    assertEquals(ExitCode.FAILED, error.getExitCode(), "the spec is stored, so it is not 2");
+
+    assertTrue(new SimulatedClient(cluster).record().group("web").isNew());
+  }
+
+  @Test
+  void aYesDoesNotCountIfAnotherCopyWouldStayByNow() throws Exception {
+    Supplier<@Nullable String> late =
+        () -> {
+          assertDoesNotThrow(
+              () -> new SimulatedClient(cluster).operate(new OperatorCommand.Standby("node-a")));
+          return "y";
+        };
+
+    assertThrows(ClusterClientException.class, () -> settle(late));
 
     assertTrue(new SimulatedClient(cluster).record().group("web").isNew());
   }
 
   @Test
   void withoutATerminalTheWaysOnAreNamed() {
-    assertThrows(InvalidInputException.class, () -> settle(null));
+    assertThrows(ClusterClientException.class, () -> settle(null));
 
     for (String way : List.of("runs: everywhere", "follows", "by hand", "--yes")) {
       assertTrue(screen.toString().contains(way), screen::toString);
