@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 enum Database {
   POSTGRESQL("postgresql(@.+|-[0-9]+)?", "patroni(@.+)?", "etcd", List.of(Election.PATRONI)),
   REDIS(
-      "(redis|valkey)(-server)?(@.+)?",
-      "(redis|valkey)-sentinel(@.+)?",
+      "(redis[0-9]*|valkey)(-server)?(@.+|_[0-9]+)?",
+      "(redis[0-9]*|valkey)-sentinel(@.+)?",
       "",
       List.of(Election.SENTINEL, Election.BY_HAND)),
   MYSQL("(mariadb|mysqld?)(@.+)?", "", "", List.of());
@@ -58,6 +58,24 @@ enum Database {
           "{command: [" + program + "]}",
           "Install %s on each node, writable only by root. It runs every second, and must exit with 0 only on the primary."
               .formatted(program));
+    }
+
+    /**
+     * Returns the election whose check reads the files of a further Redis instance. Debian names
+     * its unit {@code redis-server@NAME}, and Redis's own installer {@code redis_PORT}.
+     */
+    Election withInstanceAmong(List<String> units) {
+      for (String unit : units) {
+        String name = unit.replaceFirst("\\.service$", "");
+        String file =
+            name.replaceFirst("^(redis|valkey)-server@([\\w.-]+)$", "/etc/$1/$1-$2.conf")
+                .replaceFirst("^redis_([0-9]+)$", "/etc/redis/$1.conf");
+        if (!file.equals(name)) {
+          String other = check.replace(REDIS_CHECK, REDIS_CHECK + ", --config, " + file);
+          return new Election(word, meaning, other, note);
+        }
+      }
+      return this;
     }
 
     /** Returns the lines of the group. */
@@ -111,7 +129,7 @@ enum Database {
   Optional<Election> election(List<String> units, String given, Prompter prompter)
       throws InvalidInputException, IOException {
     if (given.isEmpty() && has(units, elector)) {
-      return Optional.of(elections.getFirst());
+      return Optional.of(elections.getFirst().withInstanceAmong(units));
     }
     StringBuilder choices = new StringBuilder();
     elections.forEach(
@@ -131,7 +149,7 @@ enum Database {
                   : elections.stream().filter(each -> each.word().equals(text)).findFirst();
           Prompter.require(
               text, chosen.isPresent() || text.equals(NO_REPLICAS), "one of" + choices);
-          return chosen;
+          return chosen.map(each -> each.withInstanceAmong(units));
         });
   }
 

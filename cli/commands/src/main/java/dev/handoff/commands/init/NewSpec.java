@@ -31,6 +31,9 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
 # The other nodes connect to this port as a client would. It counts once it has passed.
 outside-check: {tcp: PORT}
 """;
+  private static final String SOURCE =
+      "\n# The gateway begins the tunnel, so its packets must leave from this IP.\nsource: true";
+
   private static final String FIREWALL =
       "If the nodes run a host firewall, allow UDP port "
           + LinkSpec.DEFAULT.port()
@@ -52,7 +55,7 @@ outside-check: {tcp: PORT}
     if (nat && (count != 2 || !options.services.isEmpty() || !options.port.isEmpty())) {
       throw new InvalidInputException("a nat-gateway has two nodes, and no --service or --port");
     }
-    String address = address(nat ? publicKind() : kind);
+    Moving address = address(nat ? publicKind() : kind);
     List<String> units = nat ? List.of() : units();
     boolean tunnel = units.stream().anyMatch(Tunnel::isUnit);
     if (!tunnel && !options.tunnelCheck.isEmpty()) {
@@ -62,10 +65,6 @@ outside-check: {tcp: PORT}
     if (Database.among(units).isEmpty() && !options.electedBy.isEmpty()) {
       throw new InvalidInputException(
           "--elected-by needs a --service of Redis, Valkey, PostgreSQL, MariaDB or MySQL");
-    }
-    if (tunnel && address.contains("\nprivate-ip: ")) {
-      address +=
-          "\n# The gateway begins the tunnel, so its packets must leave from this IP.\nsource: true";
     }
     String routes = kind.equals(publicKind()) ? routes(tunnel) : "";
     // A proxy that binds a private IP cannot start on a node that does not have it.
@@ -95,7 +94,7 @@ outside-check: {tcp: PORT}
             .formatted(
                 Draft.scalar(cluster),
                 nodes,
-                address.indent(8),
+                (address.yaml() + (tunnel && address.isCarried() ? SOURCE : "")).indent(8),
                 (routes + services.yaml()).indent(6)
                     + (checked ? OUTSIDE.replace("PORT", services.port()).indent(4) : ""),
                 linked ? LINK : "",
@@ -192,11 +191,20 @@ outside-check: {tcp: PORT}
     return kind;
   }
 
-  private String address(String kind) throws InvalidInputException, IOException {
+  /**
+   * The address of the group.
+   *
+   * @param isCarried whether it is a public IP on a secondary private IP, which moves with it
+   */
+  private record Moving(String yaml, boolean isCarried) {}
+
+  private Moving address(String kind) throws InvalidInputException, IOException {
+    if (kind.equals("public-ip")) {
+      return reservedIp();
+    }
     String fields =
         switch (kind) {
           case "elastic-ip" -> "allocation: " + lookup.publicIp(ADDRESS, options.ip);
-          case "public-ip" -> reservedIp();
           case "private-ip" ->
               prompter.get(
                   "--ip",
@@ -205,18 +213,19 @@ outside-check: {tcp: PORT}
                   text -> privateIp("address", text));
           default -> route();
         };
-    return "type: " + kind + "\n" + fields;
+    return new Moving("type: " + kind + "\n" + fields, false);
   }
 
   /** On a private IP of its own, the address leaves each node the public IP that its beats use. */
-  private String reservedIp() throws InvalidInputException, IOException {
+  private Moving reservedIp() throws InvalidInputException, IOException {
     String id = lookup.publicIp(ADDRESS, options.ip);
     String carrier =
         options.privateIp.isEmpty() ? lookup.carrier(id).orElse("") : options.privateIp;
+    String yaml = "type: public-ip\nid: " + id;
+    String note = "\n# Its traffic arrives for this secondary IP, which moves with it.\n";
     return carrier.isEmpty()
-        ? "id: " + id
-        : "id: %s\n# Its traffic arrives for this secondary IP, which moves with it.\n%s"
-            .formatted(id, privateIp("private-ip", carrier));
+        ? new Moving(yaml, false)
+        : new Moving(yaml + note + privateIp("private-ip", carrier), true);
   }
 
   private String privateIp(String key, String text) throws InvalidInputException {

@@ -355,7 +355,15 @@ final class InitCommandTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"redis-server", "valkey", "postgresql@17-main.service", "mariadb", "mysqld"})
+      strings = {
+        "redis-server",
+        "redis6",
+        "redis_6379",
+        "valkey",
+        "postgresql@17-main.service",
+        "mariadb",
+        "mysqld"
+      })
   void aDatabaseNeedsAnAnswerOnWhoElectsItsPrimary(String unit) throws IOException {
     Exception error =
         assertThrows(
@@ -383,6 +391,17 @@ final class InitCommandTest {
     assertTrue(
         Files.readString(folder.resolve("beacon_settings.yaml"))
             .endsWith("\nallow: {commands: [/usr/lib/handoff-beacon/redis-is-primary]}\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "redis-server@cache, /etc/redis/redis-cache.conf",
+    "redis_6380, /etc/redis/6380.conf"
+  })
+  void aFurtherRedisInstanceIsCheckedByItsOwnFile(String unit, String file) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --elected-by sentinel --service " + unit);
+
+    assertTrue(Files.readString(folder.resolve("cluster.yaml")).contains("--config, " + file));
   }
 
   @ParameterizedTest
