@@ -1,9 +1,10 @@
 #!/bin/sh -e
 # For new machines. Run this once on each node, as root, in this folder.
-# A new Postfix relays for nobody, and has had no mail.
+# A new Postfix relays for nobody, and has neither had nor sent mail.
 own='^(relayhost|relay_domains|smtp_bind_address|virtual_.*|.*transport_maps|home_mailbox) = .'
 if postconf -n 2>/dev/null | grep -E "$own|^mynetworks = (.* )?([^1[]|1[^2])" ||
-  find /var/mail /var/spool/postfix/deferred -type f -size +0 2>/dev/null | grep -m 1 .; then
+  find /var/mail /var/spool/postfix/deferred -type f -size +0 2>/dev/null | grep -m 1 . ||
+  journalctl --quiet --identifier postfix/smtp --lines 1 2>/dev/null | grep .; then
   echo "This Postfix is in use. Nothing was changed: see 'If it runs already'." >&2
   exit 2
 fi
