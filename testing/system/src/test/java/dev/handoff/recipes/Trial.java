@@ -245,9 +245,11 @@ final class Trial {
   }
 
   private boolean hasLostALink(Instant since) throws Exception {
-    String lines = "journalctl -u handoff-beacon --since @%d | grep -c 'link to .*: down' || :";
+    String count =
+        "journalctl -u handoff-beacon --since @%d | grep -c 'link to .*: down' || :"
+            .formatted(since.getEpochSecond());
     for (VirtualMachine node : bed.nodes()) {
-      if (!node.sh(lines.formatted(since.getEpochSecond())).equals("0")) {
+      if (!node.sh(count).equals("0")) {
         return true;
       }
     }
