@@ -57,12 +57,19 @@ final class Machines {
   private final Namespace workstation = vpc.plugIn(WORKSTATION);
   private final Path folder;
   private final URI moto;
+  private final String installed;
   private final Map<String, VirtualMachine> machines = new ConcurrentHashMap<>();
   private final Map<Host, URI> metadataByHost = new ConcurrentHashMap<>();
   private final List<Ec2Metadata> metadata = new ArrayList<>();
   private final Relay metadataRelay;
 
   Machines(Path folder, URI moto) throws IOException, InterruptedException {
+    this(folder, moto, "");
+  }
+
+  /** Creates machines that have more of Debian's packages, which are separated by blanks. */
+  Machines(Path folder, URI moto, String more) throws IOException, InterruptedException {
+    installed = (PACKAGES + " " + more).strip();
     this.folder = folder;
     this.moto = moto;
     metadataRelay = new Relay(vpc.router(), Vpc.METADATA, 80, this::metadataFor);
@@ -112,14 +119,14 @@ final class Machines {
    */
   void launch(String name, URI metadataService, URI server)
       throws IOException, InterruptedException {
-    VirtualMachine machine = create(name, PACKAGES, metadataService);
+    VirtualMachine machine = create(name, installed, metadataService);
     machine.forward(server.getPort(), () -> server);
     machine.boot();
   }
 
   /** Boots an instance of moto. */
   void launch(String name, String instance) throws IOException, InterruptedException {
-    VirtualMachine machine = createOnAws(name, PACKAGES, instance);
+    VirtualMachine machine = createOnAws(name, installed, instance);
     machine.forward(moto.getPort(), () -> moto);
     machine.write("/var/lib/cloud/data/instance-id", instance + "\n");
     machine.boot();
@@ -131,7 +138,7 @@ final class Machines {
    */
   Ec2Metadata launch(String name, String instance, byte[] userData)
       throws IOException, InterruptedException {
-    VirtualMachine machine = createOnAws(name, PACKAGES + " ca-certificates cloud-init", instance);
+    VirtualMachine machine = createOnAws(name, installed + " ca-certificates cloud-init", instance);
     String seed = "/var/lib/cloud/seed/nocloud/";
     machine.write("/etc/cloud/cloud.cfg.d/99-namespace.cfg", CLOUD_INIT);
     machine.write(seed + "meta-data", "instance-id: " + instance + "\n");
@@ -144,6 +151,20 @@ final class Machines {
     machine.write("/etc/sudoers.d/s3", "Defaults env_file=/etc/s3.env\n");
     machine.powerOn();
     return metadata.getLast();
+  }
+
+  Vpc vpc() {
+    return vpc;
+  }
+
+  /** Boots a machine with the same packages in the place of {@link Host#INTERNET}. */
+  VirtualMachine launchSite() throws IOException, InterruptedException {
+    vpc.unplug(Host.INTERNET);
+    VirtualMachine site = new VirtualMachine(vpc, Host.INTERNET, installed);
+    machines.put(site.name(), site);
+    site.prepare(PREPARE, "site", "");
+    site.boot();
+    return site;
   }
 
   List<String> names() {

@@ -89,10 +89,15 @@ abstract class ProxyPairCase {
             .addresses()
             .getFirst()
             .allocationId();
-    machines = new Machines(folder, moto);
+    machines = new Machines(folder, moto, morePackages());
     machines.launch("lb1", instance("lb1").instanceId());
     machines.launch("lb2", instance("lb2").instanceId());
     shell = new Workstation(folder, moto, machines.ssh(Tool.SSH.path()));
+  }
+
+  /** Returns the packages that the machines have besides HAProxy, separated by blanks. */
+  String morePackages() {
+    return "";
   }
 
   @AfterEach
