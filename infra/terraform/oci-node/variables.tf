@@ -123,7 +123,7 @@ variable "paths" {
 
 variable "settings" {
   description = <<-EOT
-    Additional beacon.yaml keys, see docs/reference/beacon-yaml.md. Example: {allow = {commands = ["/usr/sbin/haproxy"]}, reboot =
+    Additional beacon.yaml keys, see docs/reference/beacon-yaml.md. Example: {allow = {commands = [["/usr/sbin/nginx", "-t"]]}, reboot =
     ["systemctl", "reboot", "--force"]}.
   EOT
   type        = any

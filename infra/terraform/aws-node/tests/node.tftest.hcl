@@ -142,12 +142,12 @@ run "a_file_that_does_not_name_its_architecture_is_refused" {
 run "settings_reach_the_beacon" {
   variables {
     paths    = ["ens6", "ens5"]
-    settings = { allow = { commands = ["/usr/sbin/haproxy"] } }
+    settings = { allow = { commands = [["/usr/sbin/nginx", "-t"]] } }
   }
 
   assert {
     condition = (
-      yamldecode(output.beacons["srv-lb01"]).allow.commands == ["/usr/sbin/haproxy"] &&
+      yamldecode(output.beacons["srv-lb01"]).allow.commands == [["/usr/sbin/nginx", "-t"]] &&
       yamldecode(output.beacons["srv-lb01"]).transport.paths == ["ens6", "ens5"]
     )
     error_message = "What a spec may have run here, and by which interfaces beats leave."

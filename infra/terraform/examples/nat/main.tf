@@ -25,7 +25,7 @@ module "node" {
   cluster    = "nat"
   nodes      = keys(local.nodes)
   package    = var.package
-  settings   = { allow = { commands = ["/usr/lib/handoff-beacon/nat/flows"] } }
+  settings   = { allow = { commands = [for verb in ["start", "stop", "monitor", "check"] : ["/usr/lib/handoff-beacon/nat/flows", verb]] } }
 
   setup = <<-EOT
     export DEBIAN_FRONTEND=noninteractive

@@ -20,9 +20,12 @@
 # Default: nothing is allowed. Allowing an interpreter such as sh allows everything.
 # So does a program or an agent that takes the path of a program or a configuration file.
 #allow:
-#  # Programs of processes, commands, monitors and probes, by their absolute paths; with '/' at the
-#  # end, all programs in that folder and below; or: any
-#  commands: [/usr/local/lib/handoff/]
+#  # What processes, commands, monitors and probes may run; or: any
+#  commands:
+#    # Only this command line.
+#    - [/usr/sbin/nginx, -t]
+#    # A script of your own with any arguments; with '/' at the end, all in that folder and below.
+#    - /usr/local/lib/handoff/
 #  # Variables that a spec may set for processes: NAME, or NAME=VALUE for this value only; or: any
 #  environment: [PORT]
 #  # Certificates and keys that https checks may read, written like the programs; or: any

@@ -268,8 +268,12 @@ public final class Fields {
   /** A list of texts of one form, at least one. */
   public List<String> texts(String key, Formats form, String example) {
     return list(key, example).stream()
-        .map(element -> scalars.text(element, "an element of " + describeKey(key), form))
-        .toList();
+        .map(each -> element(each, key, form)).toList();
+  }
+
+  /** One text of the list under a key. */
+  public String element(Node node, String key, Formats form) {
+    return scalars.text(node, "an element of " + describeKey(key), form);
   }
 
   /** A program and its arguments. */
@@ -278,7 +282,8 @@ public final class Fields {
     return node == null ? List.of() : command(node, key);
   }
 
-  List<String> command(Node node, String key) {
+    /** A program and its arguments that stand somewhere under a key. */
+  public List<String> command(Node node, String key) {
     List<String> words = new ArrayList<>();
     for (Node word : nonEmptyList(node, key, "[/path/to/program, argument]")) {
       words.add(scalars.argument(word, "an argument in " + describeKey(key)));

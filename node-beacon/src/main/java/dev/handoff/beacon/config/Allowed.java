@@ -1,5 +1,6 @@
 package dev.handoff.beacon.config;
 
+import java.util.List;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -8,8 +9,10 @@ import java.util.Set;
  * runs as root, so the machine decides. Allowing a program that runs its arguments, such as {@code
  * sh}, allows everything.
  *
- * @param commands programs, as absolute paths; one that ends with {@code /} allows all programs in
- *     that folder and below
+  * @param commands programs that may run with any arguments, as absolute paths; one that ends with
+ *     {@code /} allows all programs in that folder and below
+ * @param commandLines programs that may run only with these arguments: an absolute path, and then
+ *     each argument
  * @param environment variables that a spec may set for these programs: {@code NAME} with any value,
  *     {@code NAME=VALUE} with this one
  * @param files certificates and keys that checks may read, written like {@code commands}
@@ -18,7 +21,8 @@ import java.util.Set;
  * @param agentRoot below which agents are installed, in {@code resource.d/PROVIDER/AGENT}
  */
 public record Allowed(
-    Names commands,
+        Names commands,
+    Set<List<String>> commandLines,
     Names environment,
     Names files,
     Names agents,
@@ -31,6 +35,15 @@ public record Allowed(
   /** Allows nothing. This is the default. */
   public static final Allowed NOTHING =
       new Allowed(Names.NONE, Names.NONE, Names.NONE, Names.NONE, Names.NONE, AGENT_ROOT);
+
+    public Allowed {
+    commandLines = Set.copyOf(commandLines);
+  }
+
+  /** Creates a list without whole command lines. */
+  public Allowed(Names commands, Names environment, Names files, Names agents, Names parameters, Path agentRoot) {
+    this(commands, Set.of(), environment, files, agents, parameters, agentRoot);
+  }
 
   /**
    * Allowed names.
@@ -66,14 +79,16 @@ public record Allowed(
   }
 
   /**
-   * Returns whether a program may run.
+   * Returns whether a program may run with these arguments.
    *
    * @param program an absolute path. Links are not resolved here: who can write them is checked
    *     when the program runs. A path with {@code ..} is rejected, because after a link it leads to
    *     another folder than it seems to
    */
-  public boolean command(Path program) {
-    return commands.allow(program);
+    public boolean command(Path program, List<String> arguments) {
+    return commands.allow(program)
+        || commandLines.stream()
+            .anyMatch(line -> Names.of(line.getFirst()).allow(program) && line.subList(1, line.size()).equals(arguments));
   }
 
   /** Returns whether a check may read a file. The path is treated like that of a program. */

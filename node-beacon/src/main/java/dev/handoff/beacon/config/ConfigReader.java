@@ -1,5 +1,10 @@
 package dev.handoff.beacon.config;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import dev.handoff.config.Place;
 import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
@@ -33,8 +38,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  *   listen: 10.0.1.5                         # default: the primary address, the spec's port
  *   advertise: 10.0.1.5:7447                 # where peers send to; default: as listen
  * allow:                                     # what a spec may run here; default: nothing
- *   commands: [/usr/local/bin/check-web]     # programs of processes, commands, monitors, probes;
- *                                            # "/opt/checks/": all in that folder; any: all
+ *   commands:                                # for processes, commands, monitors, probes; or: any
+ *     - [/usr/sbin/nginx, -t]                # only this command line
+ *     - /usr/local/bin/check-web             # with any arguments; "/opt/checks/": the whole folder
  *   environment: [PORT, MODE=live]           # variables that a spec may set for them;
  *                                            # default: none, but any with 'commands: any'
  *   agents: [heartbeat:apache]               # resource agents, or any
@@ -195,8 +201,20 @@ public final class ConfigReader {
 
   private Allowed allowed(Node node) {
     Fields fields = Fields.of(node, "'allow'", problems);
-    Names commands =
-        names(fields, "commands", Formats.PROGRAM, "[/usr/local/bin/check-web] or any");
+        List<String> programs = new ArrayList<>();
+    Set<List<String>> lines = new HashSet<>();
+    boolean any = isAny(fields.optional("commands"));
+    if (fields.has("commands") && !any) {
+      for (Node entry : fields.list("commands", "[[/usr/sbin/nginx, -t]] or any")) {
+        if (entry instanceof SequenceNode line) {
+          lines.add(commandLine(fields, line));
+        } else {
+          programs.add(fields.element(entry, "commands", Formats.PROGRAM));
+        }
+      }
+    }
+    Names commands = any ? Names.ANY : Names.of(programs.toArray(String[]::new));
+
     Names agents = names(fields, "agents", Formats.AGENT, "[heartbeat:apache] or any");
     // If any program is allowed, variables, files and parameters add no risk.
     Names environment =
@@ -214,7 +232,8 @@ public final class ConfigReader {
     String root = fields.optionalText("agent-root", Formats.PROGRAM);
     fields.refuseUnknown();
     return new Allowed(
-        commands,
+                commands,
+ lines,
         environment,
         files,
         agents,
@@ -222,12 +241,27 @@ public final class ConfigReader {
         root == null ? Allowed.AGENT_ROOT : Path.of(root));
   }
 
+    private List<String> commandLine(Fields fields, SequenceNode line) {
+    List<String> words = fields.command(line, "commands");
+    if (!words.isEmpty() && !words.getFirst().matches("/.*[^/]")) {
+      problems.add(
+          Place.of(line),
+          "a command line in 'commands' does not begin with the absolute path of a program",
+          "for example [/usr/sbin/nginx, -t]");
+    }
+    return words;
+  }
+
+  private static boolean isAny(@Nullable Node node) {
+    return node instanceof ScalarNode scalar && scalar.getValue().equals("any");
+  }
+
   private static Names names(Fields fields, String key, Formats form, String example) {
     Node node = fields.optional(key);
     if (node == null) {
       return Names.NONE;
     }
-    if (node instanceof ScalarNode scalar && scalar.getValue().equals("any")) {
+    if (isAny(node)) {
       return Names.ANY;
     }
     return Names.of(

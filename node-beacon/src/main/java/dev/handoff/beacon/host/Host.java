@@ -1,5 +1,8 @@
 package dev.handoff.beacon.host;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.address.AddressDriver;
 import dev.handoff.beacon.host.address.Connections;
@@ -148,6 +151,27 @@ public final class Host {
     return refused != null || service.standbyCheck().isEmpty()
         ? refused
         : commands.refusal(service.standbyCheck(), null);
+  }
+
+    /**
+   * Returns why a plan must not replace the held one; empty: it may. For example, a spec gives a
+   * running service arguments that the allow list lacks. The beacon would stop it for the restart,
+   * and then refuse to start it.
+   */
+  public Optional<String> forbiddenChange(Plan held, Plan next) {
+    Set<String> allowed =
+        services(held)
+            .filter(service -> driver(service).forbidden(service) == null)
+            .map(Service::name)
+            .collect(Collectors.toSet());
+    return services(next)
+        .filter(service -> allowed.contains(service.name()))
+        .flatMap(service -> Stream.ofNullable(driver(service).forbidden(service)))
+        .findFirst();
+  }
+
+  private static Stream<Service> services(Plan plan) {
+    return plan.groups().stream().flatMap(group -> group.services().stream());
   }
 
   /** Returns why {@link #reboot} would not run this command, or null. */

@@ -1,5 +1,8 @@
 package dev.handoff.commands.init;
 
+import java.util.ArrayList;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -40,21 +43,41 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
     };
   }
 
-  /** Returns the programs that {@code init} has put into a spec, which the nodes must allow. */
-  static List<String> programsOf(ClusterSpec spec) {
-    Stream<String> checks =
-        spec.probes().stream()
-            .flatMap(probe ->
-                probe instanceof Probe.Primary primary
-                        && primary.check() instanceof Monitor.Check.Command check
-                    ? Stream.of(check.command().getFirst())
-                    : Stream.empty());
-    return Stream.concat(
-            checks, NatGateway.isIn(spec) ? Stream.of(NatGateway.HOOK) : Stream.empty())
+    /**
+   * Returns each command line of a spec, which the nodes must allow. A program without a path is
+   * left out, because only a node knows where it is.
+   */
+  static List<List<String>> commandsOf(ClusterSpec spec) {
+    List<List<String>> lines = new ArrayList<>();
+    List<Monitor.Check> checks = new ArrayList<>();
+    for (Service service : spec.groups().stream().flatMap(g -> g.services().stream()).toList()) {
+      if (service.kind() instanceof Kind.Command hook) {
+        lines.addAll(List.of(hook.start(), hook.stop(), hook.monitor()));
+      } else if (service.kind() instanceof Kind.Supervised process) {
+        lines.add(process.command());
+      }
+      lines.add(service.standbyCheck());
+      service.monitors().forEach(monitor -> checks.add(monitor.check()));
+    }
+    for (Probe probe : spec.probes()) {
+      if (probe instanceof Probe.Primary primary) {
+        checks.add(primary.check());
+      } else if (probe instanceof Probe.Command command) {
+        lines.add(command.command());
+      }
+    }
+    for (Monitor.Check check : checks) {
+      if (check instanceof Monitor.Check.Command(List<String> command)) {
+        lines.add(command);
+      }
+    }
+    return lines.stream()
+        .filter(line -> !line.isEmpty() && line.getFirst().startsWith("/"))
+        .distinct()
         .toList();
   }
 
-  /** Quotes a value unless both Handoff and Terraform read it as this text. */
+/** Quotes a value unless both Handoff and Terraform read it as this text. */
   static String scalar(String value) {
     boolean plain =
         value.matches("[A-Za-z][\\w.@-]*|\\d+(\\.\\d+){3}(/\\d+)?")

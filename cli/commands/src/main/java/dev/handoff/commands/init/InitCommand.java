@@ -167,14 +167,18 @@ public final class InitCommand implements Callable<Integer> {
       notes.addAll(project.missingCompartments(lookup.variables(draft.spec())));
     }
     notes.addAll(toFinish(cloud, draft, lookup));
-    for (String program : Draft.programsOf(draft.spec())) {
-      if (!project.variables().contains(program)) {
-        notes.add(
-            "Allow %s in terraform.tfvars: beacon_settings = { allow = { commands = [\"%1$s\"] } }"
-                .formatted(program));
+        List<List<String>> missing = new ArrayList<>();
+    for (List<String> line : Draft.commandsOf(draft.spec())) {
+      if (!project.variables().contains(TerraformFiles.list(line))) {
+        missing.add(line);
       }
     }
-    notes.addAll(new TerraformFiles(cloud).notes(project.settings(), endpointTables));
+    if (!missing.isEmpty()) {
+      notes.add(
+          "Allow the commands of this cluster in terraform.tfvars:\n"
+              + TerraformFiles.allowing(missing).indent(4).stripTrailing());
+    }
+notes.addAll(new TerraformFiles(cloud).notes(project.settings(), endpointTables));
     command
         .commandLine()
         .getOut()

@@ -1,5 +1,7 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.events.json.Json;
+import java.util.stream.Collectors;
 import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -22,7 +24,7 @@ record SamFiles(
   private static final String SETTINGS =
       """
       # More keys for the beacon.yaml of each node. 'handoff enroll' rolls out a change. For example:
-      # allow: {commands: [/usr/local/bin/my-check]}
+      # allow: {commands: [[/usr/local/bin/my-check, argument]]}
       """;
 
   /** Returns the text of each file by its name, unless the template cannot do what is asked. */
@@ -43,8 +45,11 @@ record SamFiles(
     parameters.put("VpcId", known.getOrDefault("vpc_id", ""));
     parameters.put("LinkPort", link == null ? "" : "" + link.port());
     parameters.put("EndpointRouteTables", String.join(",", endpointTables));
-    List<String> programs = Draft.programsOf(spec);
-    String allow = programs.isEmpty() ? "" : "allow: {commands: " + programs + "}\n";
+        String lines =
+        Draft.commandsOf(spec).stream()
+            .map(line -> "    - " + line.stream().map(Json::write).toList() + "\n")
+            .collect(Collectors.joining());
+    String allow = lines.isEmpty() ? "" : "allow:\n  commands:\n" + lines;
     return Map.of(
         SamConfig.FILE,
         new SamConfig(name, known.getOrDefault("region", "")).text(parameters),

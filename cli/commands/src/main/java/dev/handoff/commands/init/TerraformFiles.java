@@ -1,5 +1,6 @@
 package dev.handoff.commands.init;
 
+import java.util.stream.Collectors;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.CloudName;
 import java.io.IOException;
@@ -56,11 +57,18 @@ record TerraformFiles(CloudName cloud) {
         }
       }
     }
-    List<String> programs = Draft.programsOf(spec);
-    if (!programs.isEmpty()) {
-      entries.add("beacon_settings = { allow = { commands = %s } }".formatted(list(programs)));
+        List<List<String>> lines = Draft.commandsOf(spec);
+    if (!lines.isEmpty()) {
+      entries.add(allowing(lines));
     }
     return "# main.tf describes these variables.\n\n" + String.join("\n\n", entries) + "\n";
+  }
+
+    /** Returns the variable that allows exactly these command lines. */
+  static String allowing(List<List<String>> lines) {
+    return lines.stream()
+        .map(line -> "  " + list(line) + ",\n")
+        .collect(Collectors.joining("", "beacon_settings = { allow = { commands = [\n", "] } }"));
   }
 
   /** Returns the value of a string in the text of terraform.tfvars; empty if it is not set. */

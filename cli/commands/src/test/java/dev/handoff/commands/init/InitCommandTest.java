@@ -178,7 +178,7 @@ final class InitCommandTest {
     init("--cloud aws --node a,b --address nat-gateway");
 
     String variables = Files.readString(folder.resolve("terraform.tfvars"));
-    assertTrue(variables.contains("commands = [\"/usr/lib/handoff-beacon/nat/flows\"]"), variables);
+    assertTrue(variables.contains("  [\"/usr/lib/handoff-beacon/nat/flows\", \"check\"],\n"), variables);
     assertTrue(out.toString().contains("/10 PRIVATE-IP-OF-a PRIVATE-IP-OF-b\n"), out::toString);
   }
 
@@ -390,7 +390,7 @@ final class InitCommandTest {
     assertFalse(spec().groups().getFirst().hasExclusiveProgram());
     assertTrue(
         Files.readString(folder.resolve("beacon_settings.yaml"))
-            .endsWith("\nallow: {commands: [/usr/lib/handoff-beacon/redis-is-primary]}\n"));
+            .endsWith("  commands:\n    - [\"/usr/lib/handoff-beacon/redis-is-primary\"]\n"));
   }
 
   @ParameterizedTest
@@ -418,7 +418,7 @@ final class InitCommandTest {
     assertEquals(List.of(), spec().groups().getFirst().services());
     assertTrue(
         Files.readString(folder.resolve("terraform.tfvars"))
-            .contains("commands = [\"" + program + "\"]"));
+            .contains("commands = [\n  [\"" + program + "\""));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.text.Durations;
 import dev.handoff.importer.draft.Field;
@@ -191,16 +192,15 @@ final class VrrpChecks {
           Kind.REVIEW,
           check.at(),
           check.name(),
-          "allowing "
-              + program
-              + " in beacon.yaml lets a spec run everything as root: put this check into a script, and allow only that");
-    } else {
+                    "allowing %s in beacon.yaml lets a spec run everything as root: put this check into a script, and allow only that"
+              .formatted(program));
+} else {
       remarks.add(
           Kind.NOTE,
           check.at(),
           check.name(),
-          "the beacon runs it as root once beacon.yaml allows "
-              + program
+          "the beacon runs it as root once beacon.yaml allows the line "
+              + check.command().stream().map(Json::write).toList()
               + "; it must report by its exit code, not by stopping keepalived");
     }
   }

@@ -1,5 +1,8 @@
 package dev.handoff.beacon.host.exec;
 
+import dev.handoff.events.json.Json;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.events.spec.Kind;
@@ -10,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Runs commands that come from a spec, if this machine allows their program. */
+/** Runs commands that come from a spec, if this machine allows them. */
 public final class AllowedCommands {
 
   private final Allowed allowed;
@@ -96,11 +99,19 @@ public final class AllowedCommands {
    */
   public @Nullable String forbidden(List<String> command, @Nullable String directory) {
     Path path = Programs.path(command.getFirst(), directory).orElse(null);
-    if (path == null || allowed.command(path)) {
+        List<String> arguments = command.subList(1, command.size());
+    if (path == null || allowed.command(path, arguments)) {
       return null;
     }
     return Allowed.hasParentReference(path)
         ? "the beacon.yaml of this machine does not allow '..' in the path of a program: " + path
-        : Allowed.advice(path.normalize().toString(), "it", "commands");
+        : Allowed.advice(entry(path.normalize(), arguments), "it", "commands");
+  }
+
+  /** Returns the entry that allows only this command line. It is valid in YAML and in HCL. */
+  private static String entry(Path program, List<String> arguments) {
+    return Stream.concat(Stream.of(program.toString()), arguments.stream())
+        .map(Json::write)
+        .collect(Collectors.joining(", ", "[", "]"));
   }
 }

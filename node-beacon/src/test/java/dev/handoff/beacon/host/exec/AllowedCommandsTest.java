@@ -1,5 +1,8 @@
 package dev.handoff.beacon.host.exec;
 
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -31,9 +34,28 @@ class AllowedCommandsTest {
   void rejectsUnlistedProgram() throws Exception {
     assertEquals(
         new Result.NotRun(
-            "the beacon.yaml of this machine does not allow /bin/sh: add it to 'commands' of"
+            "the beacon.yaml of this machine does not allow [\"/bin/sh\", \"-c\", \"true\"]: add it to 'commands' of"
                 + " 'allow' in beacon_settings, and enroll again"),
         allowing("/bin/echo").run(List.of("/bin/sh", "-c", "true"), new Task(1)));
+  }
+
+    @Test
+  void aCommandLineAllowsItself() throws Exception {
+    assertEquals(
+        new Result.Exited(0, "a b"),
+        allowingOnly("/bin/echo", "a", "b").run(List.of("/bin/echo", "a", "b"), new Task(1)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/bin/echo", "/bin/echo|a", "/bin/echo|a|b|c", "/bin/echo|a b", "/bin/true|a|b"})
+  void aCommandLineAllowsNoOther(String other) {
+    assertNotNull(allowingOnly("/bin/echo", "a", "b").refusal(List.of(other.split("\\|", -1)), null));
+  }
+
+  private static AllowedCommands allowingOnly(String... line) {
+    Names none = Names.NONE;
+    return new AllowedCommands(
+        new Allowed(none, Set.of(List.of(line)), none, none, none, none, Allowed.AGENT_ROOT));
   }
 
   @Test
