@@ -1,6 +1,7 @@
 package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.host.exec.CleanProcess;
+import dev.handoff.beacon.host.exec.ProcessMark;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.host.systemd.ClusterUnits;
 import dev.handoff.beacon.host.systemd.UnitFlags;
@@ -283,6 +284,7 @@ public final class KillTimer {
     ProcessBuilder builder = CleanProcess.leader(command);
     builder.environment().put("SCRIPT", SCRIPT);
     builder.environment().put("STANDBY", file.resolveSibling(UnitFlags.STANDBY).toString());
+    builder.environment().put("CGROUP", ProcessMark.CONTROL_GROUP);
     builder.environment().put("PIDS", state.pidFolder().toString());
     return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
   }

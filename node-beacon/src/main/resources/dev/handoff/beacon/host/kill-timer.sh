@@ -40,6 +40,14 @@ family() {
       for (pid in ours) print pid
     }'
 }
+# Any user can set the mark. So it counts only in the beacon's control group, if $CGROUP names that.
+is_ours() {
+  [ -n "$CGROUP" ] || return 0
+  while read -r line; do
+    case $line/ in "$CGROUP"/*) return ;; esac
+  done <"/proc/$1/cgroup"
+  false
+}
 # Prints a property of a unit. systemctl quotes a name that has a backslash.
 show() {
   systemctl show --property="$1" -- "$2" | sed 's/^[^=]*=//; s/"//g; s/\\\\/\\/g'
@@ -98,7 +106,7 @@ for target in $targets; do
         # runuser, su and sudo reset the mark, and a full disk has no pid file.
         for pid in $(family "$PIDS/${target#*/}"); do kill -s KILL -- "-$pid" "$pid"; done
         grep -ls "^Max file locks  *$name " /proc/[0-9]*/limits |
-          while IFS=/ read -r _ _ pid _; do kill -KILL "$pid"; done
+          while IFS=/ read -r _ _ pid _; do is_ours "$pid" && kill -KILL "$pid"; done
       done ;;
   esac 2>/dev/null &
 done

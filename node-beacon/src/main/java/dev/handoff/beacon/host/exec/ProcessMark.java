@@ -17,11 +17,24 @@ import java.util.stream.Stream;
  * <p>It is their soft {@code RLIMIT_LOCKS}, which Linux has not enforced since 2.4.25 (see
  * getrlimit(2)). A variable would not do, because nginx and Redis overwrite their environment, and
  * a control group needs privileges. Without {@code prlimit} of util-linux nothing is marked.
+ *
+ * <p><em>Any user can read and set that limit,</em> and could so keep a stop from ending. Under
+ * systemd the mark therefore counts only inside the beacon's control group, which no user can
+ * enter.
  */
 public record ProcessMark(long number) {
 
   private static final String PRLIMIT = "/usr/bin/prlimit";
   private static final String LIMIT = "Max file locks";
+
+  /**
+   * The line of {@code /proc/self/cgroup} that names the beacon's unit; empty if systemd has not
+   * started this process.
+   */
+  public static final String CONTROL_GROUP =
+      System.getenv("NOTIFY_SOCKET") != null && Files.isDirectory(Path.of("/run/systemd/system"))
+          ? controlGroup(ProcessHandle.current().pid())
+          : "";
 
   public static ProcessMark of(String name) {
     UUID hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
@@ -39,7 +52,21 @@ public record ProcessMark(long number) {
   }
 
   public boolean isOn(long pid) {
-    return limit(pid).contains(" " + number + " ");
+    return limit(pid).contains(" " + number + " ")
+        && (CONTROL_GROUP.isEmpty() || (controlGroup(pid) + "/").startsWith(CONTROL_GROUP + "/"));
+  }
+
+  /** With the first version of control groups, systemd has a named hierarchy (cgroups(7)). */
+  private static String controlGroup(long pid) {
+    try {
+      return Files.readString(Path.of("/proc/" + pid + "/cgroup"), StandardCharsets.ISO_8859_1)
+          .lines()
+          .filter(line -> line.matches("(0:|[0-9]+:name=systemd):.*"))
+          .findFirst()
+          .orElse("");
+    } catch (IOException _) {
+      return "";
+    }
   }
 
   /** Returns the live processes with this mark. */
