@@ -78,6 +78,17 @@ final class InitOnOciTest {
   }
 
   @Test
+  void warnsOfANodeThatAcceptsImdsV1() {
+    instances.acceptImdsV1(instance);
+
+    InitRun run = init("--address private-ip --ip 10.0.0.50");
+
+    run.assertPrints("Node a accepts IMDSv1");
+    run.assertPrints("true}' --instance-id " + instance);
+    assertFalse(run.output().contains("Node b accepts"), run::output);
+  }
+
+  @Test
   void findsTheReservedPublicIpOfTheNodes() {
     vcn.reservedPublicIp("203.0.113.1", null);
     String id = vcn.reservedPublicIp("203.0.113.2", vcn.primaryIp(vnic));

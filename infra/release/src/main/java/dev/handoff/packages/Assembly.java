@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * usr/bin/handoff-beacon
  * usr/lib/handoff-beacon/        runtime/, lib/*.jar, jvm.options, class-path,
  *                                classes-*.lst, create-class-archive, find-java, block-units, nat/,
- *                                redis-is-primary
+ *                                redis-is-primary, metadata-for-root.nft
  * usr/lib/systemd/system/        the units, and a drop-in for login sessions
  * usr/share/doc/handoff-beacon/  copyright, changelog.gz, beacon.yaml
  * usr/share/man/man8/handoff-beacon.8.gz
@@ -47,6 +47,7 @@ public final class Assembly {
       List.of(
           "handoff-beacon.service",
           "handoff-standby.service",
+          "handoff-metadata-for-root.service",
           "handoff-services.target",
           "session-.scope.d/handoff-session.conf");
 
@@ -118,6 +119,7 @@ public final class Assembly {
     copyProgram(sources.resolve("create-class-archive"), home.resolve("create-class-archive"));
     copyProgram(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
     copy(sources.resolve("find-java"), home.resolve("find-java"));
+    copy(sources.resolve("metadata-for-root.nft"), home.resolve("metadata-for-root.nft"));
     copy(sources.resolve("block-units"), home.resolve("block-units"));
     for (String program :
         List.of("redis-is-primary", "nat/flows", "nat/relay", "nat/upkeep", "nat/setup")) {

@@ -45,7 +45,10 @@ final class InitOnAwsTest {
   @BeforeAll
   static void createAccount() {
     try (ExistingInstances account = new ExistingInstances(Region.EU_NORTH_1)) {
-      nodes = List.of(account.launch("lb1"), account.launch("lb2"));
+      nodes =
+          List.of(
+              account.launch("lb1"),
+              account.launch("lb2", r -> r.metadataOptions(o -> o.httpTokens("required"))));
       String replaced = String.valueOf(account.launch("lb1").instance());
       account.ec2.terminateInstances(r -> r.instanceIds(replaced));
       account.launch("twin");
@@ -65,6 +68,14 @@ final class InitOnAwsTest {
 
     assertEquals(nodes, run.spec().nodes());
     assertEquals(new Address.ElasticIp("address", allocation, null), run.address());
+  }
+
+  @Test
+  void warnsOfANodeThatAcceptsImdsV1() {
+    InitRun run = init(PAIR + "--address elastic-ip");
+
+    run.assertPrints("--http-tokens required --instance-id " + nodes.getFirst().instance());
+    assertFalse(run.output().contains("lb2 accepts IMDSv1"), run::output);
   }
 
   @Test

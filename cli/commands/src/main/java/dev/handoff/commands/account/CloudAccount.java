@@ -3,6 +3,7 @@ package dev.handoff.commands.account;
 import dev.handoff.commands.pool.PoolSetup;
 import dev.handoff.commands.stack.StackSetup;
 import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.CloudName;
@@ -99,6 +100,16 @@ public interface CloudAccount extends AutoCloseable {
    * store. Each says what to do.
    */
   default List<String> cutOff(ClusterSpec spec, String functionSubnet) {
+    return List.of();
+  }
+
+  /**
+   * Oracle Cloud: returns the nodes that accept IMDSv1. The {@link #network} leaves them out there,
+   * because the function and viewers may read no instance.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
+  default List<NetworkFinding> exposed(ClusterSpec spec) throws IOException {
     return List.of();
   }
 

@@ -28,6 +28,7 @@ import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.retrier.RetryConfiguration;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -191,6 +192,26 @@ public final class OciInventory implements CloudAccount {
     return Stream.concat(
             routes.ofNodes(spec).stream(), routes.ofFunction(spec, functionSubnet).stream())
         .map(finding -> capital(finding.what()) + ". " + capital(finding.remedy()))
+        .toList();
+  }
+
+  @Override
+  public List<NetworkFinding> exposed(ClusterSpec spec) throws IOException {
+    var request = ListInstancesRequest.builder().compartmentId(compartment).build();
+    List<String> open =
+        list(compute.getPaginators().listInstancesRecordIterator(request)).stream()
+            .filter(each -> each.getInstanceOptions() != null)
+            .filter(each ->
+                !Boolean.TRUE.equals(each.getInstanceOptions().getAreLegacyImdsEndpointsDisabled()))
+            .map(each -> each.getId())
+            .toList();
+    return spec.nodes().stream()
+        .filter(node -> node.instance() != null && open.contains(node.instance()))
+        .map(node ->
+            NetworkFinding.imdsV1(
+                node.name(),
+                "oci compute instance update --instance-options '{\"areLegacyImdsEndpointsDisabled\": true}' --instance-id "
+                    + node.instance()))
         .toList();
   }
 

@@ -4,6 +4,7 @@ import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.NoCredentialsException;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.PoolSpec;
@@ -63,6 +64,9 @@ public final class Doctor {
       FallbackChecks.of(spec, installation.ec2()).forEach(results);
       String fine = "each node has a route to DynamoDB that does not move";
       NetworkChecks.of(spec, "store", preflight.network().store(), fine).forEach(results);
+      for (NetworkFinding node : preflight.network().exposed()) {
+        results.accept(Check.warn("metadata", spec.cluster() + ": " + node.what(), node.remedy()));
+      }
       for (PoolSpec pool : spec.pools()) {
         try (AutoScalingClient scaling = installation.autoScaling()) {
           new PoolChecks(spec, pool, deployment.tables()).run(scaling).forEach(results);

@@ -3,6 +3,7 @@ package dev.handoff.commands.init;
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.account.CloudResource;
 import dev.handoff.commands.account.PrimaryInterface;
+import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
@@ -169,7 +170,8 @@ final class AccountLookup implements IdLookup {
       }
     }
     // The user has yet to apply the spec, and may correct it or the cloud until then.
-    new Preflight(account.network(spec), null, List.of())
+    CloudNetwork network = account.network(spec);
+    new Preflight(network, null, List.of())
         .findings(spec).stream()
             .filter(finding -> finding.weight() == NetworkFinding.Severity.FAIL)
             .forEach(finding ->
@@ -182,6 +184,8 @@ final class AccountLookup implements IdLookup {
       warnings.addAll(checks.publicIps(publicIps, account.publicIps(), !carried));
     }
     warnings.addAll(account.cutOff(spec, first().subnet()));
+    Stream.concat(network.exposed().stream(), account.exposed(spec).stream())
+        .forEach(node -> warnings.add("Node " + node.what() + "; " + node.remedy()));
     return warnings.stream().distinct().toList();
   }
 

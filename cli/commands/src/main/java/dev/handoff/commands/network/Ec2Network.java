@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.ec2.model.HttpTokensState;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.NetworkInterfacePrivateIpAddress;
@@ -102,7 +103,24 @@ public final class Ec2Network {
       own.addAll(
           new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances)).findings(ec2));
     }
-    return new CloudNetwork(nics, missing, primaryIps, installations, own, store);
+    return new CloudNetwork(
+        nics, missing, primaryIps, installations, own, store, exposed(spec, instances));
+  }
+
+  private static List<NetworkFinding> exposed(ClusterSpec spec, Map<String, Instance> instances) {
+    return spec.nodes().stream()
+        .filter(node ->
+            Optional.ofNullable(node.instance())
+                .map(instances::get)
+                .map(Instance::metadataOptions)
+                .filter(options -> options.httpTokens() == HttpTokensState.OPTIONAL)
+                .isPresent())
+        .map(node ->
+            NetworkFinding.imdsV1(
+                node.name(),
+                "aws ec2 modify-instance-metadata-options --http-tokens required --instance-id "
+                    + node.instance()))
+        .toList();
   }
 
   private static List<String> ids(ClusterSpec spec, Function<NodeSpec, @Nullable String> id) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     each resource that needs that tag
  * @param own what only this cloud's rules find about the addresses, and what could not be read
  * @param store the nodes that may lose their way to the store
+ * @param exposed the nodes whose credentials are easier to steal than they need be
  */
 public record CloudNetwork(
     Map<String, Nic> interfaces,
@@ -24,7 +25,8 @@ public record CloudNetwork(
     Map<String, String> primaryIps,
     Map<String, String> installations,
     List<NetworkFinding> own,
-    List<NetworkFinding> store) {
+    List<NetworkFinding> store,
+    List<NetworkFinding> exposed) {
 
   public CloudNetwork {
     interfaces = Map.copyOf(interfaces);
@@ -33,6 +35,7 @@ public record CloudNetwork(
     installations = Map.copyOf(installations);
     own = List.copyOf(own);
     store = List.copyOf(store);
+    exposed = List.copyOf(exposed);
   }
 
   /**

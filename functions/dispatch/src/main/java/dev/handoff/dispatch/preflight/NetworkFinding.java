@@ -33,4 +33,12 @@ public record NetworkFinding(
   public static NetworkFinding warn(String what, String remedy) {
     return new NetworkFinding(Severity.WARN, what, remedy, null);
   }
+
+  /** Returns the warning about a node that accepts the first version of the metadata service. */
+  public static NetworkFinding imdsV1(String node, String command) {
+    return warn(
+        node
+            + " accepts IMDSv1, so one forged request through its proxy or application can leak its credentials",
+        "if no program there needs it, turn it off: " + command);
+  }
 }

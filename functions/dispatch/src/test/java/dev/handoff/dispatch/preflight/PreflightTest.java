@@ -53,7 +53,8 @@ class PreflightTest {
   }
 
   private Preflight preflight() {
-    var network = new CloudNetwork(interfaces, missing, primaryIps, tags, List.of(), List.of());
+    var network =
+        new CloudNetwork(interfaces, missing, primaryIps, tags, List.of(), List.of(), List.of());
     return new Preflight(network, "prod", List.of("eni-2", "eipalloc-7"));
   }
 

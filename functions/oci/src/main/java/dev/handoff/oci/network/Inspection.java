@@ -83,7 +83,7 @@ public final class Inspection {
       own.addAll(new TreeMap<>(hidden).values());
     }
     Set<String> missing = seen.isEmpty() ? Set.of() : hidden.keySet();
-    return new CloudNetwork(interfaces, missing, primaryIps, Map.of(), own, store);
+    return new CloudNetwork(interfaces, missing, primaryIps, Map.of(), own, store, List.of());
   }
 
   private Nic nic(Vnic vnic, boolean withBlocks) {
