@@ -2,11 +2,21 @@ package dev.handoff.packages;
 
 import dev.handoff.packages.format.BuildSteps;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import java.util.List;
 
-/** Links a Java runtime from the current JDK. */
+/** Links a Java runtime from the current JDK, with a pinned list of certificate authorities. */
 public final class Runtime25 {
+
+  /** Mozilla's list. internals/release.md says how to renew it. */
+  static final String AUTHORITIES = "authorities.pem";
 
   private Runtime25() {}
 
@@ -19,11 +29,15 @@ public final class Runtime25 {
    */
   public static void link(List<String> modules, Path folder)
       throws IOException, InterruptedException {
+    link(Path.of(System.getProperty("java.home")), modules, folder);
+  }
+
+  static void link(Path jdk, List<String> modules, Path folder)
+      throws IOException, InterruptedException {
     BuildSteps.run(
-        System.getProperty("java.home") + "/bin/jlink",
+        jdk + "/bin/jlink",
         // The order of jlink's plugins depends on identity hash codes, and changes the output.
-        // These
-        // two flags make all such hash codes equal.
+        // These two flags make all such hash codes equal.
         "-J-XX:+UnlockExperimentalVMOptions",
         "-J-XX:hashCode=2",
         "-J-XX:TieredStopAtLevel=1",
@@ -42,5 +56,26 @@ public final class Runtime25 {
         "server",
         "--output",
         folder.toString());
+    writeAuthorities(folder.resolve("lib/security/cacerts"));
+  }
+
+  /**
+   * A distribution's JDK has the authorities of its machine, such as that of a company's proxy.
+   * That one must not vouch for the store from which root takes its orders.
+   */
+  private static void writeAuthorities(Path cacerts) throws IOException {
+    Files.deleteIfExists(cacerts);
+    try (InputStream pem = Runtime25.class.getResourceAsStream(AUTHORITIES);
+        OutputStream out = Files.newOutputStream(cacerts)) {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        store.setCertificateEntry("mozilla-" + store.size(), each);
+      }
+      // Without a password the file has no salt, and so the same bytes in each build.
+      store.store(out, null);
+    } catch (GeneralSecurityException e) {
+      throw new IOException(AUTHORITIES + " cannot be read", e);
+    }
   }
 }
