@@ -107,6 +107,10 @@ final class LiveBeacon {
     return cloud.await(what, wanted);
   }
 
+  void standBy() {
+    cloud.order("boot-1", 2, Role.STANDBY);
+  }
+
   Beat last() {
     return cloud.beats().getLast();
   }

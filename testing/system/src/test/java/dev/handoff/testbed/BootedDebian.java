@@ -38,8 +38,10 @@ public final class BootedDebian implements Machine {
   }
 
   /** Boots a machine, or skips the test with a reason if that is impossible. */
-  public static BootedDebian boot(String name) throws IOException, InterruptedException {
-    BootedDebian machine = powerOn(DebianTree.with(DebianTree.suite(), SYSTEMD, name), List.of());
+  public static BootedDebian boot(String name, String... packages)
+      throws IOException, InterruptedException {
+    String all = (SYSTEMD + " " + String.join(" ", packages)).strip();
+    BootedDebian machine = powerOn(DebianTree.with(DebianTree.suite(), all, name), List.of());
     machine.awaitBoot();
     return machine;
   }

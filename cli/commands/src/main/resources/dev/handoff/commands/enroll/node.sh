@@ -79,7 +79,14 @@ install_package() {
     *.rpm)
       verb=install
       [ "$(rpm --query --package "$1")" != "$(rpm --query handoff-beacon)" ] || verb=reinstall
-      quietly dnf "$verb" --assumeyes "$1"
+      # The backup of an Elastic IP often reaches no repository. Only the distribution's Java needs one.
+      case $1 in *.noarch.rpm) unused= ;; *) unused='--disablerepo=*' ;; esac
+      if ! output=$(LC_ALL=C dnf "$verb" --assumeyes ${unused:+"$unused"} "$1" 2>&1); then
+        case $output in *'not signed'* | *'GPG check FAILED'*)
+          fail "this machine installs only signed packages: sign the rpm by 'rpmsign --addsign' with a key that it has imported, or set localpkg_gpgcheck=0 in /etc/dnf/dnf.conf" ;;
+        esac
+        fail "dnf failed: $(echo "$output" | tail -n 15)"
+      fi
       ;;
     *)
       # Only this package needs another one, and so the current lists: the distribution's Java.

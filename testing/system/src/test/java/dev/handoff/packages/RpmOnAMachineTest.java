@@ -1,0 +1,183 @@
+package dev.handoff.packages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.Beat;
+import dev.handoff.packages.format.PackageBuild;
+import dev.handoff.packages.format.PackageContents;
+import dev.handoff.packages.format.RpmPackage;
+import dev.handoff.testbed.BootedDebian;
+import dev.handoff.testbed.Built;
+import dev.handoff.testing.Program.Result;
+import dev.handoff.testing.Requires;
+import dev.handoff.testing.Tool;
+import dev.handoff.testing.Turn;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.eclipse.packager.rpm.build.RpmBuilder;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The beacon's rpm on a booted machine that reaches no repository. The machine is a Debian with its
+ * real dnf and rpm, and a fake package tells rpm what Debian's files provide. Each test builds on
+ * the previous one.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init") // set before the first test
+@Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
+@Tag(Turn.ONE)
+class RpmOnAMachineTest {
+
+  private static final Path ROOT = Path.of("../..");
+  private static final String ADVICE = "this machine installs only signed packages: sign the rpm";
+
+  /** RHEL and its relatives do not skip a repository that is out of reach. */
+  private static final String PREPARE =
+      """
+      rm /usr/bin/apt-get
+      mkdir -p /etc/yum.repos.d /etc/dnf/vars; echo 1 >/etc/dnf/vars/releasever
+      printf '[far]\\nname=far\\nbaseurl=http://127.0.0.1:1/\\nskip_if_unavailable=False\\n' >/etc/yum.repos.d/far.repo
+      rpm --install /root/base.rpm
+      """;
+
+  private BootedDebian machine;
+  private LiveBeacon beacon;
+  private String older;
+  private String newer;
+
+  @BeforeAll
+  void boots() throws Exception {
+    machine = BootedDebian.boot("rpm-tree", "dnf");
+    Files.copy(
+        ROOT.resolve("cli/commands/src/main/resources/dev/handoff/commands/enroll/node.sh"),
+        machine.file("/root/enroll.sh"));
+    try (RpmBuilder rpm =
+        new RpmBuilder("base", "1", "1", "noarch", machine.file("/root/base.rpm"))) {
+      rpm.getInformation().setSourcePackage("base-1-1.src.rpm");
+      for (String name :
+          List.of("libc.so.6(GLIBC_2.17)(64bit)", "/bin/sh", "systemd", "util-linux", "sed")) {
+        rpm.addProvides(name, "");
+      }
+      rpm.build();
+    }
+    newer = machine.tree().copyPackage(Built.only("rpm"));
+    PackageContents files =
+        new PackageContents()
+            .add("", Built.staged(""))
+            .remove("usr/lib/handoff-beacon/classes.jsa")
+            .folder("etc/handoff", 0755);
+    older =
+        "/root/"
+            + RpmPackage.write(
+                    new PackageBuild("0.0.1", Instant.EPOCH),
+                    ROOT.resolve("infra/release/src/main/beacon"),
+                    files,
+                    machine.file("/root"))
+                .getFileName();
+    sh(PREPARE).orFail();
+    beacon = new LiveBeacon(machine);
+  }
+
+  @AfterAll
+  void cutsThePower() throws Exception {
+    if (beacon != null) {
+      beacon.close();
+    }
+    if (machine != null) {
+      machine.close();
+    }
+  }
+
+  @Test
+  @Order(1)
+  void aPlainInstallationNeedsTheRepository() throws Exception {
+    Result plain = sh("dnf install --assumeyes " + older);
+
+    assertTrue(plain.output().contains("Failed to download metadata"), plain.output());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"aws-node", "oci-node", "enroll"})
+  @Order(2)
+  void aMachineThatDemandsSignaturesGetsOneSentence(String way) throws Exception {
+    sh("echo localpkg_gpgcheck=1 >>/etc/dnf/dnf.conf").orFail();
+    Result refused = way.equals("enroll") ? enroll("", older) : userData(way, older);
+    sh("sed -i /localpkg_gpgcheck/d /etc/dnf/dnf.conf").orFail();
+
+    assertEquals(1, refused.code(), refused.output());
+    assertEquals(1, refused.output().lines().count(), refused.output());
+    assertTrue(refused.output().contains(ADVICE), refused.output());
+  }
+
+  @Test
+  @Order(3)
+  void theUserDataInstallsIt() throws Exception {
+    userData("aws-node", older).orFail();
+
+    beacon.start();
+  }
+
+  @Test
+  @Order(4)
+  void enrollUpgradesItWhileTheServiceGoesOn() throws Exception {
+    LiveBeacon.Before before = beacon.beforeUpgrade();
+
+    Result upgrade = enroll(Files.readString(machine.file(LiveBeacon.CONFIG)), newer).orFail();
+
+    beacon.assertReplacedWithSameService(before, upgrade);
+    assertFalse(sh("rpm --query handoff-beacon").output().contains("0.0.1"));
+  }
+
+  @Test
+  @Order(5)
+  void enrollRemovesIt() throws Exception {
+    beacon.standBy();
+
+    sh("sh /root/enroll.sh remove_beacon").orFail();
+
+    beacon.await("a farewell", Beat::leaving);
+    assertFalse(Files.exists(machine.file("/usr/lib/handoff-beacon")));
+  }
+
+  /** Runs the lines of a module's template that call dnf. */
+  private Result userData(String module, String file) throws Exception {
+    String template =
+        Files.readString(ROOT.resolve("infra/terraform/" + module + "/user-data.sh.tftpl"));
+    String branch = template.substring(template.indexOf("  # A node may reach no repository"));
+    return sh(
+        "file="
+            + file
+            + "\n"
+            + branch.substring(0, branch.indexOf("\nelse\n")).replace("%%{", "%{"));
+  }
+
+  private Result enroll(String configuration, String file) throws Exception {
+    String digest = sh("sha256sum " + file).output().substring(0, 64);
+    return machine.run(
+        "sh",
+        "/root/enroll.sh",
+        "start_beacon",
+        configuration,
+        file.substring("/root/".length()),
+        digest,
+        "cat " + file);
+  }
+
+  private Result sh(String script) throws Exception {
+    return machine.run("sh", "-euc", script);
+  }
+}
