@@ -4,6 +4,7 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.PeerBeat;
 import dev.handoff.beacon.threads.Background;
+import dev.handoff.beacon.transport.NameServers;
 import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
@@ -92,7 +93,12 @@ final class StoreCalls {
   }
 
   private Beat stamped(Action.Publish action) {
-    Beat beat = action.draft().sentAt(Instant.now()).withPreviousBoot(previousBoot);
+    Beat beat =
+        action
+            .draft()
+            .sentAt(Instant.now())
+            .withPreviousBoot(previousBoot)
+            .withFloatingNameServer(NameServers.floating());
     return VERSION == null ? beat : beat.withVersion(VERSION);
   }
 

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *     fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
  * @param notPrimary why the last {@code follows} check did not pass here, by group, in at most
  *     {@value #MAX_REASON_LENGTH} characters each
+ * @param floatingNameServer an address of the cluster that the machine uses as its name server;
+ *     null: it uses none
  */
 @RecordBuilder
 public record BeaconReport(
@@ -48,7 +50,8 @@ public record BeaconReport(
     @OmittedIfFalse boolean shuttingDown,
     @Nullable Duration shutdownTook,
     List<String> wavering,
-    Map<String, String> notPrimary)
+    Map<String, String> notPrimary,
+    @Nullable String floatingNameServer)
     implements BeaconReportBuilder.With {
 
   /** Each beat of a replica carries a reason, and the store charges by size. */
@@ -56,13 +59,15 @@ public record BeaconReport(
 
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
-      new BeaconReport(null, null, null, null, null, null, false, false, null, List.of(), Map.of());
+      new BeaconReport(
+          null, null, null, null, null, null, false, false, null, List.of(), Map.of(), null);
 
   public BeaconReport {
     version = plain(version);
     previousBoot = plain(previousBoot);
     incarnation = plain(incarnation);
     planRefusal = plain(planRefusal);
+    floatingNameServer = plain(floatingNameServer);
     shutdownTook = Beat.plausibleOrNull(shutdownTook);
     wavering =
         wavering.stream()

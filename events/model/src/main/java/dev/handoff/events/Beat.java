@@ -140,6 +140,11 @@ public record Beat(
     }
   }
 
+  /** Returns a copy that names the floating IP that is the machine's name server; null: none. */
+  public Beat withFloatingNameServer(@Nullable String address) {
+    return toBuilder().beacon(beacon.withFloatingNameServer(address)).build();
+  }
+
   /** Returns a copy that reports the version of the sending beacon. */
   public Beat withVersion(String version) {
     return toBuilder().beacon(beacon.withVersion(version)).build();

@@ -3,6 +3,7 @@ package dev.handoff.beacon.transport;
 import dev.handoff.beacon.linux.Rtnetlink;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +26,9 @@ public final class FloatingAddresses {
 
   private static volatile Set<InetAddress> known = Set.of();
 
+  /** The destinations of routes, which the owner has on its loopback interface. */
+  private static volatile Set<InetAddress> routed = Set.of();
+
   private FloatingAddresses() {}
 
   /** Takes over the addresses of a plan, whether or not the beacon puts them on an interface. */
@@ -35,6 +39,19 @@ public final class FloatingAddresses {
             .flatMap(FloatingAddresses::onInterface)
             .map(InetAddress::ofLiteral)
             .collect(Collectors.toUnmodifiableSet());
+    routed =
+        plan.groups().stream()
+            .flatMap(group -> group.services().stream())
+            .flatMap(service ->
+                service.kind() instanceof Kind.InterfaceAddress ip && ip.loopback()
+                    ? Stream.of(InetAddress.ofLiteral(ip.address()))
+                    : Stream.empty())
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Whether only the owner of a group answers at this address. */
+  static boolean isOfTheCluster(InetAddress address) {
+    return contains(address) || routed.contains(address);
   }
 
   /** Whether the newest plan can move this address. */
@@ -50,17 +67,17 @@ public final class FloatingAddresses {
    * @throws SocketException if the interface has only floating addresses
    */
   public static Optional<InetAddress> fixedSourceFor(InetAddress host) throws SocketException {
-    InetAddress routed;
+    InetAddress chosen;
     try (DatagramChannel probe = DatagramChannel.open()) {
-      routed =
+      chosen =
           ((InetSocketAddress)
                   probe.connect(new InetSocketAddress(host, DISCARD)).getLocalAddress())
               .getAddress();
     } catch (IOException _) {
       return Optional.empty();
     }
-    NetworkInterface holder = contains(routed) ? NetworkInterface.getByInetAddress(routed) : null;
-    return Optional.of(holder == null ? routed : ownAddress(holder, routed.getClass()));
+    NetworkInterface holder = contains(chosen) ? NetworkInterface.getByInetAddress(chosen) : null;
+    return Optional.of(holder == null ? chosen : ownAddress(holder, chosen.getClass()));
   }
 
   /**

@@ -87,6 +87,7 @@ public final class HttpCall {
       throws IOException {
     HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
     if (sockets != null && connection instanceof HttpsURLConnection tls) {
+      StoreLookups.limit(url.getHost());
       tls.setSSLSocketFactory(sockets);
     }
     connection.setConnectTimeout(Math.toIntExact(limits.connect.toMillis()));

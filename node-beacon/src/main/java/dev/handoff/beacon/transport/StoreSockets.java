@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The JDK connects only to the first address of a name. When a zone fails, that address may be
  * dead while the others work. These sockets prefer an address that has not failed.
+ *
+ * <p>If the system does not resolve the name {@linkplain StoreLookups in time}, they take the last
+ * address that has worked, and then ask the {@link CloudResolver}.
  */
 final class StoreSockets extends SSLSocketFactory {
 
@@ -31,6 +34,8 @@ final class StoreSockets extends SSLSocketFactory {
 
   private final SSLSocketFactory tls;
   private final @Nullable String networkInterface;
+
+  private final CloudResolver cloud;
 
   /** The addresses that have failed, the most recent one last. */
   private final List<InetAddress> failed;
@@ -44,11 +49,15 @@ final class StoreSockets extends SSLSocketFactory {
    *     The machine needs a routing rule for that source, which cloud images have
    */
   StoreSockets(SSLSocketFactory tls, @Nullable String networkInterface) {
-    this(tls, networkInterface, List.of());
+    this(tls, networkInterface, CloudResolver.LINK_LOCAL, List.of());
   }
 
-  private StoreSockets(
-      SSLSocketFactory tls, @Nullable String networkInterface, List<InetAddress> failed) {
+  StoreSockets(
+      SSLSocketFactory tls,
+      @Nullable String networkInterface,
+      CloudResolver cloud,
+      List<InetAddress> failed) {
+    this.cloud = cloud;
     this.tls = tls;
     this.networkInterface = networkInterface;
     this.failed = failed;
@@ -68,7 +77,7 @@ final class StoreSockets extends SSLSocketFactory {
     if (known.size() > MAX_REMEMBERED) {
       known.removeFirst();
     }
-    return new StoreSockets(tls, networkInterface, known);
+    return new StoreSockets(tls, networkInterface, cloud, known);
   }
 
   /** Returns a plain socket, which the JDK connects and then passes back for TLS. */
@@ -139,19 +148,25 @@ final class StoreSockets extends SSLSocketFactory {
     if (!first.isUnresolved() && !failed.contains(first.getAddress())) {
       return first.getAddress();
     }
-    return addressesOf(first).min(Comparator.comparingInt(failed::indexOf)).orElseThrow();
+    return addressesOf(first).stream()
+        .min(Comparator.comparingInt(failed::indexOf))
+        .orElseThrow(() -> new UnknownHostException(first.getHostString()));
   }
 
-  /**
-   * Another tool has made a floating address the source of all packets, and the cloud has moved it.
-   * No name server can answer then. The node must still read the order to give that address up.
-   */
-  private Stream<InetAddress> addressesOf(InetSocketAddress store) throws UnknownHostException {
+  private List<InetAddress> addressesOf(InetSocketAddress store) {
+    if (!store.isUnresolved()) {
+      try {
+        return List.of(InetAddress.getAllByName(store.getHostString()));
+      } catch (UnknownHostException _) {
+        return List.of(store.getAddress());
+      }
+    }
+    // Another tool has made a floating address the source of all packets, and the cloud has moved
+    // it. No name server can answer then. The node must still read the order to give it up.
     InetAddress last = used;
-    List<InetAddress> known = last == null ? failed : List.of(last);
-    return store.isUnresolved() && !known.isEmpty()
-        ? known.stream()
-        : Stream.of(InetAddress.getAllByName(store.getHostString()));
+    return last != null
+        ? List.of(last)
+        : Stream.concat(cloud.addresses(store.getHostString()).stream(), failed.stream()).toList();
   }
 
   private static InetAddress source(String networkInterface) throws SocketException {

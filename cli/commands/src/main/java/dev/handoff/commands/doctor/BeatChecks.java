@@ -127,6 +127,15 @@ final class BeatChecks {
     clock(label, beat, readings.server);
     plan(label, beat, after.orders());
     version(label, beat.beacon().version());
+    String nameServer = beat.beacon().floatingNameServer();
+    if (nameServer != null) {
+      checks.add(
+          Check.warn(
+              "names",
+              "%s uses %s as its name server, which is an address of its own cluster"
+                  .formatted(label, nameServer),
+              "while no node serves it, only the beacon finds its store, by the cloud's resolver; give the node the cloud's name server"));
+    }
     beat.resources().forEach(report -> service(label, report));
     return true;
   }

@@ -91,6 +91,16 @@ final class BeatChecksTest {
   }
 
   @Test
+  void aFloatingNameServerIsAWarning() {
+    Beat beat = ((NodeReading.Heard) heard(2, "plan-1", ORDERS)).beat();
+    NodeReading second = new NodeReading.Heard(beat.withFloatingNameServer("10.0.1.50"), ORDERS);
+
+    List<Check> checks = checks(heard(1, "plan-1", ORDERS), second);
+
+    prints(Outcome.WARN, "n1 uses 10.0.1.50 as its name server", of("names", checks));
+  }
+
+  @Test
   void advancingSequencePasses() {
     List<Check> checks = healthy();
 
