@@ -59,13 +59,16 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   @Override
-  public InspectionResult inspect(Service service, Task task) {
+  public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     // A standby inspects the address when its plan arrives, long before a failover has to add it.
     Nic.prime();
     try {
-      if (findInterface(service).isEmpty() || Lingering.is(address(kind(service)))) {
+      Nic nic = findInterface(service).orElse(null);
+      if (nic == null || Lingering.is(address(kind(service)))) {
         return new InspectionResult.IsStopped();
       }
+      Holders.choose(address(kind(service)), nic);
+      AddressRouting.label(kind(service), task);
       watch.begin(address(kind(service)), task.number());
       if (!kind(service).loopback()) {
         routing.keep(kind(service));
@@ -93,6 +96,10 @@ public final class AddressDriver implements ServiceDriver {
                 .formatted(kind.address()));
       }
       String name = nic == null ? LOOPBACK : nic.name();
+      if (nic != null) {
+        Holders.choose(address(kind), nic);
+      }
+      AddressRouting.label(kind, task);
       TaskResult outcome = put(kind, name, task);
       if (outcome instanceof TaskResult.Ok) {
         watch.begin(address(kind), task.number());
@@ -204,7 +211,10 @@ public final class AddressDriver implements ServiceDriver {
       if (nic == null) {
         return new TaskResult.Failed(kind(service).address() + " is on no interface", true);
       }
-      return nic.up() ? failureOf(routing.retry()) : new TaskResult.Failed(nic.name() + " is down");
+      String problem = nic.up() ? routing.retry() : nic.name() + " is down";
+      return problem == null && kind(service).source()
+          ? new TaskResult.Ok(routing.wrongSource())
+          : failureOf(problem);
     } catch (IOException e) {
       return new TaskResult.Unknown("the interfaces cannot be read: " + e.getMessage());
     }
@@ -216,29 +226,13 @@ public final class AddressDriver implements ServiceDriver {
 
   /** Returns the interface that has the address. */
   private static Optional<Nic> findInterface(Service service) throws IOException {
-    InetAddress address = address(kind(service));
-    return Nic.all().stream().filter(nic -> nic.has(address)).findFirst();
+    return Holders.first(address(kind(service)));
   }
 
   private static TaskResult put(Kind.InterfaceAddress kind, String nic, Task task)
       throws IOException, InterruptedException {
     InetAddress address = address(kind);
-    if (address instanceof Inet6Address) {
-      // Linux would take the newest address as the source of the node's own connections, and they
-      // would break at the next move. It avoids one whose label no destination has (RFC 6724, rule
-      // 6). The label stays after a stop, and adding it again fails harmlessly.
-      CommandRun.run(
-          List.of(
-              "ip",
-              "addrlabel",
-              "add",
-              "prefix",
-              kind.address() + "/128",
-              "label",
-              AddressRouting.PROTOCOL),
-          task);
-    }
-    if (Nic.all().stream().anyMatch(each -> each.has(address))) {
+    if (Holders.first(address).isPresent()) {
       Lingering.callOff(address);
       return TaskResult.OK;
     }
@@ -249,7 +243,7 @@ public final class AddressDriver implements ServiceDriver {
       command.add("nodad"); // The previous owner has released it, and any delay is downtime.
     }
     Result result = CommandRun.run(command, task);
-    return Nic.all().stream().anyMatch(each -> each.has(address)) ? TaskResult.OK : failure(result);
+    return Holders.first(address).isPresent() ? TaskResult.OK : failure(result);
   }
 
   /** Updates the neighbours' ARP caches, for networks outside a cloud. Best effort. */

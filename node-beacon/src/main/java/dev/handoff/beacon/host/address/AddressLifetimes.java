@@ -74,7 +74,7 @@ public final class AddressLifetimes {
   private void setIfPresent(Action.RenewLease action) throws IOException {
     Kind.InterfaceAddress kind = (Kind.InterfaceAddress) action.service().kind();
     InetAddress address = InetAddress.ofLiteral(kind.address());
-    Optional<Nic> nic = Nic.all().stream().filter(each -> each.has(address)).findFirst();
+    Optional<Nic> nic = Holders.first(address);
     if (nic.isEmpty()) {
       return;
     }

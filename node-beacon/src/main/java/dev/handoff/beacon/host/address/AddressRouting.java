@@ -1,16 +1,17 @@
 package dev.handoff.beacon.host.address;
 
+import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.linux.KernelEvents;
+import dev.handoff.beacon.linux.Routes;
+import dev.handoff.beacon.linux.Routes.Route;
+import dev.handoff.beacon.transport.NameServers;
 import dev.handoff.events.spec.Kind;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,19 +27,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressRouting {
   /** Marks our rules and routes. iproute2's list of protocols does not assign this number. */
-  static final String PROTOCOL = "104";
+  static final int PROTOCOL = 104;
 
   private static final Duration LIMIT = Duration.ofSeconds(4);
 
-  /** With systemd-resolved, the first names only a local stub. */
-  private static final List<Path> RESOLVERS =
-      List.of(Path.of("/etc/resolv.conf"), Path.of("/run/systemd/resolve/resolv.conf"));
+  /** An address on the internet, which belongs to nobody (RFC 5737). */
+  private static final String OUTSIDE = "192.0.2.1";
 
   /** The addresses that this node has had. Those that it no longer has are cleaned up after. */
   private final Map<InetAddress, Kind.InterfaceAddress> known = new ConcurrentHashMap<>();
 
   private final Set<String> listeners = ConcurrentHashMap.newKeySet();
   private volatile @Nullable String failure;
+  private volatile String wrongSource = "";
 
   private interface Subscription {
     KernelEvents open() throws IOException;
@@ -64,6 +65,23 @@ final class AddressRouting {
     return failure == null ? null : update();
   }
 
+  /** Returns a warning if new connections leave from another source all the same; else empty. */
+  String wrongSource() {
+    return wrongSource;
+  }
+
+  /**
+   * Keeps an IPv6 address from becoming the source of the node's own connections, which would break
+   * at the next move. Linux prefers the newest address, but avoids one whose label no destination
+   * has (RFC 6724, rule 6). The label stays after a stop, and adding it again fails harmlessly.
+   */
+  static void label(Kind.InterfaceAddress kind, Task task) throws InterruptedException {
+    if (InetAddress.ofLiteral(kind.address()) instanceof Inet6Address) {
+      String words = "ip addrlabel add prefix %s/128 label %d".formatted(kind.address(), PROTOCOL);
+      CommandRun.run(List.of(words.split(" ", -1)), task);
+    }
+  }
+
   void updateInBackground() {
     Task.inBackground(this::update);
   }
@@ -76,15 +94,41 @@ final class AddressRouting {
         updateRules(family, nics, task);
       }
       if (listeners.contains("route-watch")) {
-        String routes = Ip.run("-4 route show", task);
-        for (String change : SourceRoutes.changes(routes, rules("-4", task), source(nics))) {
-          Ip.run(change, task);
-        }
+        updateRoutes(source(nics), task);
       }
       return null;
     } catch (IOException e) {
       return "its rules and routes cannot be set: " + e.getMessage();
     }
+  }
+
+  private void updateRoutes(SourceRoutes.@Nullable Source source, Task task)
+      throws IOException, InterruptedException {
+    List<Route> all = Routes.all();
+    List<Route> foreign = all.stream().filter(route -> route.protocol() != PROTOCOL).toList();
+    List<Route> wanted =
+        source == null ? List.of() : SourceRoutes.wanted(foreign, rules("-4", task), source);
+    for (Route route : all) {
+      if (route.protocol() == PROTOCOL && !wanted.contains(route)) {
+        Routes.remove(route);
+      }
+    }
+    for (Route route : wanted) {
+      if (!all.contains(route)) {
+        Routes.add(route);
+      }
+    }
+    wrongSource = source == null ? "" : judge(source);
+  }
+
+  /** Another tool may have rules that never get to our routes, so the kernel is asked. */
+  private static String judge(SourceRoutes.Source source) throws IOException {
+    return Routes.chosenFor(OUTSIDE)
+        .filter(way -> way.hop().nic() == source.nic() && !way.source().equals(source.address()))
+        .map(way ->
+            "'source: true' has no effect: connections leave from %s; see 'ip rule' and 'ip route get %s'"
+                .formatted(way.source(), OUTSIDE))
+        .orElse("");
   }
 
   private void updateRules(String family, List<Nic> nics, Task task)
@@ -117,28 +161,23 @@ final class AddressRouting {
           && nic != null
           && nic.hasOwnAddress(each.getKey())
           && !Lingering.is(each.getKey())) {
+        int index = nic.index();
         return new SourceRoutes.Source(
-            each.getValue().address(), nic.name(), nic.primary().getHostAddress(), resolvers());
+            each.getValue().address(),
+            index,
+            nic.primary().getHostAddress(),
+            NameServers.read().stream()
+                .filter(Inet4Address.class::isInstance)
+                .map(InetAddress::getHostAddress)
+                .toList(),
+            Routes.chosenFor(OUTSIDE).filter(way -> way.hop().nic() == index).isPresent());
       }
     }
     return null;
   }
 
-  private static List<String> resolvers() throws IOException {
-    List<String> found = new ArrayList<>();
-    for (Path file : RESOLVERS) {
-      if (Files.isReadable(file)) {
-        Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-            .map(String::strip)
-            .filter(line -> line.matches("nameserver\\s+(?!127\\.)[0-9]{1,3}(\\.[0-9]{1,3}){3}"))
-            .forEach(line -> found.add(line.substring("nameserver".length()).strip()));
-      }
-    }
-    return found;
-  }
-
   private static Optional<Nic> holder(InetAddress address, List<Nic> nics) {
-    return nics.stream().filter(nic -> nic.has(address)).findFirst();
+    return Holders.of(address, nics).stream().findFirst();
   }
 
   private static String family(InetAddress address) {

@@ -68,7 +68,7 @@ final class AddressWatch {
       return; // The next removal or a monitor checks again.
     }
     for (Map.Entry<InetAddress, Long> each : Map.copyOf(watched).entrySet()) {
-      boolean there = nics.stream().anyMatch(nic -> nic.has(each.getKey()));
+      boolean there = !Holders.of(each.getKey(), nics).isEmpty();
       if (!there && watched.remove(each.getKey(), each.getValue())) {
         removed.accept(each.getValue());
       }

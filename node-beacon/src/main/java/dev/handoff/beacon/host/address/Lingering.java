@@ -5,6 +5,7 @@ import dev.handoff.beacon.linux.Rtnetlink.Lifetime;
 import dev.handoff.beacon.loop.service.MovedAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -54,6 +55,12 @@ final class Lingering {
 
   /** A tool of the machine may have added the address a second time, with another prefix. */
   static List<Rtnetlink.Entry> entries(InetAddress address) throws IOException {
-    return Rtnetlink.addresses().stream().filter(entry -> entry.address().equals(address)).toList();
+    List<Integer> holders = new ArrayList<>();
+    for (Nic nic : Holders.of(address, Nic.all())) {
+      holders.add(nic.index());
+    }
+    return Rtnetlink.addresses().stream()
+        .filter(entry -> entry.address().equals(address) && holders.contains(entry.nic()))
+        .toList();
   }
 }

@@ -172,11 +172,20 @@ record Nic(
 
   /** Returns the primary IPv4 address. */
   InetAddress primary() throws IOException {
+    return FloatingAddresses.ownAddress(live(), Inet4Address.class);
+  }
+
+  /** Returns the kernel's number of the interface. */
+  int index() throws IOException {
+    return live().getIndex();
+  }
+
+  private NetworkInterface live() throws SocketException {
     NetworkInterface nic = NetworkInterface.getByName(name);
     if (nic == null) {
       throw new SocketException(name + " is gone");
     }
-    return FloatingAddresses.ownAddress(nic, Inet4Address.class);
+    return nic;
   }
 
   /** For IPv6 an IPv4 address will do, because a node often has none but the one that moves. */

@@ -81,6 +81,6 @@ final class ReturnRules {
         line.group(1),
         line.group(2),
         line.group(3).replace(" [detached]", ""),
-        AddressRouting.PROTOCOL.equals(line.group(4)));
+        Integer.toString(AddressRouting.PROTOCOL).equals(line.group(4)));
   }
 }

@@ -1,27 +1,28 @@
 package dev.handoff.beacon.host.address;
 
+import dev.handoff.beacon.linux.Routes.Route;
 import inet.ipaddr.IPAddress;
 import inet.ipaddr.IPAddressString;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Works out the routes by which a node opens its connections from a floating IPv4 address.
  *
  * <p>Each route of the address's interface is covered by its two halves, with the same next hop and
  * the floating address as their source. So no packet takes another path. The original stays as it
- * is, because a DHCP client would put it back, or fail to. The kernel removes the halves together
- * with the address, also when the beacon is dead.
+ * is, because a DHCP client would put it back, or fail to.
+ *
+ * <p>All of these routes are in the table {@code main}. Only there does the kernel remove a route
+ * together with its source address, also when the beacon is dead.
  */
 final class SourceRoutes {
+
   /** The metadata, the clock and, on Oracle Cloud, the disks. They must outlast a move. */
   private static final String LINK_LOCAL = "169.254.0.0/16";
 
@@ -36,120 +37,81 @@ final class SourceRoutes {
   /**
    * The address that is to be the source.
    *
+   * @param nic the index of its interface
    * @param own an address of the interface that stays
    * @param resolvers IPv4 name servers. The beacon needs them to find the store after a move
+   * @param leadsOutside whether the kernel sends traffic for the internet by that interface
    */
-  record Source(String address, String nic, String own, List<String> resolvers) {}
-
-  /** A line of {@code ip route show}. */
-  private record Route(IPAddress block, List<String> words) {
-    static Optional<Route> parse(String line) {
-      List<String> words = List.of(line.strip().split("\\s+", -1));
-      String first = words.getFirst().equals("default") ? "0.0.0.0/0" : words.getFirst();
-      return first.matches("[0-9.]{7,}(/[0-9]+)?")
-          ? Optional.of(new Route(SourceRoutes.block(first), words))
-          : Optional.empty();
-    }
-
-    Optional<String> value(String key) {
-      int at = words.indexOf(key);
-      return at < 0 || at + 1 == words.size() ? Optional.empty() : Optional.of(words.get(at + 1));
-    }
-
-    boolean isOurs() {
-      return value("proto").filter(AddressRouting.PROTOCOL::equals).isPresent();
-    }
-
-    long metric() {
-      return value("metric").map(Long::parseLong).orElse(0L);
-    }
-
-    /** Returns the arguments for a route like this one, to a part of its block. */
-    String copy(IPAddress part, String source) {
-      return part.toCanonicalString()
-          + value("via").map(gateway -> " via " + gateway).orElse("")
-          + " dev "
-          + value("dev").orElse("")
-          + (words.contains("onlink") ? " onlink" : "")
-          + value("mtu").filter(mtu -> mtu.matches("[0-9]+")).map(mtu -> " mtu " + mtu).orElse("")
-          + " src "
-          + source
-          + " proto "
-          + AddressRouting.PROTOCOL
-          + " metric "
-          + METRIC;
-    }
-  }
+  record Source(
+      String address, int nic, String own, List<String> resolvers, boolean leadsOutside) {}
 
   /**
-   * Returns the arguments of {@code ip} that put the routes right, one line for each call.
+   * Returns the routes to add. The exceptions come first, so that they are never missing beside the
+   * others.
    *
-   * @param listing the output of {@code ip -4 route show}
+   * @param foreign the routes of other programs
    * @param rules the output of {@code ip -4 rule show}
-   * @param source null: no address is the source
    */
-  static List<String> changes(String listing, String rules, @Nullable Source source) {
-    List<Route> all = listing.lines().flatMap(line -> Route.parse(line).stream()).toList();
-    List<String> present =
-        all.stream()
-            .filter(Route::isOurs)
-            .map(r -> r.copy(r.block(), r.value("src").orElse("")))
-            .toList();
-    Set<String> wanted =
-        source == null
-            ? Set.of()
-            : wanted(all.stream().filter(r -> !r.isOurs()).toList(), rules, source);
-    return Stream.concat(
-            present.stream()
-                .filter(route -> !wanted.contains(route))
-                .map(route -> "route del " + route),
-            wanted.stream()
-                .filter(route -> !present.contains(route))
-                .map(route -> "route add " + route))
-        .toList();
-  }
-
-  /** The exceptions come first, so that they are never missing beside the halves. */
-  private static Set<String> wanted(List<Route> foreign, String rules, Source source) {
-    // wg-quick leads all traffic into its tunnel by a rule that hides the default route. That rule
-    // would not hide the halves, and they would lead around the tunnel.
+  static List<Route> wanted(List<Route> foreign, String rules, Source source) {
+    // A rule that hides the default route would not hide its halves. They would lead around the
+    // tunnel of wg-quick, or take a second interface's replies from the tables of nm-cloud-setup.
     List<Integer> hidden =
         SUPPRESSES.matcher(rules).results().map(rule -> Integer.valueOf(rule.group(1))).toList();
     List<Route> covered =
         foreign.stream()
-            .filter(route -> route.value("dev").filter(source.nic()::equals).isPresent())
+            .filter(route -> route.hop().nic() == source.nic())
             .filter(
-                route -> length(route.block()) < 31 && !block(LINK_LOCAL).contains(route.block()))
-            .filter(route -> !hidden.contains(length(route.block())))
-            .filter(route -> chosenFor(route.block(), foreign).filter(route::equals).isPresent())
+                route -> length(route) < 31 && !block(LINK_LOCAL).contains(block(route.block())))
+            .filter(route -> !hidden.contains(length(route)) || canBeOutbid(route, source))
+            .filter(
+                route -> chosenFor(block(route.block()), foreign).filter(route::equals).isPresent())
             .toList();
-    Set<String> wanted = new LinkedHashSet<>();
-    List<IPAddress> taken = new ArrayList<>(foreign.stream().map(Route::block).toList());
+
+    List<Route> wanted = new ArrayList<>();
+    List<IPAddress> taken = new ArrayList<>(foreign.stream().map(r -> block(r.block())).toList());
     for (String exception :
         Stream.concat(Stream.of(LINK_LOCAL), source.resolvers().stream()).toList()) {
       IPAddress block = block(exception);
       chosenFor(block, foreign)
           .filter(route -> covered.contains(route) && !taken.contains(block))
-          .ifPresent(route -> wanted.add(route.copy(block, source.own())));
+          .ifPresent(route -> wanted.add(copy(route, block, METRIC, source.own())));
       taken.add(block);
     }
     for (Route route : covered) {
-      route
-          .block()
-          .setPrefixLength(length(route.block()) + 1, false)
-          .prefixBlockStream()
-          .filter(half -> !taken.contains(half))
-          .forEach(half -> wanted.add(route.copy(half, source.address())));
+      IPAddress whole = block(route.block());
+      if (hidden.contains(length(route))) {
+        wanted.add(copy(route, whole, route.metric() - 1, source.address()));
+      } else {
+        whole
+            .setPrefixLength(length(route) + 1, false)
+            .prefixBlockStream()
+            .filter(half -> !taken.contains(half))
+            .forEach(half -> wanted.add(copy(route, half, METRIC, source.address())));
+      }
     }
     return wanted;
+  }
+
+  /**
+   * Returns whether a hidden route may get a copy with a better metric, which is hidden as well.
+   * Under nm-cloud-setup, new connections come back to the default route after its rules. Under
+   * wg-quick they do not, and the exceptions would take the name servers out of its tunnel.
+   */
+  private static boolean canBeOutbid(Route route, Source source) {
+    return length(route) == 0 && route.metric() > 0 && source.leadsOutside();
+  }
+
+  private static Route copy(Route route, IPAddress block, long metric, String source) {
+    return new Route(
+        block.toCanonicalString(), metric, source, AddressRouting.PROTOCOL, route.hop());
   }
 
   /** Returns the route that the kernel takes for a block: the longest, and then the cheapest. */
   private static Optional<Route> chosenFor(IPAddress block, List<Route> routes) {
     return routes.stream()
-        .filter(route -> route.block().contains(block))
+        .filter(route -> block(route.block()).contains(block))
         .min(
-            Comparator.<Route>comparingInt(route -> -length(route.block()))
+            Comparator.<Route>comparingInt(route -> -length(route))
                 .thenComparingLong(Route::metric));
   }
 
@@ -159,7 +121,7 @@ final class SourceRoutes {
         .toPrefixBlock();
   }
 
-  private static int length(IPAddress block) {
-    return Objects.requireNonNull(block.getPrefixLength());
+  private static int length(Route route) {
+    return Objects.requireNonNull(block(route.block()).getPrefixLength());
   }
 }

@@ -2,62 +2,58 @@ package dev.handoff.beacon.host.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.beacon.linux.Routes.Hop;
+import dev.handoff.beacon.linux.Routes.Route;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The listings have the format of iproute2 6.1. */
 class SourceRoutesTest {
-  private static final SourceRoutes.Source SOURCE =
-      new SourceRoutes.Source("10.0.1.50", "eth0", "10.0.1.10", List.of("10.0.0.2"));
-  private static final String DEFAULT =
-      "default via 10.0.1.1 dev eth0 proto dhcp src 10.0.1.10 metric 100 \n";
+
+  private static final String OWN = "10.0.1.10";
+  private static final String FLOATING = "10.0.1.50";
+  private static final Hop GATEWAY = new Hop(2, (byte) 0, false, Map.of(5, "0a000101"));
+  private static final Route DEFAULT = new Route("0.0.0.0/0", 100, OWN, 16, GATEWAY);
+  private static final String HIDES = "30350: from all lookup main suppress_prefixlength 0\n";
 
   @Test
   void aRouteIsCoveredByItsHalvesExceptForTheMetadataAndTheResolver() {
     assertEquals(
         List.of(
-            "route add 169.254.0.0/16 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104 metric 65535",
-            "route add 10.0.0.2/32 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104 metric 65535",
-            "route add 0.0.0.0/1 via 10.0.1.1 dev eth0 src 10.0.1.50 proto 104 metric 65535",
-            "route add 128.0.0.0/1 via 10.0.1.1 dev eth0 src 10.0.1.50 proto 104 metric 65535"),
-        SourceRoutes.changes(DEFAULT, "", SOURCE));
-  }
-
-  @Test
-  void routesThatAreRightAreLeftAlone() {
-    String listing =
-        """
-        10.0.1.0/24 dev eth0 proto kernel scope link src 10.0.1.10
-        10.0.1.0/25 dev eth0 proto 104 scope link src 10.0.1.50
-        10.0.1.128/25 dev eth0 proto 104 scope link src 10.0.1.50
-        """;
-
-    assertEquals(List.of(), SourceRoutes.changes(listing, "", SOURCE));
+            ours("169.254.0.0/16", 65_535, OWN),
+            ours("10.0.0.2/32", 65_535, OWN),
+            ours("0.0.0.0/1", 65_535, FLOATING),
+            ours("128.0.0.0/1", 65_535, FLOATING)),
+        SourceRoutes.wanted(List.of(DEFAULT), "", source(true)));
   }
 
   @Test
   void trafficThatLeavesByAnotherInterfaceKeepsItsPath() {
-    assertEquals(
-        List.of(),
-        SourceRoutes.changes("default via 10.0.2.1 dev eth1 metric 50\n" + DEFAULT, "", SOURCE));
+    Route other = new Route("0.0.0.0/0", 50, "", 16, new Hop(3, (byte) 0, false, Map.of()));
+
+    assertEquals(List.of(), SourceRoutes.wanted(List.of(other, DEFAULT), "", source(false)));
   }
 
   @Test
-  void aDefaultRouteThatWgQuickHidesIsNotCovered() {
-    String rules =
-        """
-        32764: from all lookup main suppress_prefixlength 0
-        32765: not from all fwmark 0xca6c lookup 51820
-        """;
-
-    assertEquals(List.of(), SourceRoutes.changes(DEFAULT, rules, SOURCE));
+  void aDefaultRouteThatATunnelReplacesIsNotCovered() {
+    assertEquals(List.of(), SourceRoutes.wanted(List.of(DEFAULT), HIDES, source(false)));
   }
 
   @Test
-  void theExceptionsGoWithTheSource() {
+  void aHiddenDefaultRouteThatIsStillUsedGetsACopyWithABetterMetric() {
     assertEquals(
-        List.of("route del 10.0.0.2/32 via 10.0.1.1 dev eth0 src 10.0.1.10 proto 104 metric 65535"),
-        SourceRoutes.changes(
-            DEFAULT + "10.0.0.2 via 10.0.1.1 dev eth0 proto 104 src 10.0.1.10", "", null));
+        List.of(
+            ours("169.254.0.0/16", 65_535, OWN),
+            ours("10.0.0.2/32", 65_535, OWN),
+            ours("0.0.0.0/0", 99, FLOATING)),
+        SourceRoutes.wanted(List.of(DEFAULT), HIDES, source(true)));
+  }
+
+  private static SourceRoutes.Source source(boolean leadsOutside) {
+    return new SourceRoutes.Source(FLOATING, 2, OWN, List.of("10.0.0.2"), leadsOutside);
+  }
+
+  private static Route ours(String block, long metric, String source) {
+    return new Route(block, metric, source, AddressRouting.PROTOCOL, GATEWAY);
   }
 }
