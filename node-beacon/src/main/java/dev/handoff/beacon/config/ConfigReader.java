@@ -1,25 +1,25 @@
 package dev.handoff.beacon.config;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Set;
-import org.yaml.snakeyaml.nodes.SequenceNode;
-import dev.handoff.config.Place;
 import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
+import dev.handoff.config.Place;
 import dev.handoff.config.Problems;
 import dev.handoff.config.YamlText;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * Reads {@code beacon.yaml}:
@@ -130,7 +130,20 @@ public final class ConfigReader {
 
   private static ConfigResult read(
       YamlText yaml, @Nullable String text, Problems problems, Map<String, String> environment) {
-    Node root = text == null ? null : yaml.tree(text);
+    return read(text == null ? null : yaml.tree(text), problems, environment);
+  }
+
+  /**
+   * Reads a tree that was put together from several texts.
+   *
+   * @param problems those that were found in the texts
+   */
+  public static ConfigResult read(Node root, Problems problems) {
+    return read(root, problems, Map.of());
+  }
+
+  private static ConfigResult read(
+      @Nullable Node root, Problems problems, Map<String, String> environment) {
     BeaconConfig config =
         root == null ? null : new ConfigReader(problems, environment).beacon(root);
     return config == null || !problems.none()
@@ -201,7 +214,7 @@ public final class ConfigReader {
 
   private Allowed allowed(Node node) {
     Fields fields = Fields.of(node, "'allow'", problems);
-        List<String> programs = new ArrayList<>();
+    List<String> programs = new ArrayList<>();
     Set<List<String>> lines = new HashSet<>();
     boolean any = isAny(fields.optional("commands"));
     if (fields.has("commands") && !any) {
@@ -232,8 +245,8 @@ public final class ConfigReader {
     String root = fields.optionalText("agent-root", Formats.PROGRAM);
     fields.refuseUnknown();
     return new Allowed(
-                commands,
- lines,
+        commands,
+        lines,
         environment,
         files,
         agents,
@@ -241,7 +254,7 @@ public final class ConfigReader {
         root == null ? Allowed.AGENT_ROOT : Path.of(root));
   }
 
-    private List<String> commandLine(Fields fields, SequenceNode line) {
+  private List<String> commandLine(Fields fields, SequenceNode line) {
     List<String> words = fields.command(line, "commands");
     if (!words.isEmpty() && !words.getFirst().matches("/.*[^/]")) {
       problems.add(

@@ -120,7 +120,7 @@ public final class EnrollCommand extends BaseCommand {
     }
     ClusterSpec declared = spec();
     if (SamConfig.isIn(directory)) {
-      return enrollInStack(declared, SamConfig.read(directory));
+      return enrollInStack(declared, SamConfig.read(directory, environment));
     }
     DeploymentFile deployment = deployment(declared);
     try (CloudAccount account = accounts.open(deployment.cloud(), deployment.region(), "")) {

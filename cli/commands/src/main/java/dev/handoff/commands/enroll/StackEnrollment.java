@@ -4,8 +4,6 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import dev.handoff.aws.dynamodb.Tables;
-import dev.handoff.beacon.config.ConfigReader;
-import dev.handoff.beacon.config.ConfigResult;
 import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.installation.DeployedStack;
 import dev.handoff.commands.stack.SamConfig;
@@ -96,16 +94,15 @@ record StackEnrollment(
    */
   void writeDeployment(Path directory) throws InvalidInputException, IOException {
     Path file = directory.resolve(SamConfig.BEACON_SETTINGS);
-    String settings = Files.exists(file) ? Files.readString(file) : "";
-    // The settings come first here, so that a problem has its line in their file.
-    if (ConfigReader.read(file.toString(), settings + "\n" + beacon(spec.nodes().getFirst()))
-        instanceof ConfigResult.Invalid invalid) {
-      throw new InvalidInputException(invalid.problems().getFirst().toString());
-    }
+    var settings =
+        new BeaconSettings(file.toString(), Files.exists(file) ? Files.readString(file) : "");
     Map<String, String> beacons = new TreeMap<>();
-    spec.nodes()
-        .forEach(
-            node -> beacons.put(node.name(), beacon(node) + settings.replaceAll("(?m)^#.*\n", "")));
+    for (NodeSpec node : spec.nodes()) {
+      String heading =
+          "# Node %s of %s. To change this file, edit beacon_settings.yaml.\n"
+              .formatted(node.name(), stack.installation());
+      beacons.put(node.name(), heading + settings.mergedInto(beacon(node)));
+    }
     Gson gson = new GsonBuilder().disableHtmlEscaping().create();
     JsonObject json = gson.toJsonTree(stack.deployment()).getAsJsonObject();
     json.addProperty("enrolls", spec.cluster());
@@ -119,16 +116,14 @@ record StackEnrollment(
 
   private String beacon(NodeSpec node) {
     return """
-    # Node %1$s of %2$s. To change this file, edit beacon_settings.yaml.
-    cluster: "%3$s"
-    node: "%1$s"
+        cluster: "%s"
+    node: "%s"
     state-directory: /var/lib/handoff
-    transport: {type: dynamodb, table: %4$s, region: %5$s}
+    transport: {type: dynamodb, table: %s, region: %s}
     """
         .formatted(
-            node.name(),
-            stack.installation(),
             spec.cluster(),
+            node.name(),
             new Tables(stack.installation()).nodes(),
             stack.deployment().region());
   }

@@ -1,12 +1,14 @@
 package dev.handoff.commands.stack;
 
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -31,25 +33,44 @@ public record SamConfig(String stack, String region) {
   }
 
   /**
-   * Reads the file of a directory.
+   * Reads what {@code sam deploy} takes from the file of a directory: the environment {@code
+   * default}, in which the command's own parameters win over the global ones.
    *
-   * @throws InvalidInputException if it names no stack
+   * @param environment of this process
+   * @throws InvalidInputException if it is not TOML, names no stack, or names another profile than
+   *     this process uses
    * @throws IOException if it cannot be read
    */
-  public static SamConfig read(Path directory) throws InvalidInputException, IOException {
+  public static SamConfig read(Path directory, Map<String, String> environment)
+      throws InvalidInputException, IOException {
     Path file = directory.resolve(FILE);
-    String text = Files.readString(file);
-    String stack = value(text, "stack_name");
+    JsonNode tables;
+    try {
+      tables = new TomlMapper().readTree(Files.readString(file));
+    } catch (JsonProcessingException e) {
+      JsonLocation at = e.getLocation();
+      throw new InvalidInputException(
+          "%s:%d:%d: this is not TOML: %s"
+              .formatted(file, at.getLineNr(), at.getColumnNr(), e.getOriginalMessage()));
+    }
+    String stack = value(tables, "stack_name");
     if (stack.isEmpty()) {
       throw new InvalidInputException(
           file + " names no stack; add stack_name = \"NAME\" below [default.global.parameters]");
     }
-    return new SamConfig(stack, value(text, "region"));
+    // Production and staging are two accounts, and their stacks have the same name.
+    String profile = value(tables, "profile");
+    if (!profile.isEmpty() && !profile.equals(environment.getOrDefault("AWS_PROFILE", "default"))) {
+      throw new InvalidInputException(
+          "%s deploys with the profile '%s'; run this command with AWS_PROFILE=%2$s"
+              .formatted(file, profile));
+    }
+    return new SamConfig(stack, value(tables, "region"));
   }
 
-  private static String value(String text, String key) {
-    Matcher found = Pattern.compile("(?m)^\\s*" + key + "\\s*=\\s*[\"']([^\"']*)").matcher(text);
-    return found.find() ? found.group(1) : "";
+  private static String value(JsonNode tables, String key) {
+    JsonNode own = tables.at("/default/deploy/parameters/" + key);
+    return (own.isMissingNode() ? tables.at("/default/global/parameters/" + key) : own).asText("");
   }
 
   /** Returns the file's text. Parameters with an empty value keep the template's default. */

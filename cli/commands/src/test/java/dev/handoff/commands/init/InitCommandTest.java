@@ -128,7 +128,7 @@ final class InitCommandTest {
   void samGetsTheTemplateAndNoTerraform() throws Exception {
     init("--sam --node a,b --service haproxy --address elastic-ip --region eu-west-1");
 
-    assertEquals("eu-west-1", SamConfig.read(folder).region());
+    assertEquals("eu-west-1", SamConfig.read(folder, Map.of()).region());
     assertTrue(Files.exists(folder.resolve("vendor/template.yaml")));
     assertFalse(out.toString().toLowerCase(Locale.ROOT).contains("terraform"), out::toString);
     assertFalse(
@@ -178,7 +178,8 @@ final class InitCommandTest {
     init("--cloud aws --node a,b --address nat-gateway");
 
     String variables = Files.readString(folder.resolve("terraform.tfvars"));
-    assertTrue(variables.contains("  [\"/usr/lib/handoff-beacon/nat/flows\", \"check\"],\n"), variables);
+    assertTrue(
+        variables.contains("  [\"/usr/lib/handoff-beacon/nat/flows\", \"check\"],\n"), variables);
     assertTrue(out.toString().contains("/10 PRIVATE-IP-OF-a PRIVATE-IP-OF-b\n"), out::toString);
   }
 

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands.stack;
+
+import org.jspecify.annotations.NullMarked;
