@@ -46,13 +46,8 @@ final class RunningWireGuardIT extends OraclePairCase {
     String before = machines.get("lb2").sh(PROCESS_AND_FILES);
 
     install();
-    System.out.println("TEMP adopted: " + addressThatTheSiteSees());
-    System.out.println(
-        "TEMP "
-            + before
-            + "\n"
-            + machines.get("lb2").sh(PROCESS_AND_FILES + "ip route; cat /sys/class/net/wg0/type"));
-    shell.attempt("handoff doctor"); // TEMP
+    // The tunnel has kept its source, as the recipe says.
+    assertEquals(ownPublicIp("lb2"), addressThatTheSiteSees());
     assertEquals(before, machines.get("lb2").sh(PROCESS_AND_FILES));
 
     shell.type("handoff move web lb1");
@@ -89,11 +84,6 @@ final class RunningWireGuardIT extends OraclePairCase {
     for (String node : List.of("lb1", "lb2")) {
       machines.vpc().associate(ownPublicIp(node), Machines.address(node));
     }
-    System.out.println(
-        "TEMP prepared: "
-            + addressThatTheSiteSees()
-            + "\n"
-            + Files.readString(shell.directory.resolve("cluster.yaml")));
 
     commands.forEach(shell::type);
     tenancy.confirmSubscriptions();
