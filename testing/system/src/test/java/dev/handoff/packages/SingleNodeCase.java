@@ -42,14 +42,15 @@ abstract class SingleNodeCase {
   /** Without TLS, a beacon talks only to loopback. */
   private static final int STORE_PORT = 8079;
 
+  private static final String ALLOW_ALL = "allow: {commands: any, agents: any}\n";
+
   private static final String CONFIG =
       """
       cluster: web
       node: a
       boot: boot-1
       state-directory: /var/lib/handoff
-      allow: {commands: any, agents: any}
-      transport: {type: http, url: "http://127.0.0.1:%d", token: %s}
+            transport: {type: http, url: "http://127.0.0.1:%d", token: %s}
       """
           .formatted(STORE_PORT, FakeCloud.TOKEN);
 
@@ -98,8 +99,13 @@ abstract class SingleNodeCase {
 
   /** Starts the beacon with the plan that the store has. */
   void join(Role role) throws Exception {
+    join(role, ALLOW_ALL);
+  }
+
+  /** Like {@link #join(Role)}, with the text of an allow list. */
+  void join(Role role, String allowed) throws Exception {
     order(role);
-    node.write(LiveBeacon.CONFIG, CONFIG);
+    node.write(LiveBeacon.CONFIG, CONFIG + allowed);
     node.sh("systemctl restart handoff-beacon");
   }
 
