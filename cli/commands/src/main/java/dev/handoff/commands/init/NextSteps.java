@@ -56,7 +56,7 @@ final class NextSteps {
     List<String> notes = new ArrayList<>();
     if (!endpointTables.isEmpty()) {
       notes.add(
-          "A node without a public IP cannot reach DynamoDB, so the installation adds a free gateway endpoint to %s. That resets open connections to DynamoDB from its subnets."
+          "A node without a public IP cannot reach DynamoDB, so the installation adds a free gateway endpoint to %s. That resets open connections to DynamoDB from its subnets, and policies of other applications that rely on aws:SourceIp no longer match there."
               .formatted(String.join(", ", endpointTables)));
     }
     notes.add(
