@@ -10,13 +10,11 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * The user's further keys for each node's beacon.yaml. They are merged as a mapping, as Terraform
@@ -38,13 +36,13 @@ record BeaconSettings(String file, String text) {
   String mergedInto(String own) throws InvalidInputException {
     Problems problems = new Problems(file);
     List<NodeTuple> added = entries(problems);
-    List<NodeTuple> all =
-        new ArrayList<>(((MappingNode) new Yaml().compose(new StringReader(own))).getValue());
+    MappingNode merged = (MappingNode) new Yaml().compose(new StringReader(own));
+    List<NodeTuple> all = new ArrayList<>(merged.getValue());
     if (added.stream().anyMatch(BeaconSettings::isStateDirectory)) {
       all.removeIf(BeaconSettings::isStateDirectory);
     }
     all.addAll(added);
-    Node merged = new MappingNode(Tag.MAP, all, FlowStyle.BLOCK);
+    merged.setValue(all);
     // The tree still knows the lines of the user's file, and the text is what the node will read.
     require(ConfigReader.read(merged, problems));
     StringWriter written = new StringWriter();

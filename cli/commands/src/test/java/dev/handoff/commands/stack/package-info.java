@@ -1,3 +1,4 @@
+/** Tests of what reads the files of SAM. */
 @NullMarked
 package dev.handoff.commands.stack;
 

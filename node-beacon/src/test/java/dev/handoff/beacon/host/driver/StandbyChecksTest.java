@@ -70,7 +70,7 @@ class StandbyChecksTest {
   void aStartThatIsNotAllowedIsAnObstacle() throws Exception {
     String obstacle = obstacleToAStartBy("/data/start", Allowed.NOTHING);
 
-    assertTrue(String.valueOf(obstacle).contains("does not allow /data/start"), obstacle);
+    assertTrue(String.valueOf(obstacle).contains("does not allow [\"/data/start\"]"), obstacle);
   }
 
   @Test
