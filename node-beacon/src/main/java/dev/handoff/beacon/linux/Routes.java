@@ -147,7 +147,7 @@ public final class Routes {
   }
 
   private static ByteBuffer header(int prefixLength) {
-    return Netlink.payload().put((byte) CLibrary.AF_INET).put((byte) prefixLength);
+    return Netlink.payload().put(CLibrary.AF_INET).put((byte) prefixLength);
   }
 
   private static Route route(ByteBuffer answer) throws IOException {

@@ -61,7 +61,7 @@ class RpmOnAMachineTest {
 
   @BeforeAll
   void boots() throws Exception {
-    machine = BootedDebian.boot("rpm-tree", "dnf");
+    machine = BootedDebian.boot("rpm-tree", "dnf", "rpm");
     Files.copy(
         ROOT.resolve("cli/commands/src/main/resources/dev/handoff/commands/enroll/node.sh"),
         machine.file("/root/enroll.sh"));

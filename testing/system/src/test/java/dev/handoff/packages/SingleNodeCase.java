@@ -50,7 +50,7 @@ abstract class SingleNodeCase {
       node: a
       boot: boot-1
       state-directory: /var/lib/handoff
-            transport: {type: http, url: "http://127.0.0.1:%d", token: %s}
+      transport: {type: http, url: "http://127.0.0.1:%d", token: %s}
       """
           .formatted(STORE_PORT, FakeCloud.TOKEN);
 

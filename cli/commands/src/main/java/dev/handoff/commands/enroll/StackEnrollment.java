@@ -116,7 +116,7 @@ record StackEnrollment(
 
   private String beacon(NodeSpec node) {
     return """
-        cluster: "%s"
+    cluster: "%s"
     node: "%s"
     state-directory: /var/lib/handoff
     transport: {type: dynamodb, table: %s, region: %s}
