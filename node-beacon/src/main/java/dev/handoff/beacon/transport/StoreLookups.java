@@ -6,6 +6,7 @@ import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -21,9 +22,20 @@ public final class StoreLookups extends InetAddressResolverProvider {
 
   private static final Map<String, LimitedLookup> NAMES = new ConcurrentHashMap<>();
 
+  private static final Set<String> WITHOUT_OUR_SOCKETS = ConcurrentHashMap.newKeySet();
+
   /** Notes a name of the store. */
   static void limit(String host) {
     NAMES.computeIfAbsent(host, _ -> new LimitedLookup(host, PATIENCE));
+  }
+
+  /**
+   * Notes a name on the way to the store whose client makes its own sockets, such as that of
+   * Oracle's token service. For it, the look-up itself asks the {@link CloudResolver}.
+   */
+  public static void limitAndAskTheCloud(String host) {
+    limit(host);
+    WITHOUT_OUR_SOCKETS.add(host);
   }
 
   @Override
@@ -39,9 +51,18 @@ public final class StoreLookups extends InetAddressResolverProvider {
       public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
           throws UnknownHostException {
         LimitedLookup limited = NAMES.get(host);
-        return limited == null
-            ? system.lookupByName(host, policy)
-            : limited.addresses(() -> system.lookupByName(host, policy).toList()).stream();
+        if (limited == null) {
+          return system.lookupByName(host, policy);
+        }
+        try {
+          return limited.addresses(() -> system.lookupByName(host, policy).toList()).stream();
+        } catch (UnknownHostException e) {
+          // The JDK takes an empty answer for an unknown name.
+          if (WITHOUT_OUR_SOCKETS.contains(host)) {
+            return CloudResolver.LINK_LOCAL.addresses(host).stream();
+          }
+          throw e;
+        }
       }
 
       @Override

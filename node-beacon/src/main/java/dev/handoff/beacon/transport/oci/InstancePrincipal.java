@@ -8,6 +8,7 @@ import dev.handoff.beacon.transport.HttpCall;
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.RenewedCredentials;
 import dev.handoff.beacon.transport.ServerClock;
+import dev.handoff.beacon.transport.StoreLookups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -119,6 +120,7 @@ final class InstancePrincipal implements OciCredentials {
     InstancePrincipalsAuthenticationDetailsProvider provider = sdk;
     if (provider == null) {
       requireMetadataService();
+      StoreLookups.limitAndAskTheCloud(config.federation().getHost());
       provider =
           InstancePrincipalsAuthenticationDetailsProvider.builder()
               .metadataBaseUrl(config.metadata() + "/opc/v2/")
