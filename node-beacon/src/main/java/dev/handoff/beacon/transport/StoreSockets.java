@@ -42,6 +42,9 @@ final class StoreSockets extends SSLSocketFactory {
 
   private volatile @Nullable InetAddress used;
 
+  /** The last address that has accepted a connection, also from the sockets before these. */
+  private volatile @Nullable InetAddress worked;
+
   /**
    * Creates a factory of sockets for calls to the store.
    *
@@ -77,7 +80,9 @@ final class StoreSockets extends SSLSocketFactory {
     if (known.size() > MAX_REMEMBERED) {
       known.removeFirst();
     }
-    return new StoreSockets(tls, networkInterface, cloud, known);
+    StoreSockets next = new StoreSockets(tls, networkInterface, cloud, known);
+    next.worked = worked;
+    return next;
   }
 
   /** Returns a plain socket, which the JDK connects and then passes back for TLS. */
@@ -97,6 +102,7 @@ final class StoreSockets extends SSLSocketFactory {
         }
         used = target;
         super.connect(new InetSocketAddress(target, first.getPort()), timeoutMillis);
+        worked = target;
       }
     };
   }
@@ -163,8 +169,10 @@ final class StoreSockets extends SSLSocketFactory {
     }
     // Another tool has made a floating address the source of all packets, and the cloud has moved
     // it. No name server can answer then. The node must still read the order to give it up.
-    InetAddress last = used;
-    return last != null
+    InetAddress last = worked;
+    // One call to a private endpoint times out, and the cloud knows only public addresses that are
+    // out of reach. So the two take turns.
+    return last != null && (failed.isEmpty() || !failed.getLast().equals(last))
         ? List.of(last)
         : Stream.concat(cloud.addresses(store.getHostString()).stream(), failed.stream()).toList();
   }

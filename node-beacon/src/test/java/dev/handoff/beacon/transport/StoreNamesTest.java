@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -68,6 +69,17 @@ class StoreNamesTest {
     reached(sockets, new InetSocketAddress(LAST, store.getLocalPort()));
 
     assertEquals(OF_THE_CLOUD, reached(sockets.afterFailure(), unresolved()));
+  }
+
+  @Test
+  void theLastAddressIsTriedAgainOnceThatOfTheCloudHasFailed() throws IOException {
+    StoreSockets first = answeringCloud();
+    reached(first, new InetSocketAddress(LAST, store.getLocalPort()));
+    other.close();
+    StoreSockets second = first.afterFailure();
+    assertThrows(ConnectException.class, () -> reached(second, unresolved()));
+
+    assertEquals(LAST, reached(second.afterFailure(), unresolved()));
   }
 
   @Test
