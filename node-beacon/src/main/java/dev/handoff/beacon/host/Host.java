@@ -1,8 +1,5 @@
 package dev.handoff.beacon.host;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.address.AddressDriver;
 import dev.handoff.beacon.host.address.Connections;
@@ -34,6 +31,7 @@ import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.Plan;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
@@ -153,25 +151,31 @@ public final class Host {
         : commands.refusal(service.standbyCheck(), null);
   }
 
-    /**
+  /**
    * Returns why a plan must not replace the held one; empty: it may. For example, a spec gives a
    * running service arguments that the allow list lacks. The beacon would stop it for the restart,
    * and then refuse to start it.
    */
   public Optional<String> forbiddenChange(Plan held, Plan next) {
-    Set<String> allowed =
-        services(held)
-            .filter(service -> driver(service).forbidden(service) == null)
-            .map(Service::name)
-            .collect(Collectors.toSet());
-    return services(next)
-        .filter(service -> allowed.contains(service.name()))
-        .flatMap(service -> Stream.ofNullable(driver(service).forbidden(service)))
-        .findFirst();
-  }
-
-  private static Stream<Service> services(Plan plan) {
-    return plan.groups().stream().flatMap(group -> group.services().stream());
+    for (GroupSpec group : next.groups()) {
+      List<String> names = group.services().stream().map(Service::name).toList();
+      List<String> allowed =
+          held.groups().stream()
+              .filter(before -> before.name().equals(group.name()))
+              .flatMap(before -> before.services().stream())
+              .filter(service -> driver(service).forbidden(service) == null)
+              .map(Service::name)
+              .toList();
+      // A service that is only added stops nothing. One that has a new name may replace another.
+      boolean dropsOne = !names.containsAll(allowed);
+      for (Service service : group.services()) {
+        String why = driver(service).forbidden(service);
+        if (why != null && (dropsOne || allowed.contains(service.name()))) {
+          return Optional.of(why);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns why {@link #reboot} would not run this command, or null. */

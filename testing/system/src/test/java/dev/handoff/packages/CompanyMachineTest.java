@@ -93,14 +93,15 @@ class CompanyMachineTest extends SingleNodeCase {
     assertEquals(before, node.show("plain", "MainPID"));
   }
 
-  @Test
-  void aServiceIsNotStoppedForACommandLineThatIsNotAllowed() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"app", "renamed"})
+  void aServiceIsNotStoppedForACommandLineThatIsNotAllowed(String name) throws Exception {
     cloud.plan(Plans.of("1", SLEEP));
     join(Role.ACTIVE, "allow: {commands: [[/usr/bin/sleep, 1000]]}\n");
     await(Progress.ACTIVE);
     String before = node.sh("pgrep -fx '/usr/bin/sleep 1000'");
 
-    cloud.plan(Plans.of("2", Plans.process("app", List.of("/usr/bin/sleep", "2000"))));
+    cloud.plan(Plans.of("2", Plans.process(name, List.of("/usr/bin/sleep", "2000"))));
     order(Role.ACTIVE);
 
     cloud.await(
