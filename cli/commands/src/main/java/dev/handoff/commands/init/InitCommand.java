@@ -167,7 +167,7 @@ public final class InitCommand implements Callable<Integer> {
       notes.addAll(project.missingCompartments(lookup.variables(draft.spec())));
     }
     notes.addAll(toFinish(cloud, draft, lookup));
-        List<List<String>> missing = new ArrayList<>();
+    List<List<String>> missing = new ArrayList<>();
     for (List<String> line : Draft.commandsOf(draft.spec())) {
       if (!project.variables().contains(TerraformFiles.list(line))) {
         missing.add(line);
@@ -175,10 +175,10 @@ public final class InitCommand implements Callable<Integer> {
     }
     if (!missing.isEmpty()) {
       notes.add(
-          "Allow the commands of this cluster in terraform.tfvars:\n"
+          "Allow the commands of this cluster in terraform.tfvars. If that has such a list already, add these lines to it:\n"
               + TerraformFiles.allowing(missing).indent(4).stripTrailing());
     }
-notes.addAll(new TerraformFiles(cloud).notes(project.settings(), endpointTables));
+    notes.addAll(new TerraformFiles(cloud).notes(project.settings(), endpointTables));
     command
         .commandLine()
         .getOut()

@@ -192,15 +192,16 @@ final class VrrpChecks {
           Kind.REVIEW,
           check.at(),
           check.name(),
-                    "allowing %s in beacon.yaml lets a spec run everything as root: put this check into a script, and allow only that"
+          "allowing %s in beacon.yaml lets a spec run everything as root: put this check into a script, and allow only that"
               .formatted(program));
-} else {
+    } else {
       remarks.add(
           Kind.NOTE,
           check.at(),
           check.name(),
           "the beacon runs it as root once beacon.yaml allows the line "
               + check.command().stream().map(Json::write).toList()
+              + (program.startsWith("/") ? "" : ", with the program's absolute path")
               + "; it must report by its exit code, not by stopping keepalived");
     }
   }

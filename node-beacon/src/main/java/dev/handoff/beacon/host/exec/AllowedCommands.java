@@ -1,16 +1,16 @@
 package dev.handoff.beacon.host.exec;
 
-import dev.handoff.events.json.Json;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs commands that come from a spec, if this machine allows them. */
@@ -71,7 +71,8 @@ public final class AllowedCommands {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
       String name = variable.getKey();
       if (!allowed.variable(name, variable.getValue())) {
-        return Allowed.advice("%s to set %s".formatted(service, name), name, "environment");
+        return Allowed.advice(
+            "%s to set %s".formatted(service, name), name + "=VALUE", "environment");
       }
     }
     return forbidden(process.command(), process.directory());
@@ -99,7 +100,7 @@ public final class AllowedCommands {
    */
   public @Nullable String forbidden(List<String> command, @Nullable String directory) {
     Path path = Programs.path(command.getFirst(), directory).orElse(null);
-        List<String> arguments = command.subList(1, command.size());
+    List<String> arguments = command.subList(1, command.size());
     if (path == null || allowed.command(path, arguments)) {
       return null;
     }

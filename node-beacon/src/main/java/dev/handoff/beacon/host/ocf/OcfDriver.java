@@ -178,7 +178,8 @@ public final class OcfDriver implements ServiceDriver {
     for (Map.Entry<String, String> parameter : kind.parameters().entrySet()) {
       String name = parameter.getKey();
       if (!allowed.parameter(name, parameter.getValue())) {
-        return Allowed.advice("%s to set %s".formatted(service.name(), name), name, "parameters");
+        return Allowed.advice(
+            "%s to set %s".formatted(service.name(), name), name + "=VALUE", "parameters");
       }
     }
     return null;

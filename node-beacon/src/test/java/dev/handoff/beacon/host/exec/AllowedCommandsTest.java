@@ -1,8 +1,5 @@
 package dev.handoff.beacon.host.exec;
 
-import java.util.Set;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -16,8 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AllowedCommandsTest {
 
@@ -39,7 +39,7 @@ class AllowedCommandsTest {
         allowing("/bin/echo").run(List.of("/bin/sh", "-c", "true"), new Task(1)));
   }
 
-    @Test
+  @Test
   void aCommandLineAllowsItself() throws Exception {
     assertEquals(
         new Result.Exited(0, "a b"),
@@ -47,9 +47,11 @@ class AllowedCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/bin/echo", "/bin/echo|a", "/bin/echo|a|b|c", "/bin/echo|a b", "/bin/true|a|b"})
+  @ValueSource(
+      strings = {"/bin/echo", "/bin/echo|a", "/bin/echo|a|b|c", "/bin/echo|a b", "/bin/true|a|b"})
   void aCommandLineAllowsNoOther(String other) {
-    assertNotNull(allowingOnly("/bin/echo", "a", "b").refusal(List.of(other.split("\\|", -1)), null));
+    assertNotNull(
+        allowingOnly("/bin/echo", "a", "b").refusal(List.of(other.split("\\|", -1)), null));
   }
 
   private static AllowedCommands allowingOnly(String... line) {
@@ -109,7 +111,7 @@ class AllowedCommandsTest {
   @Test
   void rejectsUnlistedVariableBeforeStart() {
     assertEquals(
-        "the beacon.yaml of this machine does not allow web to set BASH_ENV: add BASH_ENV to"
+        "the beacon.yaml of this machine does not allow web to set BASH_ENV: add BASH_ENV=VALUE to"
             + " 'environment' of 'allow' in beacon_settings, and enroll again",
         allowing("/bin/echo").refusal("web", echo("BASH_ENV", "/tmp/script")));
   }
