@@ -48,4 +48,4 @@ END
 [ "$own" = $first ] || echo "replicaof $first 6379" >>/etc/redis/redis.conf
 systemctl start redis-server
 
-echo "$password" | install -m 600 /dev/stdin /etc/redis/password
+echo "$password" | install -m 600 -o redis /dev/stdin /etc/redis/password
