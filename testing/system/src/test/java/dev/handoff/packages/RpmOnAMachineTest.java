@@ -50,7 +50,7 @@ class RpmOnAMachineTest {
       """
       rm /usr/bin/apt-get
       mkdir -p /etc/yum.repos.d /etc/dnf/vars; echo 1 >/etc/dnf/vars/releasever
-      printf '[far]\\nname=far\\nbaseurl=http://127.0.0.1:1/\\nskip_if_unavailable=False\\n' >/etc/yum.repos.d/far.repo
+      printf '[far]\\nname=far\\nbaseurl=http://127.0.0.1:1/\\ngpgcheck=0\\nskip_if_unavailable=False\\n' >/etc/yum.repos.d/far.repo
       rpm --install /root/base.rpm
       """;
 

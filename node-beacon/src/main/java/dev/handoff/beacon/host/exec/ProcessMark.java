@@ -33,7 +33,9 @@ public record ProcessMark(long number) {
    */
   public static final String CONTROL_GROUP =
       System.getenv("NOTIFY_SOCKET") != null && Files.isDirectory(Path.of("/run/systemd/system"))
-          ? controlGroup(ProcessHandle.current().pid())
+          ? controlGroups(ProcessHandle.current().pid())
+              .filter(line -> line.endsWith(".service"))
+              .reduce("", (_, last) -> last)
           : "";
 
   public static ProcessMark of(String name) {
@@ -53,19 +55,17 @@ public record ProcessMark(long number) {
 
   public boolean isOn(long pid) {
     return limit(pid).contains(" " + number + " ")
-        && (CONTROL_GROUP.isEmpty() || (controlGroup(pid) + "/").startsWith(CONTROL_GROUP + "/"));
+        && (CONTROL_GROUP.isEmpty()
+            || controlGroups(pid).anyMatch(line -> (line + "/").startsWith(CONTROL_GROUP + "/")));
   }
 
-  /** With the first version of control groups, systemd has a named hierarchy (cgroups(7)). */
-  private static String controlGroup(long pid) {
+  /** Returns a line for each hierarchy. systemd may use only some of them (cgroups(7)). */
+  private static Stream<String> controlGroups(long pid) {
     try {
       return Files.readString(Path.of("/proc/" + pid + "/cgroup"), StandardCharsets.ISO_8859_1)
-          .lines()
-          .filter(line -> line.matches("(0:|[0-9]+:name=systemd):.*"))
-          .findFirst()
-          .orElse("");
+          .lines();
     } catch (IOException _) {
-      return "";
+      return Stream.empty();
     }
   }
 
