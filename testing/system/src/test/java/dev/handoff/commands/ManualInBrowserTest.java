@@ -119,7 +119,14 @@ final class ManualInBrowserTest {
     "status, status",
     "logs, metrics",
     "not failing over, troubleshoot",
-    "uninstall, uninstall"
+    "uninstall, uninstall",
+    "reboot a node, patch",
+    "failback automatically when primary comes back, failback",
+    "make failover faster, architecture",
+    "stop flapping, failback",
+    "grafana dashboard, prometheus",
+    "amazon linux 2023, beacon",
+    "use a third server, replace-node"
   })
   void searchFindsTheUsefulPageFirst(String words, String pages) throws IOException {
     search(words);
