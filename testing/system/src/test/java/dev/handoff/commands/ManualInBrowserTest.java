@@ -166,6 +166,16 @@ final class ManualInBrowserTest {
   }
 
   @Test
+  void theCommentsOfARecipeNeedNoScrolling() {
+    open("recipes/haproxy.html", 1400);
+
+    assertTrue(
+        browser.holds(
+            "document.querySelector('code .c1') && [...document.querySelectorAll('code .c1')].every(each =>"
+                + " each.getBoundingClientRect().right <= each.closest('code').getBoundingClientRect().right)"));
+  }
+
+  @Test
   void anEntryShowsItsWarningAndItsNumberedSteps() throws IOException {
     open("guides/paged.html#fence-unconfirmed", PHONE);
     browser.screenshot(OUTPUT.resolve("entry.png"));
