@@ -129,8 +129,8 @@ final class InitOnAwsTest {
     "--address private-ip --ip 10.250.0.128, is not in the subnet",
     "--address private-ip --ip 10.250.0.11/25, primary IP of node lb2",
     "--address route --ip 0.0.0.0/0, --route-table is missing",
-    "--address elastic-ip --ip 203.0.113.1, was not found",
-    "--address elastic-ip --node twin, Which instance is node twin?",
+    "--address elastic-ip --ip 203.0.113.1, was not found in eu-north-1",
+    "--address elastic-ip --node twin, Which instance in eu-north-1 is node twin?",
     "--address elastic-ip --node c=twin, is ambiguous",
     "--address elastic-ip --node c=lb1, have the same"
   })

@@ -81,10 +81,8 @@ final class AccountLookup implements IdLookup {
         prompter.get(
             "--node " + name + "=INSTANCE",
             instance.isEmpty() && named.size() == 1 ? name : instance,
-            "Which instance is node "
-                + name
-                + "?"
-                + Prompter.list(named.isEmpty() ? instances : named),
+            "Which instance in %s is node %s?%s"
+                .formatted(region(), name, Prompter.list(named.isEmpty() ? instances : named)),
             text -> one(instances, text));
     PrimaryInterface primary = account.primaryInterface(id);
     nodes.put(name, primary);
@@ -245,16 +243,22 @@ final class AccountLookup implements IdLookup {
     return all.stream().filter(resource -> resource.matches(text)).toList();
   }
 
-  private static String one(List<CloudResource> all, String text) throws InvalidInputException {
+  private String one(List<CloudResource> all, String text) throws InvalidInputException {
     List<CloudResource> found = matching(all, text);
     return switch (found.size()) {
       case 1 -> found.getFirst().id();
       case 0 ->
           throw new InvalidInputException(
-              "'" + text + "' was not found; choose from:" + Prompter.list(all));
+              "'%s' was not found in %s; choose from:%s"
+                  .formatted(text, region(), Prompter.list(all)));
       default ->
           throw new InvalidInputException(
               "'" + text + "' is ambiguous; use an ID:" + Prompter.list(found));
     };
+  }
+
+  /** A user whose profile has another region than the nodes must see which one was read. */
+  private String region() {
+    return account.variables().getOrDefault("region", "this region");
   }
 }
