@@ -5,6 +5,8 @@ import dev.handoff.events.text.TimeText;
 import dev.handoff.tools.acceptance.Failover.Arrival;
 import dev.handoff.ui.text.Timestamps;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,23 @@ public final class ReportText {
       report.failovers().forEach(failover -> lines.addAll(lines(failover)));
     }
     lines.add("");
+    lines.addAll(forTheReadme(report));
+    lines.add("");
     lines.add(report.summary());
+    return lines;
+  }
+
+  /** Returns Markdown that may be published, and so does not name the account. */
+  private static List<String> forTheReadme(AcceptanceReport report) {
+    List<String> lines = new ArrayList<>(List.of("For the README, if this was a real account:"));
+    lines.add(
+        "> The acceptance test ran on %s. %s."
+            .formatted(LocalDate.ofInstant(report.begun(), ZoneOffset.UTC), report.summary()));
+    for (Failover failover : report.failovers()) {
+      lines.add(
+          "> - %s: clients waited %s at most."
+              .formatted(failover.check().title(), TimeText.span(failover.waited())));
+    }
     return lines;
   }
 
