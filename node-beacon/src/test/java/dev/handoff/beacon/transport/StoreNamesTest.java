@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,10 @@ class StoreNamesTest {
 
   private static final InetAddress LAST = InetAddress.ofLiteral("127.0.0.1");
   private static final InetAddress OF_THE_CLOUD = InetAddress.ofLiteral("127.0.0.2");
+
+  /** Like DynamoDB, the cloud's name has another address each time. */
+  private static final InetAddress ANOTHER = InetAddress.ofLiteral("127.0.0.3");
+
   private static final Duration SHORT = Duration.ofMillis(20);
 
   private final ServerSocket store = new ServerSocket(0, 5, LAST);
@@ -132,7 +137,9 @@ class StoreNamesTest {
   }
 
   private StoreSockets answeringCloud() {
-    Thread.ofPlatform().daemon().start(this::answerOnce);
+    Thread.ofPlatform()
+        .daemon()
+        .start(() -> Stream.of(OF_THE_CLOUD, ANOTHER).forEach(this::answerOnce));
     return sockets(Duration.ofMinutes(1));
   }
 
@@ -143,14 +150,14 @@ class StoreNamesTest {
         (SSLSocketFactory) SSLSocketFactory.getDefault(), null, cloud, List.of());
   }
 
-  private void answerOnce() {
+  private void answerOnce(InetAddress address) {
     try {
       DatagramPacket packet = new DatagramPacket(new byte[512], 512);
       resolver.receive(packet);
       Message message = new Message(packet.getData());
       message.getHeader().setFlag(Flags.QR);
       message.addRecord(
-          new ARecord(message.getQuestion().getName(), DClass.IN, 5, OF_THE_CLOUD), Section.ANSWER);
+          new ARecord(message.getQuestion().getName(), DClass.IN, 5, address), Section.ANSWER);
       packet.setData(message.toWire());
       resolver.send(packet);
     } catch (IOException _) {
