@@ -59,11 +59,12 @@ final class PlanLoader {
   /** Blocks until the store answers. */
   void fetch() {
     Event result = StoredPlan.fetch(transport);
-        if (result instanceof Event.PlanArrived(Plan plan)) {
+    if (result instanceof Event.PlanArrived(Plan plan)) {
       Optional.ofNullable(newest)
           .flatMap(held -> host.forbiddenChange(held, plan))
           .ifPresentOrElse(
-              why -> events.accept(new Event.PlanRefused(plan.version(), why)), () -> arrived(plan));
+              why -> events.accept(new Event.PlanRefused(plan.version(), why)),
+              () -> arrived(plan));
     } else {
       events.accept(result);
     }

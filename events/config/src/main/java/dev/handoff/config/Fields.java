@@ -267,8 +267,7 @@ public final class Fields {
 
   /** A list of texts of one form, at least one. */
   public List<String> texts(String key, Formats form, String example) {
-    return list(key, example).stream()
-        .map(each -> element(each, key, form)).toList();
+    return list(key, example).stream().map(each -> element(each, key, form)).toList();
   }
 
   /** One text of the list under a key. */
@@ -282,7 +281,7 @@ public final class Fields {
     return node == null ? List.of() : command(node, key);
   }
 
-    /** A program and its arguments that stand somewhere under a key. */
+  /** A program and its arguments that stand somewhere under a key. */
   public List<String> command(Node node, String key) {
     List<String> words = new ArrayList<>();
     for (Node word : nonEmptyList(node, key, "[/path/to/program, argument]")) {

@@ -1,7 +1,7 @@
 package dev.handoff.beacon.config;
 
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -9,7 +9,7 @@ import java.util.Set;
  * runs as root, so the machine decides. Allowing a program that runs its arguments, such as {@code
  * sh}, allows everything.
  *
-  * @param commands programs that may run with any arguments, as absolute paths; one that ends with
+ * @param commands programs that may run with any arguments, as absolute paths; one that ends with
  *     {@code /} allows all programs in that folder and below
  * @param commandLines programs that may run only with these arguments: an absolute path, and then
  *     each argument
@@ -21,7 +21,7 @@ import java.util.Set;
  * @param agentRoot below which agents are installed, in {@code resource.d/PROVIDER/AGENT}
  */
 public record Allowed(
-        Names commands,
+    Names commands,
     Set<List<String>> commandLines,
     Names environment,
     Names files,
@@ -36,12 +36,18 @@ public record Allowed(
   public static final Allowed NOTHING =
       new Allowed(Names.NONE, Names.NONE, Names.NONE, Names.NONE, Names.NONE, AGENT_ROOT);
 
-    public Allowed {
+  public Allowed {
     commandLines = Set.copyOf(commandLines);
   }
 
   /** Creates a list without whole command lines. */
-  public Allowed(Names commands, Names environment, Names files, Names agents, Names parameters, Path agentRoot) {
+  public Allowed(
+      Names commands,
+      Names environment,
+      Names files,
+      Names agents,
+      Names parameters,
+      Path agentRoot) {
     this(commands, Set.of(), environment, files, agents, parameters, agentRoot);
   }
 
@@ -85,10 +91,12 @@ public record Allowed(
    *     when the program runs. A path with {@code ..} is rejected, because after a link it leads to
    *     another folder than it seems to
    */
-    public boolean command(Path program, List<String> arguments) {
+  public boolean command(Path program, List<String> arguments) {
     return commands.allow(program)
         || commandLines.stream()
-            .anyMatch(line -> Names.of(line.getFirst()).allow(program) && line.subList(1, line.size()).equals(arguments));
+            .anyMatch(line ->
+                Names.of(line.getFirst()).allow(program)
+                    && line.subList(1, line.size()).equals(arguments));
   }
 
   /** Returns whether a check may read a file. The path is treated like that of a program. */

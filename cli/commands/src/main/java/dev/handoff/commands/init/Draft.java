@@ -1,15 +1,15 @@
 package dev.handoff.commands.init;
 
-import java.util.ArrayList;
-import dev.handoff.events.spec.Kind;
-import dev.handoff.events.spec.Service;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Service;
 import dev.handoff.ui.InvalidInputException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,7 +43,7 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
     };
   }
 
-    /**
+  /**
    * Returns each command line of a spec, which the nodes must allow. A program without a path is
    * left out, because only a node knows where it is.
    */
@@ -77,7 +77,7 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
         .toList();
   }
 
-/** Quotes a value unless both Handoff and Terraform read it as this text. */
+  /** Quotes a value unless both Handoff and Terraform read it as this text. */
   static String scalar(String value) {
     boolean plain =
         value.matches("[A-Za-z][\\w.@-]*|\\d+(\\.\\d+){3}(/\\d+)?")

@@ -1,8 +1,7 @@
 package dev.handoff.commands.init;
 
-import dev.handoff.events.json.Json;
-import java.util.stream.Collectors;
 import dev.handoff.commands.stack.SamConfig;
+import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.LinkSpec;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Renders the files for SAM.
@@ -45,7 +45,7 @@ record SamFiles(
     parameters.put("VpcId", known.getOrDefault("vpc_id", ""));
     parameters.put("LinkPort", link == null ? "" : "" + link.port());
     parameters.put("EndpointRouteTables", String.join(",", endpointTables));
-        String lines =
+    String lines =
         Draft.commandsOf(spec).stream()
             .map(line -> "    - " + line.stream().map(Json::write).toList() + "\n")
             .collect(Collectors.joining());

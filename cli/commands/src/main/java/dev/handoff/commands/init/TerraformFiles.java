@@ -1,6 +1,5 @@
 package dev.handoff.commands.init;
 
-import java.util.stream.Collectors;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.CloudName;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Renders the Terraform files. main.tf reads nodes and addresses from cluster.yaml, so it is the
@@ -57,14 +57,14 @@ record TerraformFiles(CloudName cloud) {
         }
       }
     }
-        List<List<String>> lines = Draft.commandsOf(spec);
+    List<List<String>> lines = Draft.commandsOf(spec);
     if (!lines.isEmpty()) {
       entries.add(allowing(lines));
     }
     return "# main.tf describes these variables.\n\n" + String.join("\n\n", entries) + "\n";
   }
 
-    /** Returns the variable that allows exactly these command lines. */
+  /** Returns the variable that allows exactly these command lines. */
   static String allowing(List<List<String>> lines) {
     return lines.stream()
         .map(line -> "  " + list(line) + ",\n")

@@ -100,7 +100,8 @@ public final class Connections {
       // A client that has missed data refuses the reset, and asks back. A firewall that admits only
       // SYNs drops that question, but not the answer to an ACK that has left through it.
       boolean tickles = round % 2 == 1;
-      handOver(action, segments.values().stream().map(s -> tickles ? s.withoutReset() : s).toList());
+      handOver(
+          action, segments.values().stream().map(s -> tickles ? s.withoutReset() : s).toList());
       Thread.sleep(ROUND);
     }
   }
