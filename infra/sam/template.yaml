@@ -944,21 +944,21 @@ Resources:
       MetricTransformations:
         - {MetricNamespace: !Sub "Handoff/${Name}", MetricName: ClustersHeld, MetricValue: $.held, Unit: Count}
 
-  TroublesFilter:
+  EvaluationErrorsFilter:
     Type: AWS::Logs::MetricFilter
     Properties:
       LogGroupName: !Ref Log
-      FilterPattern: '{ ($.event = "evaluated") && ($.troubles[0] = "*") }'
+      FilterPattern: '{ ($.event = "evaluated") && ($.errors[0] = "*") }'
       MetricTransformations:
-        - {MetricNamespace: !Sub "Handoff/${Name}", MetricName: Troubles, MetricValue: "1", Unit: Count}
+        - {MetricNamespace: !Sub "Handoff/${Name}", MetricName: EvaluationErrors, MetricValue: "1", Unit: Count}
 
-  Troubles:
+  EvaluationErrors:
     Type: AWS::CloudWatch::Alarm
     Properties:
-      AlarmName: !Sub "${Name}-troubles"
-      AlarmDescription: The controller runs, but some calls keep failing. Alerts may not be sent. See "troubles" in log lines with the event evaluated.
+      AlarmName: !Sub "${Name}-evaluation-errors"
+      AlarmDescription: The controller runs, but some calls keep failing. Alerts may not be sent. See "errors" in log lines with the event evaluated.
       Namespace: !Sub "Handoff/${Name}"
-      MetricName: Troubles
+      MetricName: EvaluationErrors
       Statistic: Sum
       Period: 60
       EvaluationPeriods: 5
@@ -1016,7 +1016,7 @@ Resources:
                 "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-silent",
                 "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-fails",
                 "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-beats-flood",
-                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-troubles"]}},
+                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-evaluation-errors"]}},
             {"type": "metric", "x": 0, "y": 3, "width": 12, "height": 6, "properties": {"title": "The controller", "region": "${AWS::Region}",
               "stat": "Sum", "period": 60, "metrics": [
                 ["AWS/Lambda", "Invocations", "FunctionName", "${Controller}"], [".", "Errors", ".", "."], [".", "Throttles", ".", "."]]}},

@@ -33,13 +33,13 @@ BUILD_TIMEOUT = 600
 class Lab:
     """A cluster of two nodes. 'command' starts a lab. 'beat' and 'link' are pairs of interval and timeout in ms."""
 
-    def __init__(self, command, beat, threshold, link, isolate):
+    def __init__(self, command, beat, threshold, link, self_fences):
         self.spec = tempfile.NamedTemporaryFile("w", suffix=".yaml")
         self.spec.write(SPEC % (*beat, threshold))
         if link:
             self.spec.write("link: {interval: %dms, timeout: %dms}\n" % link)
-        if isolate:
-            self.spec.write("isolation: {after: 4s, do: stop}\n")
+        if self_fences:
+            self.spec.write("self-fencing: {after: 4s, do: stop}\n")
         self.spec.flush()
         self.period = (link or beat)[0] / 1000
         self.owner = self.port = None

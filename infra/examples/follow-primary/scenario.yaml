@@ -12,12 +12,12 @@ steps:
 
   - say: "During an election no node is the primary. The address stays."
   - elect: {group: writer}
-  - expect: {attribute: writer-primary, node: node-b, value: 0, within: 30s}
+  - expect: {group: writer, node: node-b, follows: not-primary, within: 30s}
   - expect: {still: 2s, group: writer, node: node-b}
 
   - say: "Both nodes claim to be the primary. The address stays, and after 15 s a person is paged."
   - elect: {group: writer, nodes: [node-b]}
-  - expect: {attribute: writer-primary, node: node-b, value: 1, within: 30s}
+  - expect: {group: writer, node: node-b, follows: primary, within: 30s}
   - elect: {group: writer, nodes: [node-a, node-b]}
   - expect: {alert: "writer", contains: "more than one primary", within: 60s}
   - expect: {group: writer, node: node-b}

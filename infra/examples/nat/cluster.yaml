@@ -16,6 +16,6 @@ groups:
         start: [/usr/lib/handoff-beacon/nat/flows, start]
         stop: [/usr/lib/handoff-beacon/nat/flows, stop]
         monitor: {command: [/usr/lib/handoff-beacon/nat/flows, monitor], interval: 2s, timeout: 2s}
-        standby-check: [/usr/lib/handoff-beacon/nat/flows, check]
+        backup-check: [/usr/lib/handoff-beacon/nat/flows, check]
         # A restart in place repairs nothing.
         migration-threshold: 1

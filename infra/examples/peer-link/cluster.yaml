@@ -6,7 +6,7 @@ cluster: peer-link
 beat: {interval: 1s, timeout: 12s}
 
 # A node stops its services after six seconds without an answer from the store or from all peers.
-isolation: {after: 6s, do: stop}
+self-fencing: {after: 6s, do: stop}
 
 # A lost node is detected after two link timeouts. The default is 1s; 3s suits a busy laptop.
 link: {timeout: 3s}

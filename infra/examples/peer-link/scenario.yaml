@@ -18,7 +18,7 @@ steps:
   - expect: {link: up, node: node-a, within: 60s}
   - expect: {link: up, node: node-b, within: 60s}
 
-  # The store fails for both nodes, for longer than isolation.after. The owner keeps serving.
+  # The store fails for both nodes, for longer than self-fencing.after. The owner keeps serving.
   - cut: {node: node-a, from: store}
   - cut: {node: node-b, from: store}
   - wait: 8s

@@ -10,7 +10,7 @@ beat: {interval: 500ms, timeout: 6s}
 # Here one controller decides for both, and a machine that cannot reach it for three seconds stops
 # haproxy and removes the address before the controller moves it. The sum of after, stop-timeout
 # and 10 % for clock drift must fit into the timeout. 'handoff validate' checks that.
-isolation: {after: 3s, do: stop}
+self-fencing: {after: 3s, do: stop}
 
 # [rsc_defaults resource-stickiness="INFINITY" migration-threshold="1"]
 defaults: {resource-stickiness: INFINITY, migration-threshold: 1, failure-timeout: 0s, when-all-fail: stop}

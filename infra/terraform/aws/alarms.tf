@@ -7,7 +7,7 @@ locals {
     GroupsDown   = { pattern = "{ $.event = \"schedule\" }", value = "$.down" }
     ClustersHeld = { pattern = "{ $.event = \"schedule\" }", value = "$.held" }
     # An evaluation continued after a failed call to the topic, a node's item or the record.
-    Troubles = { pattern = "{ ($.event = \"evaluated\") && ($.troubles[0] = \"*\") }", value = "1" }
+    EvaluationErrors = { pattern = "{ ($.event = \"evaluated\") && ($.errors[0] = \"*\") }", value = "1" }
   }
 
   of_function = { FunctionName = var.name }
@@ -72,23 +72,23 @@ locals {
       namespace = local.namespace, metric = "ClustersHeld", dimensions = {}, statistic = "Maximum"
       below     = false, threshold = 1, minutes = 5, of = 5
     }
-    troubles = {
+    evaluation-errors = {
       what      = "The controller runs, but some calls keep failing. Alerts may not be sent."
-      then      = "See `troubles` in log lines with the event evaluated."
-      namespace = local.namespace, metric = "Troubles", dimensions = {}, statistic = "Sum"
+      then      = "See `errors` in log lines with the event evaluated."
+      namespace = local.namespace, metric = "EvaluationErrors", dimensions = {}, statistic = "Sum"
       below     = false, threshold = 1, minutes = 3, of = 5
     }
   }
 
   # These report what the controller cannot: that it is dead, has no store or cannot send alerts, and a runaway bill.
-  essential = ["controller-silent", "controller-fails", "troubles", "beats-flood"]
+  essential = ["controller-silent", "controller-fails", "evaluation-errors", "beats-flood"]
   installed = { for name, alarm in local.alarms : name => alarm if var.all_alarms || contains(local.essential, name) }
 
   who_hears = setunion([aws_sns_topic.alerts.arn], var.alarm_topics)
 }
 
 resource "aws_cloudwatch_log_metric_filter" "taken" {
-  for_each = { for name, metric in local.taken : name => metric if var.all_alarms || name == "Troubles" }
+  for_each = { for name, metric in local.taken : name => metric if var.all_alarms || name == "EvaluationErrors" }
 
   name           = "${var.name}-${each.key}"
   log_group_name = aws_cloudwatch_log_group.function.name

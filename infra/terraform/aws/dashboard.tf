@@ -59,7 +59,7 @@ locals {
         metrics = [
           [local.namespace, "GroupsDown", { stat = "Maximum" }],
           [local.namespace, "ClustersHeld", { stat = "Maximum" }],
-          [local.namespace, "Troubles", { stat = "Sum" }],
+          [local.namespace, "EvaluationErrors", { stat = "Sum" }],
           ["AWS/SQS", "ApproximateNumberOfMessagesVisible", "QueueName", local.queue, { stat = "Maximum" }],
         ]
       }

@@ -32,11 +32,11 @@ locals {
         query     = "ClustersHeld[2m]${local.of_each_cluster}.min() > 0"
         pending   = "PT5M", repeat = "PT6H"
       }
-      troubles = {
+      evaluation-errors = {
         what      = "The controller runs, but some calls keep failing. Alerts may not be sent."
-        then      = "See `troubles` in the lines of the log ${var.name} with the event evaluated."
+        then      = "See `errors` in the lines of the log ${var.name} with the event evaluated."
         namespace = "handoff"
-        query     = "Troubles[2m]${local.of_each_cluster}.max() > 0"
+        query     = "EvaluationErrors[2m]${local.of_each_cluster}.max() > 0"
         pending   = "PT4M", repeat = "PT6H"
       }
       beats-throttled = {

@@ -51,7 +51,7 @@ run "each_trouble_has_its_alarm" {
       beats-flood          = "AWS/DynamoDB ConsumedWriteCapacityUnits"
       groups-down          = "Handoff/duty GroupsDown"
       clusters-held        = "Handoff/duty ClustersHeld"
-      troubles             = "Handoff/duty Troubles"
+      evaluation-errors             = "Handoff/duty EvaluationErrors"
     }
     error_message = "An alarm is missing, or watches the wrong metric."
   }
@@ -85,7 +85,7 @@ run "metrics_are_taken_from_the_log_where_their_alarms_look" {
       } == {
       GroupsDown   = "{ $.event = \"schedule\" } -> $.down"
       ClustersHeld = "{ $.event = \"schedule\" } -> $.held"
-      Troubles     = "{ ($.event = \"evaluated\") && ($.troubles[0] = \"*\") } -> 1"
+      EvaluationErrors     = "{ ($.event = \"evaluated\") && ($.errors[0] = \"*\") } -> 1"
     }
     error_message = "Responder and EvaluationLine in functions/aws write these members."
   }

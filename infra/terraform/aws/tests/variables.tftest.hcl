@@ -126,8 +126,8 @@ run "the_default_has_four_alarms_one_metric_and_no_dashboard" {
 
   assert {
     condition = (
-      keys(aws_cloudwatch_metric_alarm.this) == ["beats-flood", "controller-fails", "controller-silent", "troubles"] &&
-      keys(aws_cloudwatch_log_metric_filter.taken) == ["Troubles"] &&
+      keys(aws_cloudwatch_metric_alarm.this) == ["beats-flood", "controller-fails", "controller-silent", "evaluation-errors"] &&
+      keys(aws_cloudwatch_log_metric_filter.taken) == ["EvaluationErrors"] &&
       length(aws_cloudwatch_dashboard.this) == 0
     )
     error_message = "The default must match what docs/reference/cost-and-limits.md counts."

@@ -169,7 +169,7 @@ run "people_hear_of_the_controller_itself" {
 
   assert {
     condition = toset(keys(oci_monitoring_alarm.this)) == toset([
-      "controller-fails", "controller-silent", "beats-throttled", "groups-down", "clusters-held", "troubles",
+      "controller-fails", "controller-silent", "beats-throttled", "groups-down", "clusters-held", "evaluation-errors",
     ])
     error_message = "An alarm is missing, or is new and not tested."
   }

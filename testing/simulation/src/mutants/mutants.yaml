@@ -17,7 +17,7 @@ controller/handover/Handovers:
   - name: overlaps while another node holds the group
     was: "if ((overlap || restarts || first != null) && !next.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
-  - name: fences a holder whose standby order is not stored yet
+  - name: fences a holder whose backup order is not stored yet
     was: "withTimeToStop(c, now))"
     becomes: "now)"
   - name: counts the wait for a release as time of the move
@@ -92,7 +92,7 @@ controller/handover/HandoverStart:
     was: "wouldStartBesideHolder(c, now, grows)"
     becomes: "wouldStartBesideHolder(c, now, false)"
   - name: does not let the former owner probe a new service
-    was: ".withAwaitingProbes(awaitingProbes(c, now))"
+    was: ".withAwaitingInspection(awaitingInspection(c, now))"
     becomes: ""
 controller/handover/Holders:
   - name: a new record trusts a node with the orders of its predecessor
@@ -101,7 +101,7 @@ controller/handover/Holders:
   - name: ignores a node that runs the group without an order
     was: "holders.putIfAbsent(node, Holder.inferred(former));"
     becomes: ""
-  - name: accepts a report that is older than the standby order
+  - name: accepts a report that is older than the backup order
     was: "rebooted || report.epoch() > holder.epoch()"
     becomes: "rebooted || report.epoch() >= holder.epoch()"
   - name: clears a node whose start order is still stored
@@ -120,16 +120,16 @@ controller/handover/Holders:
     was: "case LivenessVerdict.Unreadable _ -> STOPPING;"
     becomes: "case LivenessVerdict.Unreadable _ -> STOPPED;"
   - name: takes stopping for stopped
-    was: "progress() == Progress.STANDBY || onlyUnmanaged"
+    was: "progress() == Progress.BACKUP || onlyUnmanaged"
     becomes: "true"
   - name: trusts the group's report although services still run
     was: "onlyUnmanaged) && !runsGroup()"
     becomes: "onlyUnmanaged)"
   - name: powers a node off on its peers' word
-    was: "silent.isOnlyAccused() ? STOPPED : UNCLEAN"
+    was: "unreachable.isOnlyAccused() ? STOPPED : UNCLEAN"
     becomes: "UNCLEAN"
-  - name: plans - relies on an isolation that the node has not confirmed
-    was: "&& !record.plansOf(node).isolates();"
+  - name: plans - relies on a self-fencing that the node has not confirmed
+    was: "&& !record.plansOf(node).selfFences();"
     becomes: "&& false;"
 controller/record/ClusterRecord:
   - name: plans - judges a node by the times of the newest spec
@@ -141,11 +141,11 @@ controller/change/DropBeforeAdd:
     becomes: "false"
 controller/liveness/Evidence:
   - name: believes the epochs of a former record
-    was: "record.isFollowedBy(beat)"
+    was: "record.isObeyedBy(beat)"
     becomes: "true"
 controller/orders/LinkPeers:
   - name: link - a node that has shut down still has to promise
-    was: "presence == Presence.LEFT || boots"
+    was: "presence == Presence.SHUT_DOWN || boots"
     becomes: "boots"
 controller/record/Assignment:
   - name: the epoch does not grow
@@ -180,15 +180,15 @@ controller/selection/ConstraintsInForce:
     was: "ofReadableNodes(by.rule())"
     becomes: "by.rule()"
 controller/record/NodeRecord:
-  - name: keeps an owner that has isolated itself
-    was: "return isolated != null && isolated.lasts();"
+  - name: keeps an owner that has fenced itself
+    was: "return selfFenced != null && selfFenced.lasts();"
     becomes: "return false;"
   - name: a cleanup forgives nothing
     was: "reported - forgiven, 0"
     becomes: "reported, 0"
   - name: takes a node that was never seen for one that is gone
-    was: "case SILENT, LEFT -> true;\n      case UNSEEN, PRESENT -> false;"
-    becomes: "case SILENT, LEFT, UNSEEN -> true;\n      case PRESENT -> false;"
+    was: "case UNREACHABLE, SHUT_DOWN -> true;\n      case NEVER_SEEN, ONLINE -> false;"
+    becomes: "case UNREACHABLE, SHUT_DOWN, NEVER_SEEN -> true;\n      case ONLINE -> false;"
 controller/selection/MoveLimit:
   - name: allows one move too many in a window
     was: "moves.size() < limits.maxMoves()"
@@ -211,13 +211,13 @@ controller/liveness/Liveness:
   - name: never hears a boot again that seemed to have ended
     was: "StaleBeats.goesOn(before, malformed.late(), confirmationTime(spec))"
     becomes: "false"
-  - name: a reporter's word alone makes a node silent
+  - name: a reporter's word alone makes a node unreachable
     was: "peerReport.isPresent() && looksOld"
     becomes: "peerReport.isPresent()"
   - name: takes a report about an older beat for one about this
     was: "&& missed.sequence() == accused.sequence();"
     becomes: ";"
-  - name: two looks at once are enough to call a node silent
+  - name: two looks at once are enough to call a node unreachable
     was: "&& evidence.sinceFirstRead().compareTo(apart) >= 0;"
     becomes: ";"
   - name: two looks a beat apart are enough where no watcher has measured anything
@@ -226,18 +226,18 @@ controller/liveness/Liveness:
   - name: no fresh window after a hold
     was: " || inGraceWindow(evidence, spec)"
     becomes: ""
-  - name: a node that was silent once is silent for ever
-    was: "known.presence() == Presence.SILENT && !unmoved.isNegative()"
-    becomes: "known.presence() == Presence.SILENT"
+  - name: a node that was unreachable once is unreachable for ever
+    was: "known.presence() == Presence.UNREACHABLE && !unmoved.isNegative()"
+    becomes: "known.presence() == Presence.UNREACHABLE"
   - name: does not notice that a node says good-bye
-    was: "case NodeReading.Heard heard when heard.beat().leaving() ->\n          new LivenessVerdict.Left(heard.beat());"
+    was: "case NodeReading.Heard heard when heard.beat().leaving() ->\n          new LivenessVerdict.ShutDown(heard.beat());"
     becomes: ""
   - name: an interval without a beat is as good as a timeout
     was: "unmoved.compareTo(spec.timeout().plus(delay)) >= 0"
     becomes: "unmoved.compareTo(spec.interval()) >= 0"
-  - name: the wall clock of a node alone makes it silent
+  - name: the wall clock of a node alone makes it unreachable
     was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
-    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new LivenessVerdict.Silent(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
+    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new LivenessVerdict.Unreachable(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
 controller/Controller:
   - name: reports nothing in a round that calls the cloud
     was: "decision.next().deletion() == null ?"
@@ -245,8 +245,8 @@ controller/Controller:
   - name: never ends maintenance by its lifetime
     was: "if (until == null || now.isBefore(until)) {"
     becomes: "if (true) {"
-  - name: moves when every node is silent
-    was: "if (allSilent(verdicts)) {"
+  - name: moves when every node is unreachable
+    was: "if (allUnreachable(verdicts)) {"
     becomes: "if (false) {"
   - name: moves in spite of maintenance
     was: "record.maintenance() || unreadable(verdicts)"
@@ -328,14 +328,14 @@ beacon/loop/orders/AcceptedOrders:
   - name: starts without the plan
     was: "lacksPlan ? withoutItsPlan(order) : order"
     becomes: "order"
-beacon/loop/lease/IsolationGuard:
-  - name: an isolated node goes on serving
+beacon/loop/lease/SelfFencingGuard:
+  - name: a self-fenced node goes on serving
     was: "if (nowNanos < lease.stopAtNanos()) {"
     becomes: "if (true) {"
-  - name: an isolated node serves again at the first answer
+  - name: a self-fenced node serves again at the first answer
     was: "|| sentAtNanos - contactNanos >= timeoutNanos;"
     becomes: "|| true;"
-  - name: measures its isolation by when the answer came
+  - name: measures its self-fencing by when the answer came
     was: "lease.acknowledged(sentAtNanos);"
     becomes: "lease.acknowledged(sentAtNanos + 5_000_000_000L);"
   - name: lease - nothing kills the services without the beacon
@@ -364,9 +364,9 @@ beacon/loop/peer/PeerWatch:
     was: "void reset(long nowNanos) {\n    lastSeen.clear();"
     becomes: "void reset(long nowNanos) {"
 beacon/loop/service/Group:
-  - name: says standby while services still stop
+  - name: says backup while services still stop
     was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"
-    becomes: "yield stuck ? Progress.STOP_FAILED : Progress.STANDBY;"
+    becomes: "yield stuck ? Progress.STOP_FAILED : Progress.BACKUP;"
   - name: hides that a service does not stop
     was: "boolean stuck = anyExclusiveStuck() || (isBlocked() && target() == TargetState.DOWN);"
     becomes: "boolean stuck = false;"

@@ -59,7 +59,7 @@ byte lateBeat, latePlan; /* a write that the beacon has given up, but that may s
 
 /* The store. The last write wins. */
 byte storedBeat = 1, storedPlan = 1;
-bool standbyOrdered;     /* the owner's order */
+bool backupOrdered;     /* the owner's order */
 bool startOrdered;       /* the peer's order */
 byte lostInOrders;       /* also in the peer's orders: the last beat of the lost owner, ... */
 byte waitInOrders;       /* ... and the timeout by which the controller judges it */
@@ -115,7 +115,7 @@ proctype clock() {
     runs = runs && leaseLeft > 0;
 #endif
 #ifndef WRONG_NO_HOLD
-    mayStart = mayStart && leaseLeft > 0 /* IsolationGuard: the old order no longer counts */
+    mayStart = mayStart && leaseLeft > 0 /* SelfFencingGuard: the old order no longer counts */
 #endif
   END
   od
@@ -131,7 +131,7 @@ proctype owner() {
   /* The store writes the beat, and the call reads the orders. */
   WHEN(callAge != NONE && !callHasWritten)
     storedBeat = lastBeat; storedPlan = callPlan; callHasWritten = true;
-    mayStart = !standbyOrdered
+    mayStart = !backupOrdered
   END
 
   /* The reply arrives. Lease.acknowledged: a longer timeout counts once the store knows of it. */
@@ -233,11 +233,11 @@ proctype controller() {
 
   /* Holders: it replaces the owner's order. Then it reads the owner's beat again, and orders the
    * start if the lease of that very beat has ended. */
-  WHEN(true) standbyOrdered = true END
+  WHEN(true) backupOrdered = true END
 #ifdef WRONG_ORDER_STAYS
   WHEN(expiredBeat == storedBeat) startOrdered = true END
 #else
-  WHEN(standbyOrdered && expiredBeat == storedBeat) startOrdered = true END
+  WHEN(backupOrdered && expiredBeat == storedBeat) startOrdered = true END
 #endif
   od
 }

@@ -12,8 +12,8 @@
 # own this folder: their removal with 'purge' deletes it.
 #state-directory: /var/lib/handoff
 
-# How to reboot this machine if it is cut off and the spec says 'isolation: {do: reboot}'.
-# Default: no reboot; isolation only stops the groups.
+# How to reboot this machine if it is cut off and the spec says 'self-fencing: {do: reboot}'.
+# Default: no reboot; self-fencing only stops the groups.
 #reboot: [systemctl, reboot, --force]
 
 # Limits what a spec may run on this machine, because specs are remote input and the beacon is root.

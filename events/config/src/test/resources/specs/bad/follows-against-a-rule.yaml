@@ -10,5 +10,7 @@ groups:
     resources:
       address: {type: private-ip, address: 10.0.0.50, prefix: 24}
 constraints:
-  - {type: location, group: writer, rule: "writer-primary = 1", score: -INFINITY}
+  - {type: location, group: writer, rule: "gateway = 0", score: -INFINITY}
   - {type: location, group: writer, node: a, score: INFINITY}
+probes:
+  gateway: {type: ping, hosts: [10.0.0.1]}

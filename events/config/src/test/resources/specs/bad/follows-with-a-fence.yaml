@@ -1,4 +1,4 @@
-# expect 9:14: group 'writer' follows a check, but this spec could power off or reboot a healthy primary; no 'fence', and no isolation with 'do: reboot'; the program that elects the primary must guard against a second one
+# expect 9:14: group 'writer' follows a check, but this spec could power off or reboot a healthy primary; no 'fence', and no self-fencing with 'do: reboot'; the program that elects the primary must guard against a second one
 cluster: db
 nodes:
   a: {instance: i-1, interface: eni-1}

@@ -2,7 +2,7 @@
 cluster: web
 nodes: {a: {}, b: {}}
 link: {interval: 300ms}
-isolation: {after: 4s, do: stop}
+self-fencing: {after: 4s, do: stop}
 groups:
   front:
     resources:

@@ -3,7 +3,7 @@ cluster: Everything-1
 beat:
   interval: 250ms
   timeout: 90s
-isolation:
+self-fencing:
   after: 1s
   do: reboot
 fence: stop

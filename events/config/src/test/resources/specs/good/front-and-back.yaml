@@ -1,7 +1,7 @@
 # The shape of a load balancer pair: an Elastic IP in front, a worker behind it.
 cluster: web
 beat:      {interval: 2s, timeout: 8s}
-isolation: {after: 4s, do: stop}
+self-fencing: {after: 4s, do: stop}
 fence:     none
 limits:    {max-moves: 3, window: 1h}
 defaults:  {resource-stickiness: 200, migration-threshold: 2, failure-timeout: 0s}

@@ -72,8 +72,8 @@ final class PlanLoader {
 
   private void arrived(Plan plan) {
     newest = plan;
-    host.follow(plan);
-    FloatingAddresses.follow(plan);
+    host.configure(plan);
+    FloatingAddresses.configure(plan);
     events.accept(new Event.PlanArrived(plan));
     Background.run(this::manageUnits);
   }

@@ -8,7 +8,6 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
@@ -16,6 +15,7 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.Arrays;
@@ -41,12 +41,13 @@ public final class Plans {
   }
 
   public static Plan of(String version, int threshold, Resource... resources) {
-    return of(version, BEAT, Isolation.IGNORE, List.of(group("front", threshold, resources)));
+    return of(version, BEAT, SelfFencing.IGNORE, List.of(group("front", threshold, resources)));
   }
 
   public static Plan of(
-      String version, BeatSpec beat, Isolation isolation, List<GroupSpec> groups) {
-    return new Plan(version, "web", "a", beat, isolation, groups, List.of(), List.of(), List.of());
+      String version, BeatSpec beat, SelfFencing selfFencing, List<GroupSpec> groups) {
+    return new Plan(
+        version, "web", "a", beat, selfFencing, groups, List.of(), List.of(), List.of());
   }
 
   /** Orders of cluster {@code web} without the peer link. */
@@ -71,7 +72,7 @@ public final class Plans {
             .<Probe>map(name -> new Probe.Ping(name, List.of("gateway"), 1000, timing, null))
             .toList();
     return new Plan(
-        "1", "web", "a", BEAT, Isolation.IGNORE, List.of(), probes, List.of(), List.of());
+        "1", "web", "a", BEAT, SelfFencing.IGNORE, List.of(), probes, List.of(), List.of());
   }
 
   public static GroupSpec group(String name, int threshold, Resource... resources) {
@@ -126,7 +127,7 @@ public final class Plans {
   public static Plan of(
       String version, String resource, UnaryOperator<ResourceOptions> own, Resource... resources) {
     GroupSpec group = with(group("front", 3, resources), resource, own);
-    return of(version, BEAT, Isolation.IGNORE, List.of(group));
+    return of(version, BEAT, SelfFencing.IGNORE, List.of(group));
   }
 
   /** The group, in which one resource has options of its own. */

@@ -120,7 +120,7 @@ final class DeployedDashboardTest {
                 AwsAccess.of(world.environment),
                 new SystemTime()),
             null)) {
-      BeatSnapshot silent = contact.newestBeats();
+      BeatSnapshot unreachable = contact.newestBeats();
       node.beat(false);
       BeatSnapshot first = contact.newestBeats();
       node.beat(false);
@@ -128,8 +128,8 @@ final class DeployedDashboardTest {
       node.beat(true);
       BeatSnapshot leaving = contact.newestBeats();
 
-      assertEquals(0, silent.nodes().getFirst().sequence());
-      assertNotEquals(silent.revision(), first.revision());
+      assertEquals(0, unreachable.nodes().getFirst().sequence());
+      assertNotEquals(unreachable.revision(), first.revision());
       assertEquals(1, first.nodes().getFirst().sequence());
       assertEquals(2, second.nodes().getFirst().sequence());
       assertEquals(first.revision(), second.revision(), "one more heartbeat is nothing to read");

@@ -197,15 +197,15 @@ final class DoctorTest {
         world.out().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
     assertEquals("result", lines.getLast().get("event").getAsString());
     assertFalse(lines.getLast().get("ok").getAsBoolean());
-    JsonObject silent =
+    JsonObject unreachable =
         lines.stream()
             .filter(line -> line.toString().contains("web: n2 sends no heartbeats"))
             .findFirst()
             .orElseThrow();
-    assertEquals("check", silent.get("event").getAsString());
-    assertEquals("heartbeats", silent.get("area").getAsString());
-    assertEquals("fail", silent.get("outcome").getAsString());
-    assertTrue(silent.has("fix"));
+    assertEquals("check", unreachable.get("event").getAsString());
+    assertEquals("heartbeats", unreachable.get("area").getAsString());
+    assertEquals("fail", unreachable.get("outcome").getAsString());
+    assertTrue(unreachable.has("fix"));
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every command says the same of a backup whose proxy has failed, and runs again. */
 final class LastResortOutputsTest {
   private static final String ANSWER =
-      "node-b takes over if node-a fails, and 'handoff cleanup web node-b' frees it for a planned move";
+      "node-b takes over if node-a fails, and 'handoff cleanup web node-b' frees it for a switchover";
 
   private final SimulatedCluster cluster = SimulatedCluster.after("backup-has-recovered");
   private final SimulatedClient client = new SimulatedClient(cluster);
@@ -60,7 +60,7 @@ final class LastResortOutputsTest {
   }
 
   @Test
-  void aCleanupFreesItForAPlannedMove() throws ClusterClientException {
+  void aCleanupFreesItForASwitchover() throws ClusterClientException {
     client.operate(new OperatorCommand.Cleanup("web", "node-b"));
     client.operate(new OperatorCommand.Move("web", "node-b", null));
     cluster.passAMinute();

@@ -59,7 +59,7 @@ final class StatusPageTest {
     JsonObject line = StatusCommand.line(Views.DOWN.view());
 
     assertEquals(
-        List.of("at", "event", "level", "troubles"), line.keySet().stream().limit(4).toList());
+        List.of("at", "event", "level", "problems"), line.keySet().stream().limit(4).toList());
     assertEquals("down", line.get("level").getAsString());
   }
 }

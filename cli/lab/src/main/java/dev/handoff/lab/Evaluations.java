@@ -68,7 +68,7 @@ public final class Evaluations implements AutoCloseable {
   private void evaluate(String cluster, Trigger trigger) {
     try {
       switch (evaluation.run(cluster, trigger)) {
-        case Outcome.Evaluated evaluated -> evaluated.troubles().forEach(errors);
+        case Outcome.Evaluated evaluated -> evaluated.errors().forEach(errors);
         case Outcome.Unavailable unavailable -> errors.accept(unavailable.detail());
         case Outcome.TooLarge tooLarge -> errors.accept(tooLarge.detail());
         case Outcome.RecordMissing missing -> errors.accept(missing.describe());

@@ -8,7 +8,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.net.Forwarder;
 import dev.handoff.lab.net.OutageLog;
-import dev.handoff.lab.net.ProbeClient;
+import dev.handoff.lab.net.SteadyCaller;
 import dev.handoff.lab.node.DemoDatabases;
 import dev.handoff.lab.node.NodePorts;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class LabNetwork implements Addresses, AutoCloseable {
   private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
 
   /** When the cloud accepted the last move of each address. */
-  private record Line(Address address, Forwarder forwarder, ProbeClient client) {}
+  private record Line(Address address, Forwarder forwarder, SteadyCaller client) {}
 
   LabNetwork(Addresses cloud, NodePorts ports, DemoDatabases databases) {
     this.databases = databases;
@@ -57,7 +57,7 @@ final class LabNetwork implements Addresses, AutoCloseable {
       for (Address address : spec.addresses().toList()) {
         if (!lines.containsKey(address.name())) {
           Forwarder forwarder = forwarder(FIRST_PORT + lines.size());
-          ProbeClient client = ProbeClient.start(forwarder.port());
+          SteadyCaller client = SteadyCaller.start(forwarder.port());
           lines.put(address.name(), new Line(address, forwarder, client));
         }
       }

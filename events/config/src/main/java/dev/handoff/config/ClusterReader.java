@@ -6,13 +6,13 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class ClusterReader {
     String cluster = top.text("cluster");
     BeatSpec timing = beat(top);
     BeatSpec beat = new BeatSpec(timing.interval(), timing.timeout(), link(top));
-    Isolation isolation = isolation(top);
+    SelfFencing selfFencing = selfFencing(top);
     Fencing fence = top.choice("fence", Fencing.NONE);
     Limits limits = limits(top);
     boolean symmetric = top.bool("symmetric-cluster", true);
@@ -59,7 +59,7 @@ final class ClusterReader {
         new ClusterSpec(
             cluster,
             beat,
-            isolation,
+            selfFencing,
             fence,
             limits,
             symmetric,
@@ -102,19 +102,19 @@ final class ClusterReader {
     return link;
   }
 
-  private Isolation isolation(Fields top) {
-    Node node = top.optional("isolation");
+  private SelfFencing selfFencing(Fields top) {
+    Node node = top.optional("self-fencing");
     if (node == null) {
-      return Isolation.IGNORE;
+      return SelfFencing.IGNORE;
     }
-    Fields fields = Fields.of(node, "isolation", problems);
-    Duration after = fields.duration("after", Isolation.IGNORE.after());
-    Isolation.Action action = fields.choice("do", Isolation.Action.IGNORE);
-    if (action != Isolation.Action.IGNORE && fields.required("after") == null) {
+    Fields fields = Fields.of(node, "self-fencing", problems);
+    Duration after = fields.duration("after", SelfFencing.IGNORE.after());
+    SelfFencing.Action action = fields.choice("do", SelfFencing.Action.IGNORE);
+    if (action != SelfFencing.Action.IGNORE && fields.required("after") == null) {
       after = Duration.ZERO;
     }
     fields.refuseUnknown();
-    return new Isolation(after, action);
+    return new SelfFencing(after, action);
   }
 
   private Limits limits(Fields top) {

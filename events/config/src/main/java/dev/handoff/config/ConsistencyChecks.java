@@ -5,11 +5,11 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
@@ -48,8 +48,8 @@ final class ConsistencyChecks {
               + " apart",
           "to tolerate one lost heartbeat, use at least " + Durations.format(min));
     }
-    if (spec.isolation().action() != Isolation.Action.IGNORE) {
-      isolation(spec);
+    if (spec.selfFencing().action() != SelfFencing.Action.IGNORE) {
+      selfFencing(spec);
     }
     if (beat.link() != null) {
       link(spec, beat.link());
@@ -82,18 +82,18 @@ final class ConsistencyChecks {
     }
   }
 
-  private void isolation(ClusterSpec spec) {
+  private void selfFencing(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
-    Isolation isolation = spec.isolation();
-    if (!values.accepted(isolation.after()) || !values.accepted(beat.timeout())) {
+    SelfFencing selfFencing = spec.selfFencing();
+    if (!values.accepted(selfFencing.after()) || !values.accepted(beat.timeout())) {
       return;
     }
     Duration min = beat.interval().multipliedBy(2);
-    if (values.accepted(beat.interval()) && isolation.after().compareTo(min) < 0) {
+    if (values.accepted(beat.interval()) && selfFencing.after().compareTo(min) < 0) {
       problems.add(
-          top.key("isolation").place(),
-          "isolation after "
-              + Durations.format(isolation.after())
+          top.key("self-fencing").place(),
+          "self-fencing after "
+              + Durations.format(selfFencing.after())
               + " is shorter than two heartbeats, which are "
               + Durations.format(beat.interval())
               + " apart",
@@ -102,13 +102,13 @@ final class ConsistencyChecks {
     spec.groups().stream()
         .filter(values::accepted)
         .max(Comparator.comparing(GroupSpec::stopTime))
-        .ifPresent(slowest -> mustFit(isolation, slowest, beat.timeout()));
-    if (isolation.lease(beat.timeout()).isEmpty()) {
+        .ifPresent(slowest -> mustFit(selfFencing, slowest, beat.timeout()));
+    if (selfFencing.lease(beat.timeout()).isEmpty()) {
       spec.groups().stream()
           .flatMap(group -> group.addresses().stream())
           .filter(ConsistencyChecks::isLeased)
           .findFirst()
-          .ifPresent(address -> warnNoLease(address, isolation, beat.timeout()));
+          .ifPresent(address -> warnNoLease(address, selfFencing, beat.timeout()));
     }
   }
 
@@ -116,29 +116,29 @@ final class ConsistencyChecks {
     return !(address instanceof Address.Route) && address.onMachine().isPresent();
   }
 
-  private void warnNoLease(Address address, Isolation isolation, Duration timeout) {
+  private void warnNoLease(Address address, SelfFencing selfFencing, Duration timeout) {
     problems.warn(
-        top.key("isolation").place(),
+        top.key("self-fencing").place(),
         "a node whose beacon is dead or paused keeps the address "
             + Problems.quoted(address.name())
             + " on its interface while another has it: a timeout of "
             + Durations.format(timeout)
             + " is too short to lease it, "
-            + Durations.format(isolation.minTimeoutForLease())
+            + Durations.format(selfFencing.minTimeoutForLease())
             + " is enough");
   }
 
   /** The promise that no two nodes run a group at once rests on this inequality. */
-  private void mustFit(Isolation isolation, GroupSpec slowest, Duration timeout) {
-    Duration stopped = isolation.stoppedAfter(slowest.stopTime());
+  private void mustFit(SelfFencing selfFencing, GroupSpec slowest, Duration timeout) {
+    Duration stopped = selfFencing.stoppedAfter(slowest.stopTime());
     if (stopped.compareTo(timeout) > 0) {
-      Duration exact = isolation.after().plus(slowest.stopTime());
+      Duration exact = selfFencing.after().plus(slowest.stopTime());
       problems.add(
-          top.key("isolation").place(),
-          "an isolated node may still run group "
+          top.key("self-fencing").place(),
+          "a self-fenced node may still run group "
               + Problems.quoted(slowest.name())
               + " when another takes it: after "
-              + Durations.format(isolation.after())
+              + Durations.format(selfFencing.after())
               + " + "
               + Durations.format(slowest.stopTime())
               + " to stop it + "
@@ -181,10 +181,10 @@ final class ConsistencyChecks {
           "the link cannot connect " + spec.nodes().size() + " nodes",
           "at most " + LinkSpec.MAX_NODES + " nodes, or no 'link'");
     }
-    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
     // An echo is up to two intervals old when nothing is lost.
     Duration min = link.interval().multipliedBy(4);
-    Duration fallback = isolates ? spec.isolation().after() : spec.beat().timeout();
+    Duration fallback = selfFences ? spec.selfFencing().after() : spec.beat().timeout();
     Duration max = fallback.dividedBy(2);
     if (!values.accepted(link.timeout()) || !values.accepted(fallback)) {
       return;
@@ -200,7 +200,8 @@ final class ConsistencyChecks {
           place,
           timeout + " leaves a node too little time to fall back to the store",
           "at most %s, which is half of %s"
-              .formatted(Durations.format(max), isolates ? "isolation.after" : "beat.timeout"));
+              .formatted(
+                  Durations.format(max), selfFences ? "self-fencing.after" : "beat.timeout"));
     }
   }
 }

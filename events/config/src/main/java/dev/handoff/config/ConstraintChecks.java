@@ -100,7 +100,7 @@ final class ConstraintChecks {
 
   private static Set<String> published(ClusterSpec spec) {
     Set<String> published = new TreeSet<>();
-    spec.probes().stream().map(Probe::name).forEach(published::add);
+    spec.namedProbes().map(Probe::name).forEach(published::add);
     spec.nodes().stream().map(NodeSpec::attributes).map(Map::keySet).forEach(published::addAll);
     if (!spec.pools().isEmpty()) {
       published.addAll(List.of(PoolSpec.POOL, PoolSpec.ZONE));

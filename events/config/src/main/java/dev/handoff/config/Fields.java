@@ -35,6 +35,10 @@ public final class Fields {
 
   private static final String MERGE = "<<";
 
+  /** Keys that builds before the first release had, each with its present name. */
+  private static final Map<String, String> RENAMED =
+      Map.of("isolation", "self-fencing", "standby-check", "backup-check");
+
   private final Node source;
   private final String what;
   private final Place place;
@@ -315,11 +319,16 @@ public final class Fields {
   public void refuseUnknown() {
     for (Entry entry : entries.values()) {
       if (!known.contains(entry.key()) && !problems.full()) {
+        Optional<String> renamed =
+            Optional.ofNullable(RENAMED.get(entry.key())).filter(known::contains);
         problems.add(
             entry.place(),
             "unknown key " + Problems.quoted(entry.key()) + " in " + what,
-            Suggestion.instead(entry.key(), known));
-        Optional<String> meant = Suggestion.nearest(entry.key(), known).filter(key -> !has(key));
+            renamed
+                .map(key -> "it is now called " + Problems.quoted(key))
+                .orElseGet(() -> Suggestion.instead(entry.key(), known)));
+        Optional<String> meant =
+            renamed.or(() -> Suggestion.nearest(entry.key(), known)).filter(key -> !has(key));
         if (meant.isPresent() && source instanceof MappingNode mapping) {
           problems.suspect(new Typo(mapping, entry.place(), meant.get()));
         }

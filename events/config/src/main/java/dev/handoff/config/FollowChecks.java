@@ -4,10 +4,10 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import java.util.List;
 
 /**
@@ -40,11 +40,11 @@ record FollowChecks(ValueChecks values, Origin top) {
       values.report(at, at.what() + " is incomplete", "a group of the spec, and a check");
     }
     // Only the beacon has died. The database beside it is healthy, and is still the primary.
-    if (spec.fence() != Fencing.NONE || spec.isolation().action() == Isolation.Action.REBOOT) {
+    if (spec.fence() != Fencing.NONE || spec.selfFencing().action() == SelfFencing.Action.REBOOT) {
       values.report(
           at,
           follows + ", but this spec could power off or reboot a healthy primary",
-          "no 'fence', and no isolation with 'do: reboot'; the program that elects the primary must"
+          "no 'fence', and no self-fencing with 'do: reboot'; the program that elects the primary must"
               + " guard against a second one");
     }
     for (Placed<Constraint> constraint : constraints) {

@@ -163,8 +163,8 @@ record GroupChecks(ValueChecks values) {
     }
     values.port(at.key("port"), service.port());
     kind(at, service.kind());
-    if (!service.standbyCheck().isEmpty()) {
-      values.command("the standby-check of " + what, service.standbyCheck());
+    if (!service.backupCheck().isEmpty()) {
+      values.command("the backup-check of " + what, service.backupCheck());
     }
     if (!(service.kind() instanceof Kind.Supervised)) {
       values.notEmpty("the monitors of " + what, service.monitors());

@@ -107,7 +107,7 @@ final class GroupReader {
                 fields.duration("timeout", FOLLOWS_TIMEOUT),
                 Duration.ZERO));
     fields.refuseUnknown();
-    names.declareFollowed(probe, fields.place());
+
     return Optional.of(probe);
   }
 

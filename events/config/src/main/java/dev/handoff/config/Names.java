@@ -37,9 +37,7 @@ final class Names {
       group.resources().forEach(r -> declareResource(r.name(), Place.START, group.name(), r));
     }
     for (Probe probe : allProbes) {
-      if (probe instanceof Probe.Primary primary) {
-        declareFollowed(primary, Place.START);
-      } else {
+      if (!(probe instanceof Probe.Primary)) {
         declareProbe(probe.name(), Place.START);
       }
     }
@@ -51,11 +49,6 @@ final class Names {
 
   void declareGroup(String name, Place place) {
     check("group", name, place, Formats.NAME, groups.putIfAbsent(name, place));
-  }
-
-  /** The name of such a probe is made from that of its group, whose form is checked already. */
-  void declareFollowed(Probe.Primary probe, Place place) {
-    check("probe", probe.name(), place, Formats.ANY, probes.putIfAbsent(probe.name(), place));
   }
 
   void declareProbe(String name, Place place) {

@@ -18,7 +18,7 @@ public final class PlanChecks {
     names.declare(List.of(), plan.groups(), plan.probes());
     SpecChecks checks = new SpecChecks(problems, names, Origin.NONE);
     checks.whatNodesRun(
-        plan.cluster(), plan.beat(), plan.isolation(), plan.groups(), plan.probes());
+        plan.cluster(), plan.beat(), plan.selfFencing(), plan.groups(), plan.probes());
     ValueChecks values = checks.values();
     values.text(Origin.NONE.orCalled("the name of the node"), plan.node(), Formats.NODE_NAME);
     for (Plan.Peer peer : plan.watch()) {

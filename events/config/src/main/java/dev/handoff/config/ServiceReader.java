@@ -42,8 +42,8 @@ final class ServiceReader {
         fields.duration("stop-timeout", ACTION_TIMEOUT),
         fields.choice("runs", Service.Runs.ACTIVE),
         fields.optionalInteger("port"),
-        !type.equals("external") && fields.optional("standby-check") != null
-            ? fields.command("standby-check")
+        !type.equals("external") && fields.optional("backup-check") != null
+            ? fields.command("backup-check")
             : List.of());
   }
 

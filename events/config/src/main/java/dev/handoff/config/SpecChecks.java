@@ -7,11 +7,11 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -63,7 +63,7 @@ public final class SpecChecks {
     Origin nodes = top.key("nodes");
     spec.nodes().forEach(node -> node(nodes, node));
     new GroupChecks(values).meta(top.key("defaults", "defaults"), defaults);
-    whatNodesRun(spec.cluster(), spec.beat(), spec.isolation(), spec.groups(), spec.probes());
+    whatNodesRun(spec.cluster(), spec.beat(), spec.selfFencing(), spec.groups(), spec.probes());
     boolean linked = spec.beat().link() != null;
     spec.groups()
         .forEach(group -> new GroupChecks(values).completeness(top.key("groups"), group, linked));
@@ -86,12 +86,12 @@ public final class SpecChecks {
   void whatNodesRun(
       String cluster,
       BeatSpec beat,
-      Isolation isolation,
+      SelfFencing selfFencing,
       List<GroupSpec> groups,
       List<Probe> probes) {
     values.text(
         top.key("cluster").orCalled("the name of the cluster"), cluster, Formats.CLUSTER_NAME);
-    timing(beat, isolation);
+    timing(beat, selfFencing);
     Origin ofGroups = top.key("groups");
     groups.forEach(group -> new GroupChecks(values).check(ofGroups, group));
     probes.forEach(probe -> new ProbeChecks(values).check(top, probe));
@@ -118,7 +118,7 @@ public final class SpecChecks {
     }
   }
 
-  private void timing(BeatSpec beat, Isolation isolation) {
+  private void timing(BeatSpec beat, SelfFencing selfFencing) {
     Origin at = top.key("beat", "beat");
     values.duration(
         at.key("interval").orCalled("beat interval"),
@@ -133,8 +133,8 @@ public final class SpecChecks {
       values.duration(at.key("interval"), link.interval(), MIN_LINK_INTERVAL, HOUR);
       values.duration(at.key("timeout"), link.timeout(), MIN_DURATION, HOUR);
     }
-    at = top.key("isolation", "isolation");
-    values.duration(at.key("after"), isolation.after(), MIN_DURATION, HOUR);
+    at = top.key("self-fencing", "self-fencing");
+    values.duration(at.key("after"), selfFencing.after(), MIN_DURATION, HOUR);
   }
 
   private void node(Origin nodes, NodeSpec node) {

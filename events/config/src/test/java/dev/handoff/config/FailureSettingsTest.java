@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The keys {@code fall}, {@code retry-interval} and {@code standby-check}. */
+/** The keys {@code fall}, {@code retry-interval} and {@code backup-check}. */
 class FailureSettingsTest {
 
   @Test
@@ -42,8 +42,8 @@ class FailureSettingsTest {
   }
 
   @Test
-  void standbyCheckIsRead() {
-    assertEquals(List.of("nginx", "-t"), service("standby-check: [nginx, -t]").standbyCheck());
+  void backupCheckIsRead() {
+    assertEquals(List.of("nginx", "-t"), service("backup-check: [nginx, -t]").backupCheck());
   }
 
   private static Service service(String keys) {

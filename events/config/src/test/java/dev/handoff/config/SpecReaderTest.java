@@ -12,7 +12,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
@@ -22,6 +21,7 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +58,7 @@ class SpecReaderTest {
         new ClusterSpec(
             "one",
             BeatSpec.DEFAULT,
-            Isolation.IGNORE,
+            SelfFencing.IGNORE,
             Fencing.NONE,
             Limits.DEFAULT,
             true,
@@ -91,7 +91,8 @@ class SpecReaderTest {
   void readsTheClustersOwnSettings() {
     assertEquals("Everything-1", FULL.cluster());
     assertEquals(new BeatSpec(Duration.ofMillis(250), Duration.ofSeconds(90)), FULL.beat());
-    assertEquals(new Isolation(Duration.ofSeconds(1), Isolation.Action.REBOOT), FULL.isolation());
+    assertEquals(
+        new SelfFencing(Duration.ofSeconds(1), SelfFencing.Action.REBOOT), FULL.selfFencing());
     assertEquals(Fencing.STOP, FULL.fence());
     assertEquals(new Limits(5, Duration.ofDays(2), Duration.ofMinutes(1)), FULL.limits());
     assertEquals(false, FULL.symmetric());

@@ -11,9 +11,9 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.Kebab;
 import java.lang.reflect.Field;
@@ -70,8 +70,8 @@ class SpecSchemaTest {
         Map.of(
             "beat.interval", Durations.format(BeatSpec.DEFAULT.interval()),
             "beat.timeout", Durations.format(BeatSpec.DEFAULT.timeout()),
-            "isolation.after", Durations.format(Isolation.IGNORE.after()),
-            "isolation.do", Kebab.of(Isolation.IGNORE.action()),
+            "self-fencing.after", Durations.format(SelfFencing.IGNORE.after()),
+            "self-fencing.do", Kebab.of(SelfFencing.IGNORE.action()),
             "limits.max-moves", String.valueOf(Limits.DEFAULT.maxMoves()),
             "limits.window", Durations.format(Limits.DEFAULT.window()),
             "defaults.resource-stickiness", Meta.DEFAULT.resourceStickiness().toString(),
@@ -80,8 +80,8 @@ class SpecSchemaTest {
         Map.of(
             "beat.interval", defaultOf("beat", "interval"),
             "beat.timeout", defaultOf("beat", "timeout"),
-            "isolation.after", defaultOf("isolation", "after"),
-            "isolation.do", defaultOf("isolation", "do"),
+            "self-fencing.after", defaultOf("self-fencing", "after"),
+            "self-fencing.do", defaultOf("self-fencing", "do"),
             "limits.max-moves", defaultOf("limits", "max-moves"),
             "limits.window", defaultOf("limits", "window"),
             "defaults.resource-stickiness", defaultOf("defaults", "resource-stickiness"),

@@ -122,13 +122,13 @@ class SpecWarningsTest {
         cluster: w
         nodes: {a: {interface: eni-1}, b: {interface: eni-2}}
         beat: {interval: 500ms, timeout: %s}
-        isolation: {after: 1s, do: stop}
+        self-fencing: {after: 1s, do: stop}
         groups: {g: {resources: {vip: {type: private-ip, address: 10.0.0.9%s}}}}
         """;
 
     assertEquals(
         List.of(
-            "f:4:12: warning: a node whose beacon is dead or paused keeps the address 'vip' on"
+            "f:4:15: warning: a node whose beacon is dead or paused keeps the address 'vip' on"
                 + " its interface while another has it: a timeout of 3s is too short to lease it,"
                 + " 3300ms is enough"),
         warnings(spec.formatted("3s", ", prefix: 24")));

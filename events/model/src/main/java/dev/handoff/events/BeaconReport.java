@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     follows. The epochs in the beat count only for that one; null: it follows no orders
  * @param planRefusal why the node refuses the newest plan, and keeps the one that it holds; null:
  *     it refuses none
- * @param isolation null: the node is not isolated
+ * @param selfFencing null: the node is not self-fenced
  * @param notice the cloud's announcement that it will take this member of a pool away; null: none
  * @param measuring whether a probe has not run once, as after a restart of the beacon. Its
  *     attribute is missing then
@@ -44,7 +44,7 @@ public record BeaconReport(
     @Nullable String previousBoot,
     @Nullable String incarnation,
     @Nullable String planRefusal,
-    @Nullable IsolationState isolation,
+    @Nullable SelfFencingState selfFencing,
     @Nullable Notice notice,
     @OmittedIfFalse boolean measuring,
     @OmittedIfFalse boolean shuttingDown,
@@ -94,8 +94,8 @@ public record BeaconReport(
   }
 
   /** Returns whether the node is cut off from the store, or still recovers from that. */
-  public boolean isIsolated() {
-    return isolation != null;
+  public boolean isSelfFenced() {
+    return selfFencing != null;
   }
 
   public BeaconReport withShutdown(boolean asksForRelief, @Nullable Duration took) {

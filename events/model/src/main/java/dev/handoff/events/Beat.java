@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param urgent whether the beat triggers an evaluation, usually because something has changed
  * @param leaving whether the node shuts down on purpose, and has stopped what it ran
  * @param planVersion the version of the plan that the node holds; empty before the first
- * @param beacon the state of the beacon itself, such as isolation or a refused plan
+ * @param beacon the state of the beacon itself, such as self-fencing or a refused plan
  * @param groups the node's progress with each group's order
  * @param resources the state of each service on the node
  * @param attributes the value of each probe, by the probe's name
@@ -167,9 +167,9 @@ public record Beat(
     return Objects.requireNonNullElse(beacon.incarnation(), "");
   }
 
-  /** Returns whether the node reports that it is {@linkplain IsolationState#CUT_OFF cut off}. */
+  /** Returns whether the node reports that it is {@linkplain SelfFencingState#CUT_OFF cut off}. */
   public boolean saysCutOff() {
-    return beacon.isolation() == IsolationState.CUT_OFF;
+    return beacon.selfFencing() == SelfFencingState.CUT_OFF;
   }
 
   /**

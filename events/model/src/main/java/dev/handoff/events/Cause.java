@@ -11,12 +11,12 @@ public sealed interface Cause {
   /** The group had no owner. */
   record FirstStart() implements Cause {}
 
-  record NodeSilent(String node) implements Cause {}
+  record NodeUnreachable(String node) implements Cause {}
 
-  /** The owner's beats arrive, but it gets no replies in time, so isolation has stopped it. */
-  record NodeIsolated(String node) implements Cause {}
+  /** The owner's beats arrive, but it gets no replies in time, so self-fencing has stopped it. */
+  record NodeSelfFenced(String node) implements Cause {}
 
-  record NodeLeft(String node) implements Cause {}
+  record NodeShutDown(String node) implements Cause {}
 
   record NodeRebooted(String node) implements Cause {}
 
@@ -51,7 +51,7 @@ public sealed interface Cause {
    */
   record CalledOff(String to, String why) implements Cause {}
 
-  /** The cloud has not completed a planned move to a node, so the group returns from there. */
+  /** The cloud has not completed a switchover to a node, so the group returns from there. */
   record MoveFailed(String to) implements Cause {}
 
   /**
@@ -71,14 +71,14 @@ public sealed interface Cause {
    *
    * @param command as it was typed
    * @param until when its effect expires; null: when it is cleared, or it has no lasting effect
-   * @param lift the command that clears it; null: it has no lasting effect
+   * @param undo the command that clears it; null: it has no lasting effect
    * @param requester null: not known
    */
   record Operator(
-      String command, @Nullable Instant until, @Nullable String lift, @Nullable Requester requester)
+      String command, @Nullable Instant until, @Nullable String undo, @Nullable Requester requester)
       implements Cause {
-    public Operator(String command, @Nullable Instant until, @Nullable String lift) {
-      this(command, until, lift, null);
+    public Operator(String command, @Nullable Instant until, @Nullable String undo) {
+      this(command, until, undo, null);
     }
 
     public Operator(String command) {
@@ -117,7 +117,7 @@ public sealed interface Cause {
   record Drift() implements Cause {}
 
   /** A group that this one is ordered after restarts or moves, so this one restarts in place. */
-  record Follows(String first) implements Cause {}
+  record OrderedAfter(String first) implements Cause {}
 
   /** Whether the owner keeps running its services, and only addresses are brought to it. */
   default boolean movesOnlyAddresses() {
@@ -131,15 +131,15 @@ public sealed interface Cause {
   default boolean isWantedStop() {
     return this instanceof TargetRoleStopped
         || this instanceof StopAll
-        || (this instanceof Operator operator && operator.lift() == null);
+        || (this instanceof Operator operator && operator.undo() == null);
   }
 
   /** Whether the change was not requested: the controller reacts to a fault. */
-  default boolean isUnplanned() {
+  default boolean isFailure() {
     return switch (this) {
-      case NodeSilent _,
-          NodeIsolated _,
-          NodeLeft _,
+      case NodeUnreachable _,
+          NodeSelfFenced _,
+          NodeShutDown _,
           NodeTerminated _,
           NodeRebooted _,
           ServiceFailed _,
@@ -158,7 +158,7 @@ public sealed interface Cause {
           NewAddress _,
           FallbackEnded _,
           CalledOff _,
-          Follows _,
+          OrderedAfter _,
           NodeStandby _,
           NodeDraining _,
           Operator _,
@@ -173,9 +173,9 @@ public sealed interface Cause {
   default String describe() {
     return switch (this) {
       case FirstStart c -> "first start";
-      case NodeSilent c -> c.node + " is unreachable";
-      case NodeIsolated c -> c.node + " has fenced itself";
-      case NodeLeft c -> c.node + " shut down";
+      case NodeUnreachable c -> c.node + " is unreachable";
+      case NodeSelfFenced c -> c.node + " has fenced itself";
+      case NodeShutDown c -> c.node + " shut down";
       case NodeRebooted c -> c.node + " rebooted";
       case NodeDraining c -> c.notice.describe(c.node);
       case NodeTerminated c -> c.node + " was terminated";
@@ -197,7 +197,7 @@ public sealed interface Cause {
       case NoEligibleNode c -> "no eligible node";
       case TargetRoleStopped c -> "target-role is stopped";
       case StopAll c -> "stop-all-resources is on";
-      case Follows c -> "restart after " + c.first;
+      case OrderedAfter c -> "restart after " + c.first;
       case AddressRefused c -> "the cloud refused the move to " + c.node;
       case MoveFailed c -> "the cloud did not complete the move to " + c.to;
       case TakeoverFailed c -> c.why;

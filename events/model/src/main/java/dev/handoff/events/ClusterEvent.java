@@ -1,6 +1,7 @@
 package dev.handoff.events;
 
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,11 +56,13 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /** A node was seen for the first time, or again after silence, shutdown or reboot. */
+  /**
+   * A node was seen for the first time, or again after it was unreachable, shut down or rebooted.
+   */
   record NodeReturned(String node) implements ClusterEvent {}
 
   /** A node's beats stopped and the controller has confirmed it. */
-  record NodeSilent(String node, Duration silentFor) implements ClusterEvent {}
+  record NodeUnreachable(String node, Duration unreachableFor) implements ClusterEvent {}
 
   /**
    * A probe's value changed so that a test in a location rule has another result.
@@ -72,6 +75,16 @@ public sealed interface ClusterEvent {
     /** Returns the new fact, such as {@code gateway is 0 on lb1}. */
     public String describe() {
       return probe + " is " + (value == null ? "not defined" : value) + " on " + node;
+    }
+  }
+
+  /** The check that a group follows has another result on a node. */
+  record PrimaryChanged(String group, String node, Probe.Primary.Answer answer)
+      implements ClusterEvent {
+
+    /** Returns the new fact, such as {@code db2 is the primary of writer}. */
+    public String describe() {
+      return node + " is " + answer.describe(group);
     }
   }
 
@@ -107,7 +120,7 @@ public sealed interface ClusterEvent {
   }
 
   /** A node said that it shuts down. */
-  record NodeLeft(String node) implements ClusterEvent {}
+  record NodeShutDown(String node) implements ClusterEvent {}
 
   /**
    * A service failed.

@@ -10,7 +10,7 @@ public record GroupReport(String group, long epoch, Progress progress) {
   /** The node's progress with the order. */
   public enum Progress {
     /** Nothing of the group's exclusive services runs here. */
-    STANDBY,
+    BACKUP,
     STARTING,
     /** Everything runs. */
     ACTIVE,

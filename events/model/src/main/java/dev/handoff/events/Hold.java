@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 public sealed interface Hold {
 
   /** Every node is unreachable, so the fault is more likely on the controller's side. */
-  record AllSilent() implements Hold {}
+  record AllUnreachable() implements Hold {}
 
   /** The group has used up its moves for the window. It moves only if its node cannot serve. */
   record MoveLimitReached(int moves, Instant until) implements Hold {}
@@ -42,7 +42,7 @@ public sealed interface Hold {
   /** Says what has changed when this hold has ended. */
   default String describeEnd() {
     return switch (this) {
-      case AllSilent _ -> "a node is reachable again";
+      case AllUnreachable _ -> "a node is reachable again";
       case MoveLimitReached _ -> "flap damping has ended";
       case RecordTooLarge _ -> "the record fits again";
       case RecordBehind _ -> "a new record has replaced the outdated one";
@@ -53,7 +53,8 @@ public sealed interface Hold {
   /** Describes the hold and what ends it. */
   default String describe() {
     return switch (this) {
-      case AllSilent h -> "every node is unreachable, so nothing is moved until one reports again";
+      case AllUnreachable h ->
+          "every node is unreachable, so nothing is moved until one reports again";
       case MoveLimitReached h ->
           "moved "
               + (h.moves == 1 ? "once" : h.moves + " times")

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id of the journal entry that it began with
  * @param since when it began, by the controller's clock
  * @param times occurrences in a row: an incident that begins within {@link #QUIET} of the end of
- *     the last one on its subject continues the count; zero: it was planned, not a fault
+ *     the last one on its subject continues the count; zero: no fault has caused it
  * @param over when it ended; null: it is open
  */
 public record Incident(String about, String id, Instant since, int times, @Nullable Instant over) {

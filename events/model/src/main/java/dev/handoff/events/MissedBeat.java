@@ -8,19 +8,19 @@ import java.time.Duration;
  *
  * @param node the peer
  * @param boot and {@code sequence}: the last beat that was seen
- * @param silentFor how long that has been so on the watcher's monotonic clock, from zero to {@link
- *     #MAX_SILENCE}
+ * @param unreachableFor how long that has been so on the watcher's monotonic clock, from zero to
+ *     {@link #MAX_SILENCE}
  */
-public record MissedBeat(String node, String boot, long sequence, Duration silentFor) {
+public record MissedBeat(String node, String boot, long sequence, Duration unreachableFor) {
 
   /** A longer reported silence is clipped to this. */
   public static final Duration MAX_SILENCE = Duration.ofDays(366);
 
   public MissedBeat {
-    if (silentFor.isNegative()) {
-      silentFor = Duration.ZERO;
-    } else if (silentFor.compareTo(MAX_SILENCE) > 0) {
-      silentFor = MAX_SILENCE;
+    if (unreachableFor.isNegative()) {
+      unreachableFor = Duration.ZERO;
+    } else if (unreachableFor.compareTo(MAX_SILENCE) > 0) {
+      unreachableFor = MAX_SILENCE;
     }
   }
 }

@@ -3,8 +3,8 @@ package dev.handoff.events;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.SortedCopy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -27,7 +27,7 @@ public record Plan(
     String cluster,
     String node,
     BeatSpec beat,
-    Isolation isolation,
+    SelfFencing selfFencing,
     List<GroupSpec> groups,
     List<Probe> probes,
     List<ClusterOption> options,
@@ -54,13 +54,22 @@ public record Plan(
       String cluster,
       String node,
       BeatSpec beat,
-      Isolation isolation,
+      SelfFencing selfFencing,
       List<GroupSpec> groups,
       List<Probe> probes,
       List<ClusterOption> options,
       List<Peer> watch) {
     this(
-        version, cluster, node, beat, isolation, groups, probes, options, watch, List.of(),
+        version,
+        cluster,
+        node,
+        beat,
+        selfFencing,
+        groups,
+        probes,
+        options,
+        watch,
+        List.of(),
         Map.of());
   }
 
@@ -79,11 +88,11 @@ public record Plan(
 
   /**
    * Returns the plan of a node that has left its cluster. It only watches: nothing is started,
-   * stopped or isolated.
+   * stopped or self-fenced.
    */
   public Plan withoutControl() {
     return withVersion(RELEASED)
-        .withIsolation(Isolation.IGNORE)
+        .withSelfFencing(SelfFencing.IGNORE)
         .withGroups(groups.stream().map(GroupSpec::withoutManagement).toList());
   }
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     mails
  * @param aftermath the on-fail action of a failure that still counts; null: at most a restart
  * @param obstacle why this stopped service could not be started here, for example a missing unit;
- *     or how the standby check of a running one fails; null: none is known
- * @param unchecked why the standby check of this service was not made; null: it was, or there is
+ *     or how the backup check of a running one fails; null: none is known
+ * @param unchecked why the backup check of this service was not made; null: it was, or there is
  *     none
  * @param neverPassed how an {@link Unproven} definition has failed, which does not count as a
  *     failure; null: none has

@@ -5,7 +5,7 @@ public enum Role {
   /** Run the services. This counts only together with the plan that the orders name. */
   ACTIVE,
   /** Stop the services. */
-  STANDBY,
+  BACKUP,
   /** Start nothing and stop nothing. This is also the role for a group without an order. */
   LEAVE
 }

@@ -65,7 +65,7 @@ public record WarningDefinition(
     /** Nodes keep calling the controller until it is raised, so it need not await the schedule. */
     URGENT,
     /** Once it is raised, it does not end merely because its node sends no beats. */
-    OUTLASTS_SILENCE,
+    STAYS_WHILE_UNREACHABLE,
     /** It only recalls what an operator has set, so its mail blames no change of the spec. */
     REMINDER
   }

@@ -6,8 +6,8 @@ import static dev.handoff.events.Severity.WARNING;
 import static dev.handoff.events.WarningDefinition.Trait.ALLOWS_A_RESTART;
 import static dev.handoff.events.WarningDefinition.Trait.LISTED_IN_STATUS;
 import static dev.handoff.events.WarningDefinition.Trait.NORMAL_AT_FIRST;
-import static dev.handoff.events.WarningDefinition.Trait.OUTLASTS_SILENCE;
 import static dev.handoff.events.WarningDefinition.Trait.REMINDER;
+import static dev.handoff.events.WarningDefinition.Trait.STAYS_WHILE_UNREACHABLE;
 import static dev.handoff.events.WarningDefinition.Trait.URGENT;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
@@ -27,12 +27,12 @@ public enum WarningKind {
   CHECK_UNAVAILABLE(
       WarningDefinition.of(WARNING, "{resource} cannot be checked on {node}")
           .withCondition(
-              "a monitor cannot make its check: a misspelt or forbidden command, an untrusted certificate, a name that does not resolve; or a `standby-check` is not allowed")
+              "a monitor cannot make its check: a misspelt or forbidden command, an untrusted certificate, a name that does not resolve; or a `backup-check` is not allowed")
           .withDelay(ofSeconds(30))
           .withAdvice(
               "A failure of this service may go unnoticed. Fix the check, in the spec or on the node.")
           .withStatusCommand()
-          .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, OUTLASTS_SILENCE)),
+          .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, STAYS_WHILE_UNREACHABLE)),
 
   PLAN_REFUSED(
       WarningDefinition.of(WARNING, "{node} refuses the spec")
@@ -41,7 +41,7 @@ public enum WarningKind {
           .withAdvice(
               "The node goes on with the spec that it had before. Correct the spec, or add the program that it names to 'allow' in beacon_settings, and enroll the node again.")
           .withStatusCommand()
-          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
+          .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   CANNOT_START(
       WarningDefinition.of(WARNING, "{node} would not be able to start {resource}")
@@ -50,17 +50,17 @@ public enum WarningKind {
           .withAdvice(
               "The group does not move to this node. Fix the node; it checks again by itself.")
           .withStatusCommand()
-          .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, OUTLASTS_SILENCE)),
+          .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, STAYS_WHILE_UNREACHABLE)),
 
   CANNOT_RESTART(
-      WarningDefinition.of(WARNING, "{resource} runs on {node} and fails its standby-check")
+      WarningDefinition.of(WARNING, "{resource} runs on {node} and fails its backup-check")
           .withCondition(
-              "the `standby-check` of a service with `runs: everywhere` fails while that service runs")
+              "the `backup-check` of a service with `runs: everywhere` fails while that service runs")
           .withDelay(ofSeconds(30))
           .withAdvice(
               "The server still serves, and the node can still take over. But it would probably not survive a restart or a reboot. Fix the node; it checks again by itself.")
           .withStatusCommand()
-          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
+          .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   FAILURE_NOT_HANDLED(
       WarningDefinition.of(WARNING, "{resource} is down on {node} and is not restarted")
@@ -70,7 +70,7 @@ public enum WarningKind {
               "Handoff does not act on this. If it is not intended, restart the service by hand.")
           .withCommand("maintenance off", "lets Handoff act, if maintenance is the reason")
           .withStatusCommand()
-          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
+          .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   FAILS_EVERYWHERE(
       WarningDefinition.of(CRITICAL, "{resource} keeps failing, and no other node can take over")
@@ -113,7 +113,7 @@ public enum WarningKind {
       WarningDefinition.of(CRITICAL, "{group} has more than one primary")
           .withCondition(
               "the check that a group [follows](monitors.md#following-a-primary) passes on more than one node")
-          // After a planned failover by Redis Sentinel, both nodes say "master" for 11 s.
+          // After a switchover by Redis Sentinel, both nodes say "master" for 11 s.
           .withDelay(ofSeconds(15))
           .withSubject("it has more than one primary: {detail}")
           .withAdvice(
@@ -175,7 +175,7 @@ public enum WarningKind {
               "Clients are served, but would probably get no answer from this node. Look at its firewall and its security group, and at the way between the two nodes. A failover still tries it.")
           .withStatusCommand()
           .withCommand("cleanup {group} {node}", "if it is not meant to answer at its own address")
-          .withTraits(LISTED_IN_STATUS, OUTLASTS_SILENCE)),
+          .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   CANNOT_FAIL_OVER(
       WarningDefinition.of(WARNING, "{group} is served, but cannot fail over")
@@ -294,7 +294,7 @@ public enum WarningKind {
               "Do not shut this node down, even if it is on standby or banned. If it fails, Handoff still tries a failover.")
           .withCommand("doctor", "checks permissions and suggests fixes")
           .withCommand("cleanup {group}", "after the fix: lets the group move again")
-          .withTraits(OUTLASTS_SILENCE)),
+          .withTraits(STAYS_WHILE_UNREACHABLE)),
 
   MOVE_REFUSED(
       WarningDefinition.of(WARNING, "the cloud refused to move {group} to {node}")
@@ -305,7 +305,7 @@ public enum WarningKind {
               "The group goes to this node only if no other one can run it, and would probably be refused again.")
           .withCommand("doctor", "checks permissions and suggests fixes")
           .withCommand("cleanup {group} {node}", "after the fix: lets the group move there again")
-          .withTraits(OUTLASTS_SILENCE)),
+          .withTraits(STAYS_WHILE_UNREACHABLE)),
 
   MAINTENANCE_ENDING(
       WarningDefinition.of(WARNING, "maintenance ends soon")

@@ -38,8 +38,8 @@ class BeatTest {
   }
 
   @Test
-  void anUnknownIsolationStateIsMalformed() {
-    BeaconReport cutOff = BeaconReport.EMPTY.withIsolation(IsolationState.CUT_OFF);
+  void anUnknownSelfFencingStateIsMalformed() {
+    BeaconReport cutOff = BeaconReport.EMPTY.withSelfFencing(SelfFencingState.CUT_OFF);
     String json = Json.write(Beat.builder("web", "a", "boot").beacon(cutOff).build());
 
     var refused =
@@ -47,7 +47,7 @@ class BeatTest {
             MalformedMessageException.class,
             () -> Json.read(json.replace("cut-off", "cutoff"), Beat.class));
 
-    assertTrue(String.valueOf(refused.getMessage()).contains("$.beacon.isolation"));
+    assertTrue(String.valueOf(refused.getMessage()).contains("$.beacon.selfFencing"));
   }
 
   private static Beat beat(

@@ -59,7 +59,7 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
     Line line = new Line(metrics.cluster());
     line.count("Evaluations", metrics.evaluations());
     line.count("Conflicts", metrics.conflicts());
-    line.count("SilentNodes", metrics.silentNodes());
+    line.count("UnreachableNodes", metrics.unreachableNodes());
     line.moves(moves.subList(0, first));
     print(line);
     for (int next = first; next < moves.size(); next += MAX_VALUES) {

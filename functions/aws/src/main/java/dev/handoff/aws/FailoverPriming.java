@@ -45,7 +45,7 @@ final class FailoverPriming {
   private static final int ROUNDS = 8;
   private static final String BOOT = "boot-1";
   private static final String OWNER = "node-a";
-  private static final String STANDBY = "node-b";
+  private static final String BACKUP = "node-b";
   private static final long SEQUENCE = 7;
   private static final Duration SILENCE = Duration.ofSeconds(5);
 
@@ -102,11 +102,10 @@ final class FailoverPriming {
     cloud.clear();
     ports.store().commit(cluster, 0, served);
     store(ownersLastBeat(failure));
-    evaluate(store(standbysBeat(failure, SEQUENCE, new GroupReport("web", 1, Progress.STANDBY))));
-    evaluate(
-        store(standbysBeat(failure, SEQUENCE + 1, new GroupReport("web", 2, Progress.ACTIVE))));
+    evaluate(store(backupsBeat(failure, SEQUENCE, new GroupReport("web", 1, Progress.BACKUP))));
+    evaluate(store(backupsBeat(failure, SEQUENCE + 1, new GroupReport("web", 2, Progress.ACTIVE))));
     if (!(ports.store().read(cluster) instanceof Reading.Found found
-        && STANDBY.equals(found.record().group("web").owner())
+        && BACKUP.equals(found.record().group("web").owner())
         && found.record().group("web").phase() instanceof Phase.Settled
         && cloud.alerts() > alerts)) {
       throw new IllegalStateException("the failover after " + failure + " was not completed");
@@ -117,14 +116,14 @@ final class FailoverPriming {
     Progress progress =
         switch (failure) {
           case SERVICE_FAILS -> Progress.FAILED;
-          case SHUTS_DOWN -> Progress.STANDBY;
+          case SHUTS_DOWN -> Progress.BACKUP;
           case BEATS_STOP, LINK_IS_LOST -> Progress.ACTIVE;
         };
-    var peer = new LinkReport.Peer(STANDBY, LinkReport.State.UP, null);
+    var peer = new LinkReport.Peer(BACKUP, LinkReport.State.UP, null);
     return beat(OWNER, SEQUENCE, failure, new GroupReport("web", 1, progress), List.of(), peer);
   }
 
-  private Beat standbysBeat(Failure failure, long sequence, GroupReport group) {
+  private Beat backupsBeat(Failure failure, long sequence, GroupReport group) {
     List<MissedBeat> missed =
         failure == Failure.BEATS_STOP
             ? List.of(new MissedBeat(OWNER, BOOT, SEQUENCE, SILENCE))
@@ -136,7 +135,7 @@ final class FailoverPriming {
           case LINK_IS_LOST ->
               new LinkReport.Peer(OWNER, LinkReport.State.LOST, new BeatId(BOOT, SEQUENCE));
         };
-    return beat(STANDBY, sequence, failure, group, missed, peer);
+    return beat(BACKUP, sequence, failure, group, missed, peer);
   }
 
   private Beat beat(

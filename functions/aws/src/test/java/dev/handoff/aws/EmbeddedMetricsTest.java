@@ -48,13 +48,13 @@ class EmbeddedMetricsTest {
 
     assertEquals(
         """
-        {"Cluster":"web","Evaluations":1,"Conflicts":2,"SilentNodes":1,"Moves":1,\
+        {"Cluster":"web","Evaluations":1,"Conflicts":2,"UnreachableNodes":1,"Moves":1,\
         "TimeToDetect":[2010],"TimeToMove":[18],\
         "_aws":{"Timestamp":%d,"CloudWatchMetrics":[{"Namespace":"Handoff",\
         "Dimensions":[["Cluster"]],"Metrics":[\
         {"Name":"Evaluations","Unit":"Count"},\
         {"Name":"Conflicts","Unit":"Count"},\
-        {"Name":"SilentNodes","Unit":"Count"},\
+        {"Name":"UnreachableNodes","Unit":"Count"},\
         {"Name":"Moves","Unit":"Count"},\
         {"Name":"TimeToDetect","Unit":"Milliseconds"},\
         {"Name":"TimeToMove","Unit":"Milliseconds"}]}]}}\

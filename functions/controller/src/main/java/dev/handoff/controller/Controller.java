@@ -6,16 +6,16 @@ import dev.handoff.controller.change.SpecSteps;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.FailedMoves;
 import dev.handoff.controller.decision.Fallbacks;
+import dev.handoff.controller.decision.FitnessUpdate;
 import dev.handoff.controller.decision.GroupSteps;
 import dev.handoff.controller.decision.Probations;
 import dev.handoff.controller.decision.ProbeChanges;
 import dev.handoff.controller.decision.Snapshot;
-import dev.handoff.controller.decision.Standings;
 import dev.handoff.controller.deletion.DeletionSteps;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.liveness.BackupChecks;
+import dev.handoff.controller.liveness.BackupReachUpdate;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
@@ -49,9 +49,9 @@ import org.jspecify.annotations.Nullable;
  * The decision function: it maps what was read to what must be committed and done. The same code
  * runs in the functions, in the lab and in the simulation.
  *
- * <p>Static stability: if every node is silent, the fault is more likely on the controller's side.
- * So no node is declared lost until one reports again, and nothing moves but {@linkplain Fallbacks
- * routes with a fallback}.
+ * <p>Static stability: if every node is unreachable, the fault is more likely on the controller's
+ * side. So no node is declared lost until one reports again, and nothing moves but {@linkplain
+ * Fallbacks routes with a fallback}.
  */
 public final class Controller {
 
@@ -80,9 +80,9 @@ public final class Controller {
     if (deletion != null && (deletion.done() || !movesToNode)) {
       return DeletionSteps.next(snapshot, record, verdicts, deletion);
     }
-    if (allSilent(verdicts)) {
+    if (allUnreachable(verdicts)) {
       return Fallbacks.whileHeld(
-          snapshot, hold(record, snapshot.now(), new Hold.AllSilent()), verdicts);
+          snapshot, hold(record, snapshot.now(), new Hold.AllUnreachable()), verdicts);
     }
     Hold hold = record.hold();
     if (hold != null) {
@@ -90,7 +90,7 @@ public final class Controller {
         return Fallbacks.whileHeld(snapshot, record, verdicts);
       }
       record = leaveHold(record, verdicts, snapshot.now(), hold);
-      verdicts.replaceAll((_, verdict) -> unproven(verdict));
+      verdicts.replaceAll((_, verdict) -> unconfirmed(verdict));
     }
     record = update(record, verdicts, snapshot.now());
     Optional<ClusterRecord> finished = new SpecSteps(record, snapshot.now()).finish();
@@ -124,14 +124,14 @@ public final class Controller {
     if (!record.pending().isEmpty()) {
       record = ChangedDefinitions.update(record, verdicts);
     }
-    if (!record.trials().open().isEmpty()) {
+    if (!record.unproven().open().isEmpty()) {
       record = NewDefinitions.update(record, verdicts);
     }
     if (!record.spec().constraints().isEmpty() || !record.spec().probes().isEmpty()) {
       record = ProbeChanges.apply(record, verdicts, now);
     }
-    record = Standings.update(read, record, verdicts, now);
-    record = BackupChecks.update(record, verdicts, now);
+    record = FitnessUpdate.update(read, record, verdicts, now);
+    record = BackupReachUpdate.update(record, verdicts, now);
     record = Reachability.update(record, verdicts, now);
     if (!record.constraints().isEmpty()) {
       record = Moves.withoutExpired(record, now);
@@ -174,8 +174,8 @@ public final class Controller {
         snapshot, GroupSteps.advance(snapshot, record, verdicts, choices), choices);
   }
 
-  private static boolean allSilent(Map<String, LivenessVerdict> verdicts) {
-    return verdicts.values().stream().anyMatch(LivenessVerdict.Silent.class::isInstance)
+  private static boolean allUnreachable(Map<String, LivenessVerdict> verdicts) {
+    return verdicts.values().stream().anyMatch(LivenessVerdict.Unreachable.class::isInstance)
         && verdicts.values().stream()
             .noneMatch(
                 v -> v instanceof LivenessVerdict.Alive || v instanceof LivenessVerdict.Suspect);
@@ -221,8 +221,8 @@ public final class Controller {
         : verdict.lastBeat().map(beat -> new BeatId(beat.boot(), beat.sequence())).orElse(null);
   }
 
-  private static LivenessVerdict unproven(LivenessVerdict verdict) {
-    if (!(verdict instanceof LivenessVerdict.Silent(Beat last, _, _, _))) {
+  private static LivenessVerdict unconfirmed(LivenessVerdict verdict) {
+    if (!(verdict instanceof LivenessVerdict.Unreachable(Beat last, _, _, _))) {
       return verdict;
     }
     return last == null
@@ -234,7 +234,7 @@ public final class Controller {
     LastBeat lastBeat = node.lastBeat();
     LastBeat fresh =
         lastBeat == null ? null : new LastBeat(lastBeat.boot(), lastBeat.sequence(), now);
-    Presence presence = node.presence() == Presence.SILENT ? Presence.PRESENT : node.presence();
+    Presence presence = node.presence() == Presence.UNREACHABLE ? Presence.ONLINE : node.presence();
     return node.withLastBeat(fresh).withPresence(presence);
   }
 }

@@ -45,7 +45,7 @@ class AddressesFirstTest {
     cluster.advance(2);
 
     assertEquals(new Place.AtNode("node-b"), place(cluster, IP));
-    assertEquals(Role.STANDBY, cluster.orders("node-b").of("web").orElseThrow().role());
+    assertEquals(Role.BACKUP, cluster.orders("node-b").of("web").orElseThrow().role());
   }
 
   @Test
@@ -67,7 +67,7 @@ class AddressesFirstTest {
 
     cluster.operate(MOVE);
 
-    assertEquals(Role.STANDBY, cluster.orders("node-a").of("web").orElseThrow().role());
+    assertEquals(Role.BACKUP, cluster.orders("node-a").of("web").orElseThrow().role());
     assertNull(cluster.orders("node-a").of("web").orElseThrow().movedTo());
   }
 

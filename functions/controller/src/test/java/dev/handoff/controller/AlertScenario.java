@@ -13,13 +13,13 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +63,7 @@ enum AlertScenario {
         cluster.node("node-b").ignoresOrders(false);
         cluster.advance(4);
       }),
-  NODE_SILENT_AND_BACK(
+  NODE_UNREACHABLE_AND_BACK(
       "a node that is lost and comes back",
       Specs.twoNodes(),
       cluster -> {
@@ -73,7 +73,7 @@ enum AlertScenario {
         cluster.node("node-a").reboot();
         cluster.advance(2);
       }),
-  NODE_SILENT_AGAIN_AND_AGAIN(
+  NODE_UNREACHABLE_AGAIN_AND_AGAIN(
       "a node that is lost and comes back five times: the third and the fifth time nobody is told",
       Specs.twoNodes(),
       cluster -> {
@@ -187,8 +187,8 @@ enum AlertScenario {
         cluster.advance(3);
       }),
   STORE_OUTAGE(
-      "after a failover no node reaches the store, with isolation: stop",
-      Specs.twoNodes().isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP)),
+      "after a failover no node reaches the store, with self-fencing: stop",
+      Specs.twoNodes().selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP)),
       cluster -> failTwice(cluster, "node-a"),
       cluster -> {
         cluster.actors.values().forEach(TestNode::die);
@@ -261,7 +261,7 @@ enum AlertScenario {
           cluster.schedule();
         }
       }),
-  ALL_SILENT(
+  ALL_UNREACHABLE(
       "no node is heard, until one is",
       Specs.twoNodes(),
       cluster -> {
@@ -285,7 +285,7 @@ enum AlertScenario {
       }),
   STOP_FAILED(
       "the owner cannot stop the group, and nobody may run it twice",
-      Specs.twoNodes().isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP)),
+      Specs.twoNodes().selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP)),
       cluster -> {
         cluster.node("node-a").cannotStop("web");
         cluster.operate(new OperatorCommand.Standby("node-a"));

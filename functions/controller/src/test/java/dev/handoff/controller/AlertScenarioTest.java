@@ -35,7 +35,8 @@ class AlertScenarioTest {
 
   /** What people ask for, or do themselves, is in the journal only. */
   private static final Set<String> NO_NEWS =
-      Set.of("spec-applied", "operator-acted", "node-left", "probe-changed");
+      Set.of(
+          "spec-applied", "operator-acted", "node-shut-down", "probe-changed", "primary-changed");
 
   private static final Map<AlertScenario, List<Alert>> PLAYED = new ConcurrentHashMap<>();
 

@@ -25,8 +25,8 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -241,7 +241,7 @@ class DestroyTest {
     TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
-                .isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP))
+                .selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP))
                 .spec());
     cluster.node("node-a").cannotStop("web");
 
@@ -281,10 +281,10 @@ class DestroyTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     done(cluster, new DeletionPolicy.Keep());
     cluster.node("node-a").leaveEverythingRunning();
-    var isolation = new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP);
+    var selfFencing = new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP);
     var apache = Specs.service("apache", Service.Runs.ACTIVE);
 
-    cluster.apply(Specs.twoNodes().isolation(isolation).resources(Specs.EIP, apache).spec());
+    cluster.apply(Specs.twoNodes().selfFencing(selfFencing).resources(Specs.EIP, apache).spec());
 
     assertTrue(cluster.group().holders().containsKey("node-a"));
   }

@@ -15,9 +15,9 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -226,7 +226,7 @@ class EvaluationTest {
     TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
-                .isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP))
+                .selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP))
                 .spec());
     cluster.node("node-a").cannotStop("web");
 

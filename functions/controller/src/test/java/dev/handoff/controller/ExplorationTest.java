@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.Level;
 import dev.handoff.testing.Sampled;
 import java.time.Duration;
@@ -27,9 +27,9 @@ class ExplorationTest {
   enum Cluster {
     PATIENT(Specs.twoNodes().spec()),
     OVERLAPPING(Specs.twoNodes().overlapping().spec()),
-    ISOLATING(
+    SELF_FENCING(
         Specs.twoNodes()
-            .isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP))
+            .selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP))
             .spec()),
     FENCING(Specs.twoNodes().fence(Fencing.STOP).spec());
 

@@ -32,7 +32,7 @@ class FailoverWarningsTest {
   }
 
   @Test
-  void aServiceThatDiesOnTheStandbyIsAlertedWithinTwoMinutes() {
+  void aServiceThatDiesOnTheBackupIsAlertedWithinTwoMinutes() {
     TestCluster cluster = proxies();
 
     cluster.node("node-b").reports(DEAD);
@@ -49,7 +49,7 @@ class FailoverWarningsTest {
   }
 
   @Test
-  void aProbeThatRulesOutTheStandbyIsAlertedAndCleared() {
+  void aProbeThatRulesOutTheBackupIsAlertedAndCleared() {
     Rule rule = new Rule.Compare("uplink", Rule.Operator.EQ, "down", Rule.Type.STRING);
     TestCluster cluster =
         TestCluster.serving(Specs.twoNodes().ruled(rule, Score.MINUS_INFINITY).spec());
@@ -65,7 +65,7 @@ class FailoverWarningsTest {
   }
 
   @Test
-  void aStandbyThatIsShutDownIsAlertedOnlyIfItStaysAway() {
+  void aBackupThatIsShutDownIsAlertedOnlyIfItStaysAway() {
     TestCluster cluster = proxies();
 
     cluster.node("node-b").leave();

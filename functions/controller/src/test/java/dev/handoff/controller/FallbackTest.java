@@ -55,7 +55,7 @@ class FallbackTest {
     TestCluster cluster = withAllNodesDead(NAT.spec());
 
     assertEquals(GATEWAY, place(cluster));
-    assertEquals(new Hold.AllSilent(), cluster.record().hold());
+    assertEquals(new Hold.AllUnreachable(), cluster.record().hold());
   }
 
   @Test

@@ -33,7 +33,7 @@ class FaultTableTest {
 
       The tables show each fault in each phase of a handover: the alerts, and the state four minutes later if no operator acts.
       The cluster has two nodes and a group `web` with an Elastic IP and a service. It has 1 s heartbeats, a 4 s timeout, a threshold of 2,
-      no isolation and no peer link. The link has [a table of its own](../docs/explanation/peer-link.md#what-happens-when).
+      no self-fencing and no peer link. The link has [a table of its own](../docs/explanation/peer-link.md#what-happens-when).
 
       Interrupted work is resumed by the nodes' [reminders](handover.md#interrupted-work). Only an address that another tool moves waits for the schedule.
 
@@ -77,7 +77,7 @@ class FaultTableTest {
       | the owner's disk becomes read-only, and the service dies | it is restarted; if that fails, the group moves | `SharedMachineTest` |
       | an operator restarts a unit | no failure is counted while it stays within its timeouts | `SharedMachineTest` |
       | a `process` puts itself into the background | its start fails with that reason, and its leftovers are stopped | `LostProcessTest` |
-      | the unit is missing on the standby | the node cannot take over; warning `cannot-start` | `SharedMachineTest`, `WarningsTest` |
+      | the unit is missing on the backup | the node cannot take over; warning `cannot-start` | `SharedMachineTest`, `WarningsTest` |
       | the node of a parked group fails | the group fails over | `UnattendedFailuresTest` |
       | a database that all nodes need is down | the alert names the common message; the service is restarted until it works, or with `when-all-fail: stop` the group returns after `failure-timeout` | `UnattendedFailuresTest` |
       | a health page fails briefly | nothing, if fewer than `fall` checks in a row fail | `UnattendedFailuresTest` |
@@ -88,9 +88,9 @@ class FaultTableTest {
       | a check cannot be made | nothing moves; warning `check-unavailable` | `WarningsTest` |
       | a node misses or refuses a new spec | it is judged by its former plan, and what the spec drops is waited for | `SpecChangeTest` |
       | the peer link is cut, one-way, lossy, slow, replayed or forged | nothing moves; warning `link-down` if it stays down | `PeerLinkTest` |
-      | with a link, the owner dies | the address moves after two link timeouts; with `isolation`, services start after `beat.timeout` | `PeerLinkTest` |
+      | with a link, the owner dies | the address moves after two link timeouts; with `self-fencing`, services start after `beat.timeout` | `PeerLinkTest` |
       | with a link, the owner or every node loses the store | the owner keeps serving; warning `failsafe` if the controller can run | `PeerLinkTest` |
-      | with a link and `isolation`, the store is down and a peer dies | the owner stops after `isolation.after` | `PeerLinkTest` |
+      | with a link and `self-fencing`, the store is down and a peer dies | the owner stops after `self-fencing.after` | `PeerLinkTest` |
       """;
 
   @Test

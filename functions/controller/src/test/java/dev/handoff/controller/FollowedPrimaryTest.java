@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.change.SpecChanges;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
@@ -183,6 +184,23 @@ class FollowedPrimaryTest {
     cluster.schedule();
 
     assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
+  void theJournalNamesTheGroupAndNoProbe() {
+    elect("node-b");
+
+    assertEquals(List.of(), cluster.events(ClusterEvent.ProbeChanged.class));
+    assertEquals(
+        "node-b is the primary of web",
+        cluster.events(ClusterEvent.PrimaryChanged.class).getLast().describe());
+  }
+
+  @Test
+  void aChangeIsReportedByTheKeyThatTheUserHasWritten() {
+    assertEquals(
+        List.of("'follows' of web added"),
+        SpecChanges.between(plain, plain.withProbes(List.of(CHECK))));
   }
 
   @Test

@@ -41,7 +41,7 @@ class KillPointTest {
       cluster.node("node-a").fail("web", "httpd", true);
       cluster.node("node-a").beat();
     }),
-    NODE_SILENT(cluster -> {
+    NODE_UNREACHABLE(cluster -> {
       cluster.node("node-a").die();
       cluster.clock.advance(Duration.ofSeconds(5));
       cluster.node("node-b").reportMissed(cluster.node("node-a"), Duration.ofSeconds(5));

@@ -16,8 +16,8 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -27,12 +27,12 @@ import org.junit.jupiter.api.Test;
 /** A node's last report decides what it runs, not its orders. */
 class LastReportTest {
 
-  private static final Isolation STOPS =
-      new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP);
+  private static final SelfFencing STOPS =
+      new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP);
 
   @Test
   void nodeThatShutsDownWithServicesRunningDoesNotCountAsStopped() {
-    TestCluster cluster = TestCluster.serving(Specs.twoNodes().isolation(STOPS).spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().selfFencing(STOPS).spec());
 
     cluster.node("node-a").leaveEverythingRunning();
     cluster.evaluate();
@@ -45,12 +45,12 @@ class LastReportTest {
   @Test
   void aGroupThatANodeHasLeftRunningStartsOnceTheNodeIsOutOfTheSpec() {
     TestCluster cluster =
-        TestCluster.serving(Specs.twoNodes().threeNodes().isolation(STOPS).spec());
+        TestCluster.serving(Specs.twoNodes().threeNodes().selfFencing(STOPS).spec());
     cluster.node("node-a").leaveEverythingRunning();
     cluster.evaluate();
     cluster.advance(3);
 
-    cluster.apply(Specs.twoNodes().nodes("node-b", "node-c").isolation(STOPS).spec());
+    cluster.apply(Specs.twoNodes().nodes("node-b", "node-c").selfFencing(STOPS).spec());
     cluster.advance(3);
 
     assertTrue(cluster.node(String.valueOf(cluster.owner())).isActive("web"));

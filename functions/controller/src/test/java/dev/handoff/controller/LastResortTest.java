@@ -105,7 +105,7 @@ class LastResortTest {
   }
 
   @Test
-  void aNodeAtItsThresholdCountsAsAStandbyOnceItsProxyHasPassedForAMinute() {
+  void aNodeAtItsThresholdCountsAsABackupOnceItsProxyHasPassedForAMinute() {
     TestCluster pair =
         TestCluster.serving(
             Specs.twoNodes()
@@ -115,14 +115,14 @@ class LastResortTest {
 
     pair.node("node-b").reports(new ResourceReport("httpd", State.RUNNING, 2, null));
     pair.advance(2);
-    List<String> early = standbys(pair);
+    List<String> early = backups(pair);
     pair.schedule();
 
     assertEquals(List.of(), early);
-    assertEquals(List.of("node-b"), standbys(pair));
+    assertEquals(List.of("node-b"), backups(pair));
   }
 
-  private static List<String> standbys(TestCluster pair) {
+  private static List<String> backups(TestCluster pair) {
     return new Serving(pair.record(), pair.channel.read(pair.spec), Map.of(), pair.time.now())
         .takeover(pair.spec.groups().getFirst())
         .candidates();

@@ -103,7 +103,7 @@ class LateBeatTest {
 
     assertEquals("node-b", cluster.owner());
     assertInstanceOf(Phase.Settled.class, cluster.phase());
-    assertEquals(1, cluster.events(ClusterEvent.NodeSilent.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.NodeUnreachable.class).size());
   }
 
   @Test
@@ -113,7 +113,7 @@ class LateBeatTest {
     cluster.advance(2);
     cluster.schedule();
 
-    assertEquals(NodeRecord.Presence.PRESENT, cluster.record().node("node-a").presence());
+    assertEquals(NodeRecord.Presence.ONLINE, cluster.record().node("node-a").presence());
     assertEquals(List.of(), cluster.record().outbox(), "people were told");
   }
 

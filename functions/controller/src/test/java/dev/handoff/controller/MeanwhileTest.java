@@ -42,7 +42,7 @@ class MeanwhileTest {
     int before = testCluster.addresses.calls().size();
     testCluster.node("node-a").leave();
 
-    evaluate(new Meanwhile(() -> commit(record -> record.withHold(new Hold.AllSilent()))));
+    evaluate(new Meanwhile(() -> commit(record -> record.withHold(new Hold.AllUnreachable()))));
 
     assertEquals(before, testCluster.addresses.calls().size());
   }
@@ -82,7 +82,7 @@ class MeanwhileTest {
     testCluster.node("node-a").beat();
     evaluation.run(testCluster.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(List.of(), testCluster.events(ClusterEvent.NodeSilent.class));
+    assertEquals(List.of(), testCluster.events(ClusterEvent.NodeUnreachable.class));
   }
 
   @Test
@@ -185,7 +185,7 @@ class MeanwhileTest {
   }
 
   @Test
-  void nodeWithABeatBetweenTwoEmptyReadsIsNotSilent() {
+  void nodeWithABeatBetweenTwoEmptyReadsIsNotUnreachable() {
     NodeSpec node = testCluster.spec.node("node-b").orElseThrow();
     testCluster.channel.forget(testCluster.spec, node);
     Runnable heard =
@@ -201,7 +201,8 @@ class MeanwhileTest {
 
     new Evaluation(with(new Once(heard))).run(testCluster.spec.cluster(), Trigger.BEAT);
 
-    List<ClusterEvent.NodeSilent> silences = testCluster.events(ClusterEvent.NodeSilent.class);
+    List<ClusterEvent.NodeUnreachable> silences =
+        testCluster.events(ClusterEvent.NodeUnreachable.class);
     assertTrue(
         testCluster.clock.nanos() - began >= 2 * testCluster.spec.beat().timeout().toNanos()
             || silences.isEmpty(),

@@ -9,9 +9,9 @@ import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.explain.Answer;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -42,7 +42,7 @@ class MovesTest {
     assertEquals("node-b", cluster.owner());
     assertEquals(
         List.of(
-            new OperatorConstraint("web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
+            new RuntimeConstraint("web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
         cluster.record().constraints());
     assertTrue(
         reply.message().contains("1h; 'handoff clear web node-b' lifts it earlier"),
@@ -101,21 +101,21 @@ class MovesTest {
     failThrice(cluster, "node-b");
 
     assertInstanceOf(Phase.PartiallyActive.class, cluster.phase());
-    String lift = "handoff clear web node-a";
+    String undo = "handoff clear web node-a";
     Alert alert = cluster.notifier.delivered().getLast().alert();
     assertTrue(
         alert.subject().startsWith("cluster-1/web: 203.0.113.10 is DOWN; it runs only in part"),
         alert.subject());
     assertTrue(alert.text().contains("- node-a: ban cli-ban-web-on-node-a until "), alert.text());
-    assertTrue(alert.text().contains(lift), alert.text());
+    assertTrue(alert.text().contains(undo), alert.text());
     assertTrue(alert.text().contains("- node-b: httpd failed 3 of 3"), alert.text());
     assertTrue(alert.text().contains("handoff cleanup web node-b"), alert.text());
     Answer answer = cluster.explain("web");
     assertNull(answer.belongs());
     assertTrue(
         answer.why().toString().contains("An operator banned it from node-a"), answer.toString());
-    assertTrue(answer.elsewhere().toString().contains("fix: " + lift), answer.toString());
-    assertTrue(answer.movers().contains(lift), answer.toString());
+    assertTrue(answer.elsewhere().toString().contains("fix: " + undo), answer.toString());
+    assertTrue(answer.movers().contains(undo), answer.toString());
 
     cluster.operate(new OperatorCommand.Clear("web", "node-a"));
     cluster.advance(3);
@@ -145,7 +145,7 @@ class MovesTest {
     cluster.advance(3);
 
     assertEquals(
-        List.of(new OperatorConstraint("web", "node-a", Kind.BAN, null)),
+        List.of(new RuntimeConstraint("web", "node-a", Kind.BAN, null)),
         cluster.record().constraints());
     assertTrue(reply.message().contains("until 'handoff clear web node-a'"), reply.message());
   }
@@ -158,7 +158,7 @@ class MovesTest {
 
     ClusterEvent.OwnerChanged moved = cluster.events(ClusterEvent.OwnerChanged.class).getLast();
     Cause.Operator cause = assertInstanceOf(Cause.Operator.class, moved.cause());
-    assertEquals("handoff clear web node-b", cause.lift());
+    assertEquals("handoff clear web node-b", cause.undo());
     String text = cluster.notifier.delivered().getLast().alert().text();
     assertTrue(text.contains("in force: until 2026-01-01 12:05:10 UTC"), text);
   }

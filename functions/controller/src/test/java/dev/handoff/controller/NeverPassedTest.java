@@ -114,7 +114,7 @@ class NeverPassedTest {
     cluster.advance(6);
 
     assertEquals("node-b", cluster.owner());
-    assertEquals(List.of(), cluster.group().awaitingProbes());
+    assertEquals(List.of(), cluster.group().awaitingInspection());
   }
 
   @Test
@@ -167,7 +167,7 @@ class NeverPassedTest {
     cluster.apply(proxies(8080).spec());
     cluster.advance(2);
 
-    assertEquals(List.of(), cluster.record().trials().open());
+    assertEquals(List.of(), cluster.record().unproven().open());
   }
 
   @Test
@@ -178,7 +178,7 @@ class NeverPassedTest {
 
     cluster.apply(proxies(80).spec());
 
-    assertEquals(List.of(), cluster.record().trials().open());
+    assertEquals(List.of(), cluster.record().unproven().open());
   }
 
   @Test

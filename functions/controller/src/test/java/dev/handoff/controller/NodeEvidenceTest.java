@@ -16,15 +16,15 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the controller concludes from a node that is isolated, has left, or lags behind. */
+/** What the controller concludes from a node that is self-fenced, has left, or lags behind. */
 class NodeEvidenceTest {
   private static final ClusterSpec SPEC = Specs.twoNodes().spec();
 
   @Test
-  void anOwnerThatStaysIsolatedLosesItsGroup() {
+  void anOwnerThatStaysSelfFencedLosesItsGroup() {
     TestCluster cluster = TestCluster.serving(SPEC);
 
-    cluster.node("node-a").isolatesItself("web");
+    cluster.node("node-a").fencesItself("web");
     cluster.schedule();
     cluster.schedule();
 

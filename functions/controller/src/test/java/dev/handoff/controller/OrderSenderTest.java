@@ -28,7 +28,7 @@ class OrderSenderTest {
 
     assertEquals(other(lost), cluster.owner());
     assertEquals(Role.ACTIVE, role(lost));
-    assertEquals(Role.STANDBY, role(other(lost)));
+    assertEquals(Role.BACKUP, role(other(lost)));
     assertFalse(cluster.node(other(lost)).isActive("web"));
   }
 
@@ -42,7 +42,7 @@ class OrderSenderTest {
     cluster.evaluate(Trigger.SCHEDULE);
     cluster.advance(3);
 
-    assertEquals(Role.STANDBY, role(lost));
+    assertEquals(Role.BACKUP, role(lost));
     assertTrue(cluster.node(other(lost)).isActive("web"));
   }
 
@@ -62,12 +62,12 @@ class OrderSenderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
-  void ownerWithAMalformedBeatIsOrderedToStandByBeforeTheNextStarts(String lost) {
+  void ownerWithAMalformedBeatIsOrderedToBeABackupBeforeTheNextStarts(String lost) {
     serveOn(lost);
     storeMalformed(lost);
 
     assertEquals(other(lost), cluster.owner());
-    assertEquals(Role.STANDBY, role(lost));
+    assertEquals(Role.BACKUP, role(lost));
     assertTrue(cluster.node(other(lost)).isActive("web"));
   }
 
@@ -96,7 +96,7 @@ class OrderSenderTest {
 
     assertEquals("node-b", fencing.owner());
     assertEquals(List.of("node-a"), fencing.group().otherHolders());
-    assertEquals(Role.STANDBY, fencing.orders("node-b").of("web").orElseThrow().role());
+    assertEquals(Role.BACKUP, fencing.orders("node-b").of("web").orElseThrow().role());
   }
 
   @ParameterizedTest
@@ -109,7 +109,7 @@ class OrderSenderTest {
     cluster.evaluate(Trigger.SCHEDULE);
     cluster.advance(3);
 
-    assertEquals(Role.STANDBY, role(other(lost)));
+    assertEquals(Role.BACKUP, role(other(lost)));
     assertFalse(cluster.node(other(lost)).isActive("web"));
   }
 
@@ -120,7 +120,7 @@ class OrderSenderTest {
     for (int minute = 0; minute < 5; minute++) {
       cluster.schedule();
     }
-    assertEquals(Role.STANDBY, role("node-b"));
+    assertEquals(Role.BACKUP, role("node-b"));
 
     cluster.channel.throttled("node-a", false);
     cluster.channel.deaf("node-a", false);
@@ -150,7 +150,7 @@ class OrderSenderTest {
     assertTrue(cluster.node(node).isActive("web"));
   }
 
-  /** The node falls silent, and its orders cannot be replaced. */
+  /** The node becomes unreachable, and its orders cannot be replaced. */
   private void lose(String node) {
     cluster.channel.deaf(node, true);
     cluster.node(node).die();

@@ -74,7 +74,7 @@ class OutboxRelayTest {
   }
 
   @Test
-  void returnOfASilentNodeIsAlertedEvenAfterAHold() {
+  void returnOfAnUnreachableNodeIsAlertedEvenAfterAHold() {
     lose("node-b");
     cluster.schedule();
     cluster.node("node-a").die();

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The standby checks the group as a client would. */
+/** The backup checks the group as a client would. */
 class OutsideCheckTest {
 
   private static final OutsideReport.Failure NO_ANSWER = new OutsideReport.Failure(1, "no answer");
@@ -48,7 +48,7 @@ class OutsideCheckTest {
             .withLink(LinkSpec.DEFAULT));
   }
 
-  /** The standby reports this about the owner, and two runs of the schedule see it. */
+  /** The backup reports this about the owner, and two runs of the schedule see it. */
   private static void finds(TestCluster cluster, boolean passes, long epoch, int port) {
     String owner = Objects.requireNonNull(cluster.owner());
     var report =
@@ -163,7 +163,7 @@ class OutsideCheckTest {
   }
 
   @Test
-  void aPlannedMoveReturnsOnceIfTheCheckNeverPassesOnTheNewOwner() {
+  void aSwitchoverReturnsOnceIfTheCheckNeverPassesOnTheNewOwner() {
     TestCluster cluster = cluster(OnFail.MOVE);
     finds(cluster, true);
     cluster.operate(new OperatorCommand.Move("web", "node-b", null));
@@ -179,7 +179,7 @@ class OutsideCheckTest {
   }
 
   @Test
-  void aPlannedMoveDoesNotReturnToANodeOnStandby() {
+  void aSwitchoverDoesNotReturnToANodeOnStandby() {
     TestCluster cluster = cluster(OnFail.MOVE);
     finds(cluster, true);
     cluster.operate(new OperatorCommand.Standby("node-a"));

@@ -67,7 +67,7 @@ class PoisonBeatTest {
     poison("node-a", witness.replace("\"sequence\":5", "\"sequence\":" + sequence));
     evaluated(Trigger.BEAT);
 
-    assertEquals(1, cluster.events(ClusterEvent.NodeSilent.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.NodeUnreachable.class).size());
     assertEquals(List.of(), cluster.record().outbox(), "people were told");
   }
 
@@ -89,7 +89,7 @@ class PoisonBeatTest {
     poison(
         "node-b",
         beat("node-b", State.STOPPED)
-            .replace("\"active\"", "\"standby\"")
+            .replace("\"active\"", "\"backup\"")
             .replace("\"epoch\":1", "\"epoch\":" + impossible));
 
     evaluated(Trigger.BEAT);
@@ -160,7 +160,7 @@ class PoisonBeatTest {
 
     assertEquals("node-b", cluster.owner());
     assertTrue(cluster.phase() instanceof Phase.Settled, cluster.phase().toString());
-    assertEquals(1, cluster.events(ClusterEvent.NodeSilent.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.NodeUnreachable.class).size());
   }
 
   @Test
@@ -173,7 +173,7 @@ class PoisonBeatTest {
     cluster.advance(2);
     cluster.schedule();
 
-    assertEquals(NodeRecord.Presence.PRESENT, cluster.record().node("node-a").presence());
+    assertEquals(NodeRecord.Presence.ONLINE, cluster.record().node("node-a").presence());
     assertEquals(List.of(), cluster.record().outbox(), "people were told");
   }
 
@@ -186,7 +186,7 @@ class PoisonBeatTest {
     }
 
     assertEquals("node-a", cluster.owner());
-    assertEquals(List.of(), cluster.events(ClusterEvent.NodeSilent.class));
+    assertEquals(List.of(), cluster.events(ClusterEvent.NodeUnreachable.class));
   }
 
   @Test

@@ -10,7 +10,7 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Pools.Hook;
 import dev.handoff.controller.port.Pools.Result;
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.OutsideReport;
@@ -122,7 +122,7 @@ class PoolHooksTest {
     join(httpd(State.UNKNOWN, 0));
     String name = cluster.spec.cluster();
     var found = (ClusterStore.Reading.Found) cluster.store.read(name);
-    var missed = new OperatorConstraint("web", "i-3", OperatorConstraint.Kind.START_FAILED, null);
+    var missed = new RuntimeConstraint("web", "i-3", RuntimeConstraint.Kind.START_FAILED, null);
     cluster.store.commit(name, found.version(), found.record().withConstraints(List.of(missed)));
 
     report(httpd(State.RUNNING, 0));
@@ -196,7 +196,7 @@ class PoolHooksTest {
   @ParameterizedTest
   @ValueSource(strings = {"REBALANCE", "LIFECYCLE"})
   void aDrainGoesAheadAlthoughTheBackupIsNotReached(Notice notice) {
-    OutsideCheck check = BackupCheckTest.CHECK;
+    OutsideCheck check = BackupReachTest.CHECK;
     TestCluster pair =
         TestCluster.serving(
             PROXY
@@ -217,7 +217,7 @@ class PoolHooksTest {
                 new OutsideReport.Failure(1, "no answer")));
     pair.schedule();
     pair.schedule();
-    assertTrue(pair.record().node("i-2").standing("web").unreachedAsBackup().isPresent());
+    assertTrue(pair.record().node("i-2").fitness("web").unreachedAsBackup().isPresent());
 
     pair.node("i-1").notice(notice);
     pair.advance(5);

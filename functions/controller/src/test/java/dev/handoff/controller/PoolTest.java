@@ -83,7 +83,7 @@ class PoolTest {
         new ClusterSpec(
             now.cluster(),
             now.beat(),
-            now.isolation(),
+            now.selfFencing(),
             now.fence(),
             now.limits(),
             now.symmetric(),

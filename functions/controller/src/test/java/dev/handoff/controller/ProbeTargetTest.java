@@ -29,7 +29,7 @@ class ProbeTargetTest {
         new ClusterSpec(
             s.cluster(),
             s.beat(),
-            s.isolation(),
+            s.selfFencing(),
             s.fence(),
             s.limits(),
             s.symmetric(),

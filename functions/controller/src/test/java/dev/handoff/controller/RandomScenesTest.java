@@ -6,9 +6,9 @@ import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.Level;
 import dev.handoff.testing.Sampled;
 import java.time.Duration;
@@ -54,7 +54,7 @@ class RandomScenesTest {
         specs = specs.overlapping();
       }
       if (random.nextInt(3) == 0) {
-        specs = specs.isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP));
+        specs = specs.selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP));
       }
       cluster = TestCluster.serving(specs.spec());
       promises = new Promises(cluster);

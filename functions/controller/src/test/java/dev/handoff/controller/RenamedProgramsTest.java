@@ -125,7 +125,7 @@ class RenamedProgramsTest {
   }
 
   @Test
-  void aStandbyThatIsOffDoesNotDelayARename() {
+  void aBackupThatIsOffDoesNotDelayARename() {
     cluster.node("node-b").leave();
     cluster.evaluate();
 

@@ -12,19 +12,19 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Stamp;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The record is lost or restored from a backup, after the group has moved to node-b. */
 class RestoreTest {
-  private static final Isolation ISOLATION =
-      new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP);
+  private static final SelfFencing SELF_FENCING =
+      new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP);
 
   private final TestCluster cluster =
-      TestCluster.serving(Specs.twoNodes().isolation(ISOLATION).spec());
+      TestCluster.serving(Specs.twoNodes().selfFencing(SELF_FENCING).spec());
   private final Reading.Found backup = found();
 
   RestoreTest() {
@@ -111,7 +111,7 @@ class RestoreTest {
   }
 
   @Test
-  void aNewRecordDoesNotTakeASilentNodeForStopped() {
+  void aNewRecordDoesNotTakeAnUnreachableNodeForStopped() {
     cluster.node("node-b").standsBy("web");
     cluster.advance(1);
     lose();

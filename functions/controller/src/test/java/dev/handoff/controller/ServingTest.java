@@ -11,8 +11,8 @@ import dev.handoff.controller.serving.ServiceStatus.State;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.ResourceOptions;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whether a group is served, as beats grow old and clocks disagree. */
 class ServingTest {
-  private static final Specs ISOLATING =
-      Specs.twoNodes().isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP));
+  private static final Specs SELF_FENCING =
+      Specs.twoNodes().selfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP));
 
   @Test
   void anOldBeatDoesNotShowThatAGroupIsServed() {
@@ -36,32 +36,34 @@ class ServingTest {
   }
 
   @Test
-  void anIsolatedOwnerHasStoppedOnceItsTimeIsOver() {
-    TestCluster cluster = TestCluster.serving(ISOLATING.spec());
+  void aSelfFencedOwnerHasStoppedOnceItsTimeIsOver() {
+    TestCluster cluster = TestCluster.serving(SELF_FENCING.spec());
     assertEquals(State.UNKNOWN, after(cluster, 3).state());
     assertTrue(after(cluster, 70).isDown());
     assertEquals(cluster.time.now().plusMillis(3300), after(cluster, 70).since());
   }
 
   @Test
-  void isolationStopsNothingInMaintenance() {
-    TestCluster cluster = TestCluster.serving(ISOLATING.spec());
+  void selfFencingStopsNothingInMaintenance() {
+    TestCluster cluster = TestCluster.serving(SELF_FENCING.spec());
     cluster.operate(new OperatorCommand.Maintenance(true));
     assertEquals(State.UNKNOWN, after(cluster, 70).state());
   }
 
   @Test
-  void isolationDoesNotStopAServiceThatRunsEverywhere() {
+  void selfFencingDoesNotStopAServiceThatRunsEverywhere() {
     TestCluster cluster =
         TestCluster.serving(
-            ISOLATING.resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE)).spec());
+            SELF_FENCING
+                .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
+                .spec());
     assertEquals(State.UNKNOWN, after(cluster, 70).state());
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-600, 600})
   void aWrongClockOnTheOwnerIsNoOutage(int seconds) {
-    TestCluster cluster = TestCluster.serving(ISOLATING.spec());
+    TestCluster cluster = TestCluster.serving(SELF_FENCING.spec());
     cluster.clock.jump(cluster.time.now().plusSeconds(seconds));
     cluster.node("node-a").beat();
     ServiceStatus status = after(cluster, -seconds);

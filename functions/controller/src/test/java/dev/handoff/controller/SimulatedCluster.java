@@ -30,8 +30,8 @@ public final class SimulatedCluster {
   public static SimulatedCluster after(String scene) {
     return new SimulatedCluster(
         switch (scene) {
-          case "standby-check-skipped" -> withStandbyCheck(null, "haproxy is not allowed");
-          case "standby-check-failed" -> withStandbyCheck("exit status 1", null);
+          case "backup-check-skipped" -> withBackupCheck(null, "haproxy is not allowed");
+          case "backup-check-failed" -> withBackupCheck("exit status 1", null);
           case "outside-check-passed" -> checkedFromOutside(true);
           case "outside-check-blocked" -> checkedFromOutside(false);
           case "two-copies" -> withTwoCopies();
@@ -44,7 +44,7 @@ public final class SimulatedCluster {
         });
   }
 
-  private static TestCluster withStandbyCheck(
+  private static TestCluster withBackupCheck(
       @Nullable String obstacle, @Nullable String unchecked) {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster
@@ -98,14 +98,14 @@ public final class SimulatedCluster {
   }
 
   private static TestCluster withCheckedBackup() {
-    TestCluster cluster = BackupCheckTest.pair();
-    BackupCheckTest.ownerFinds(cluster, true);
+    TestCluster cluster = BackupReachTest.pair();
+    BackupReachTest.ownerFinds(cluster, true);
     return cluster;
   }
 
   /** The owner reports this about the present boot of its backup, node-b. */
   public void ownerFinds(boolean passes) {
-    BackupCheckTest.ownerFinds(cluster, passes);
+    BackupReachTest.ownerFinds(cluster, passes);
   }
 
   /** Ends a node without a goodbye. */

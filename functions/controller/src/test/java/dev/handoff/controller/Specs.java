@@ -7,7 +7,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
@@ -18,6 +17,7 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record Specs(
     List<String> nodes,
     Meta meta,
-    Isolation isolation,
+    SelfFencing selfFencing,
     Fencing fence,
     Limits limits,
     List<Resource> resources,
@@ -53,7 +53,7 @@ record Specs(
     return new Specs(
         List.of("node-a", "node-b"),
         new Meta(0, new Score(200), new Score(2), Duration.ZERO),
-        Isolation.IGNORE,
+        SelfFencing.IGNORE,
         Fencing.NONE,
         new Limits(Limits.DEFAULT.maxMoves(), Limits.DEFAULT.window()),
         List.of(EIP, service("httpd", Service.Runs.ACTIVE)),
@@ -87,7 +87,7 @@ record Specs(
     return new Specs(
         List.of(names),
         meta,
-        isolation,
+        selfFencing,
         fence,
         limits,
         resources,
@@ -99,29 +99,47 @@ record Specs(
 
   Specs meta(Meta other) {
     return new Specs(
-        nodes, other, isolation, fence, limits, resources, constraints, overlap, targetRole, topic);
+        nodes,
+        other,
+        selfFencing,
+        fence,
+        limits,
+        resources,
+        constraints,
+        overlap,
+        targetRole,
+        topic);
   }
 
-  Specs isolation(Isolation other) {
+  Specs selfFencing(SelfFencing other) {
     return new Specs(
         nodes, meta, other, fence, limits, resources, constraints, overlap, targetRole, topic);
   }
 
   Specs fence(Fencing other) {
     return new Specs(
-        nodes, meta, isolation, other, limits, resources, constraints, overlap, targetRole, topic);
+        nodes,
+        meta,
+        selfFencing,
+        other,
+        limits,
+        resources,
+        constraints,
+        overlap,
+        targetRole,
+        topic);
   }
 
   Specs limits(Limits other) {
     return new Specs(
-        nodes, meta, isolation, fence, other, resources, constraints, overlap, targetRole, topic);
+        nodes, meta, selfFencing, fence, other, resources, constraints, overlap, targetRole, topic);
   }
 
   Specs resources(Resource... other) {
     return new Specs(
         nodes,
         meta,
-        isolation,
+        selfFencing,
         fence,
         limits,
         List.of(other),
@@ -143,19 +161,19 @@ record Specs(
     List<Constraint> more = new ArrayList<>(constraints);
     more.add(constraint);
     return new Specs(
-        nodes, meta, isolation, fence, limits, resources, more, overlap, targetRole, topic);
+        nodes, meta, selfFencing, fence, limits, resources, more, overlap, targetRole, topic);
   }
 
   Specs overlapping() {
     return new Specs(
-        nodes, meta, isolation, fence, limits, resources, constraints, true, targetRole, topic);
+        nodes, meta, selfFencing, fence, limits, resources, constraints, true, targetRole, topic);
   }
 
   Specs stopped() {
     return new Specs(
         nodes,
         meta,
-        isolation,
+        selfFencing,
         fence,
         limits,
         resources,
@@ -169,7 +187,7 @@ record Specs(
     return new ClusterSpec(
         "cluster-1",
         new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(4)),
-        isolation,
+        selfFencing,
         fence,
         limits,
         true,
@@ -219,7 +237,7 @@ record Specs(
     return new ClusterSpec(
         spec.cluster(),
         spec.beat(),
-        spec.isolation(),
+        spec.selfFencing(),
         spec.fence(),
         spec.limits(),
         spec.symmetric(),
@@ -240,7 +258,7 @@ record Specs(
     more.addAll(List.of(constraintsToo));
     Specs both =
         new Specs(
-            nodes, meta, isolation, fence, limits, resources, more, overlap, targetRole, topic);
+            nodes, meta, selfFencing, fence, limits, resources, more, overlap, targetRole, topic);
     ClusterSpec spec = both.spec();
     return spec.with(spec.nodes(), List.of(spec.groups().getFirst(), other));
   }
@@ -278,7 +296,7 @@ record Specs(
     }
     Specs pulled =
         new Specs(
-            nodes, meta, isolation, fence, limits, resources, pulls, overlap, targetRole, topic);
+            nodes, meta, selfFencing, fence, limits, resources, pulls, overlap, targetRole, topic);
     return pulled.crowded(2 * layers);
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
@@ -53,7 +53,7 @@ class StartFailureTest {
         cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause());
     assertTrue(
         cluster.record().constraints().stream()
-            .noneMatch(b -> b.kind() == OperatorConstraint.Kind.START_FAILED));
+            .noneMatch(b -> b.kind() == RuntimeConstraint.Kind.START_FAILED));
   }
 
   @Test

@@ -128,8 +128,8 @@ final class TestCluster {
   Outcome evaluate(Trigger trigger) {
     Outcome outcome = new Evaluation(ports).run(spec.cluster(), trigger);
     if (outcome instanceof Outcome.Evaluated evaluated
-        && evaluated.troubles().toString().contains("rounds")) {
-      throw new AssertionError(evaluated.troubles());
+        && evaluated.errors().toString().contains("rounds")) {
+      throw new AssertionError(evaluated.errors());
     }
     return outcome;
   }

@@ -4,7 +4,6 @@ import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.IsolationState;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OnFailAction;
@@ -15,6 +14,7 @@ import dev.handoff.events.Reminders;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
+import dev.handoff.events.SelfFencingState;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -156,10 +156,10 @@ final class TestNode {
     if (stopped.getOrDefault(group.name(), List.of()).contains(service.name())) {
       return State.STOPPED;
     }
-    return switch (progress.getOrDefault(group.name(), Progress.STANDBY)) {
+    return switch (progress.getOrDefault(group.name(), Progress.BACKUP)) {
       case ACTIVE, STOP_FAILED, UNMANAGED -> State.RUNNING;
       case FAILED, RETRYING -> State.FAILED;
-      case STANDBY -> State.STOPPED;
+      case BACKUP -> State.STOPPED;
       case STARTING -> State.STARTING;
       case STOPPING -> State.STOPPING;
     };
@@ -191,11 +191,11 @@ final class TestNode {
       aftermaths
           .entrySet()
           .removeIf(a -> !a.getValue().holds(order.forgiven().getOrDefault(a.getKey(), 0L)));
-      Progress before = progress.getOrDefault(order.group(), Progress.STANDBY);
+      Progress before = progress.getOrDefault(order.group(), Progress.BACKUP);
       Progress after = before;
       boolean newer = order.epoch() > epochs.getOrDefault(order.group(), 0L);
-      if (order.role() == Role.STANDBY) {
-        after = before == Progress.STOP_FAILED ? before : Progress.STANDBY;
+      if (order.role() == Role.BACKUP) {
+        after = before == Progress.STOP_FAILED ? before : Progress.BACKUP;
       } else if (order.role() == Role.ACTIVE
           && before != Progress.ACTIVE
           && (newer || mayStart(order, before))) {
@@ -231,7 +231,7 @@ final class TestNode {
 
   /** A node that gave up starts again once enough of its failures are forgiven. */
   private boolean mayStart(Order order, Progress before) {
-    return before == Progress.STANDBY
+    return before == Progress.BACKUP
         || before == Progress.STARTING
         || (before == Progress.FAILED && isWell(order));
   }
@@ -263,7 +263,7 @@ final class TestNode {
 
   /** Refuses the only plan with a group, and so obeys no order for it. */
   void refuses(String group) {
-    progress.put(group, Progress.STANDBY);
+    progress.put(group, Progress.BACKUP);
     refusesPlan("it has a check that this beacon does not know");
     ignoresOrders = true;
     changed = true;
@@ -271,7 +271,7 @@ final class TestNode {
 
   /** Stops a group without an order, and obeys none until it is healed. */
   void standsBy(String group) {
-    progress.put(group, Progress.STANDBY);
+    progress.put(group, Progress.BACKUP);
     ignoresOrders = true;
     changed = true;
   }
@@ -292,9 +292,9 @@ final class TestNode {
   }
 
   /** Stops a group because no reply comes from the store, while its beats still arrive. */
-  void isolatesItself(String group) {
+  void fencesItself(String group) {
     standsBy(group);
-    beacon = beacon.withIsolation(IsolationState.CUT_OFF);
+    beacon = beacon.withSelfFencing(SelfFencingState.CUT_OFF);
   }
 
   void measures(String attribute, String value) {
@@ -370,7 +370,7 @@ final class TestNode {
     reported.clear();
     startsFail = false;
     ignoresOrders = false;
-    progress.replaceAll((group, p) -> p == Progress.STOP_FAILED ? Progress.STANDBY : p);
+    progress.replaceAll((group, p) -> p == Progress.STOP_FAILED ? Progress.BACKUP : p);
     missed.clear();
     resume();
   }
@@ -394,15 +394,15 @@ final class TestNode {
   }
 
   void leave() {
-    progress.replaceAll((group, p) -> Progress.STANDBY);
+    progress.replaceAll((group, p) -> Progress.BACKUP);
     publish(true, true);
     alive = false;
   }
 
   /** Reports that a peer's newest beat has not changed for so long. */
-  void reportMissed(TestNode peer, Duration silentFor) {
+  void reportMissed(TestNode peer, Duration unreachableFor) {
     missed.clear();
-    missed.add(new MissedBeat(peer.node.name(), peer.boot, peer.sequence, silentFor));
+    missed.add(new MissedBeat(peer.node.name(), peer.boot, peer.sequence, unreachableFor));
     changed = true;
   }
 

@@ -56,7 +56,7 @@ enum Trouble {
     event.accept(cluster);
   }
 
-  /** Waits until the peers of each silent node report it. */
+  /** Waits until the peers of each unreachable node report it. */
   private static void noticed(TestCluster cluster) {
     cluster.advance(5);
     for (String name : cluster.actors.keySet()) {

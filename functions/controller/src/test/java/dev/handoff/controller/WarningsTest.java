@@ -90,7 +90,7 @@ class WarningsTest {
   }
 
   @Test
-  void standbyWithoutTheUnitIsAlerted() {
+  void backupWithoutTheUnitIsAlerted() {
     cluster.node("node-b").reports(NO_UNIT);
 
     cluster.schedule();
@@ -100,7 +100,7 @@ class WarningsTest {
   }
 
   @Test
-  void standbyWithoutTheUnitCannotTakeTheGroup() {
+  void backupWithoutTheUnitCannotTakeTheGroup() {
     cluster.node("node-b").reports(NO_UNIT);
     cluster.advance(1);
 
@@ -276,7 +276,7 @@ class WarningsTest {
   }
 
   @Test
-  void standbyCheckThatIsNotAllowedWarnsAndTheNodeStillTakesOver() {
+  void backupCheckThatIsNotAllowedWarnsAndTheNodeStillTakesOver() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster
         .node("node-b")
@@ -300,7 +300,7 @@ class WarningsTest {
 
     assertEquals("node-b", cluster.owner());
     assertEquals(
-        "httpd cannot be checked on node-b: its standby-check is skipped: not allowed",
+        "httpd cannot be checked on node-b: its backup-check is skipped: not allowed",
         cluster.events(ClusterEvent.WarningRaised.class).getFirst().warning().describe());
   }
 }

@@ -46,7 +46,7 @@ class WeightedProbeTest {
     onlyFit(cluster, "node-b");
 
     assertEquals("node-b", cluster.owner());
-    assertTrue(cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause().isUnplanned());
+    assertTrue(cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause().isFailure());
   }
 
   @Test

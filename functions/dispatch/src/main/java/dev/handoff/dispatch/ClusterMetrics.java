@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param evaluations completed evaluations that the schedule or a beat triggered
  * @param conflicts how often another writer changed the record first
- * @param silentNodes nodes whose beats have stopped, as the evaluation left the record
+ * @param unreachableNodes nodes whose beats have stopped, as the evaluation left the record
  * @param moves handovers that were completed
  */
 public record ClusterMetrics(
-    String cluster, int evaluations, int conflicts, int silentNodes, List<Move> moves) {
+    String cluster, int evaluations, int conflicts, int unreachableNodes, List<Move> moves) {
 
   public ClusterMetrics {
     moves = List.copyOf(moves);
@@ -38,7 +38,7 @@ public record ClusterMetrics(
   }
 
   static ClusterMetrics moved(String cluster, OwnerChanged changed) {
-    Duration detect = changed.cause().isUnplanned() ? changed.detect() : null;
+    Duration detect = changed.cause().isFailure() ? changed.detect() : null;
     return new ClusterMetrics(cluster, 0, 0, 0, List.of(new Move(detect, changed.move())));
   }
 
@@ -46,7 +46,7 @@ public record ClusterMetrics(
   static ClusterMetrics of(String cluster, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Evaluated evaluated ->
-          new ClusterMetrics(cluster, 1, 0, silent(evaluated.record()), List.of());
+          new ClusterMetrics(cluster, 1, 0, unreachable(evaluated.record()), List.of());
       case Outcome.Destroyed _ -> new ClusterMetrics(cluster, 1, 0, 0, List.of());
       case Outcome.NoCluster _,
           Outcome.RecordMissing _,
@@ -57,10 +57,10 @@ public record ClusterMetrics(
     };
   }
 
-  private static int silent(ClusterRecord record) {
+  private static int unreachable(ClusterRecord record) {
     return Math.toIntExact(
         record.nodes().values().stream()
-            .filter(node -> node.presence() == Presence.SILENT)
+            .filter(node -> node.presence() == Presence.UNREACHABLE)
             .count());
   }
 
@@ -70,12 +70,12 @@ public record ClusterMetrics(
         cluster,
         evaluations + other.evaluations,
         conflicts + other.conflicts,
-        silentNodes + other.silentNodes,
+        unreachableNodes + other.unreachableNodes,
         Stream.concat(moves.stream(), other.moves.stream()).toList());
   }
 
   /** Whether there is nothing to report. */
   boolean isEmpty() {
-    return evaluations == 0 && conflicts == 0 && silentNodes == 0 && moves.isEmpty();
+    return evaluations == 0 && conflicts == 0 && unreachableNodes == 0 && moves.isEmpty();
   }
 }

@@ -50,22 +50,22 @@ public final class Dispatcher {
 
   /** Creates a dispatcher whose schedule tries no calls. */
   public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> dryRuns, Metrics metrics) {
-    this(ports, dryRuns, PermissionWatch.Trial.NONE, metrics);
+    this(ports, dryRuns, PermissionWatch.DryRun.NONE, metrics);
   }
 
   /**
    * Creates a dispatcher.
    *
    * @param dryRuns asks the cloud what it would permit for a spec, without doing it
-   * @param trial the dry runs that the schedule repeats
+   * @param dryRun the dry runs that the schedule repeats
    * @param metrics receives the metrics at the end of each invocation
    */
   public Dispatcher(
       Ports ports,
       Function<ClusterSpec, List<Permission>> dryRuns,
-      PermissionWatch.Trial trial,
+      PermissionWatch.DryRun dryRun,
       Metrics metrics) {
-    this.watch = new PermissionWatch(ports.store(), trial);
+    this.watch = new PermissionWatch(ports.store(), dryRun);
     this.ports = ports;
     this.dryRuns = dryRuns;
     this.metrics = metrics;

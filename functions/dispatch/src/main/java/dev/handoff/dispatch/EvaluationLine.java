@@ -30,7 +30,7 @@ final class EvaluationLine {
       case Outcome.Evaluated evaluated -> {
         if (trigger != Trigger.SCHEDULE || shouldLog(evaluated)) {
           members.put("groups", groups(evaluated));
-          members.put("troubles", evaluated.troubles());
+          members.put("evaluation-errors", evaluated.errors());
           log.info("evaluated", members);
         }
       }
@@ -40,7 +40,7 @@ final class EvaluationLine {
       }
       case Outcome.NoCluster _ -> log.info("no-such-cluster", members);
       case Outcome.RecordMissing missing -> {
-        members.put("troubles", List.of(missing.describe()));
+        members.put("evaluation-errors", List.of(missing.describe()));
         log.error("evaluated", members);
       }
       case Outcome.Overtaken _ -> log.info("overtaken", members);
@@ -75,7 +75,7 @@ final class EvaluationLine {
 
   private static boolean shouldLog(Outcome.Evaluated evaluated) {
     Decision decision = evaluated.decision();
-    return !evaluated.troubles().isEmpty()
+    return !evaluated.errors().isEmpty()
         || (decision != null
             && decision.steps().values().stream().anyMatch(s -> !(s instanceof Step.NoChange)));
   }

@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
 public final class PermissionWatch {
 
   /** Dry runs of the calls that a failover needs. */
-  public interface Trial {
+  public interface DryRun {
 
     /** For a cloud that has no dry runs. */
-    Trial NONE = _ -> Optional.empty();
+    DryRun NONE = _ -> Optional.empty();
 
     /** Returns the denied calls of a cluster; empty if the cloud did not answer for every call. */
     Optional<List<DeniedCall>> denied(ClusterRecord record);
@@ -35,11 +35,11 @@ public final class PermissionWatch {
   static final int CLUSTERS_PER_RUN = 10;
 
   private final ClusterStore store;
-  private final Trial trial;
+  private final DryRun dryRun;
 
-  PermissionWatch(ClusterStore store, Trial trial) {
+  PermissionWatch(ClusterStore store, DryRun dryRun) {
     this.store = store;
-    this.trial = trial;
+    this.dryRun = dryRun;
   }
 
   /** Tries the clusters whose turn it is in this minute. */
@@ -64,7 +64,7 @@ public final class PermissionWatch {
   /** Returns whether a change was stored. If that fails, the cluster's next turn repeats it. */
   private boolean check(ClusterRecord tried, EventLog log) {
     String cluster = tried.spec().cluster();
-    List<DeniedCall> denied = trial.denied(tried).orElse(null);
+    List<DeniedCall> denied = dryRun.denied(tried).orElse(null);
     if (denied == null || tried.withDeniedCalls(denied).equals(tried)) {
       return false;
     }

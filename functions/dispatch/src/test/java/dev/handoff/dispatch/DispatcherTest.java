@@ -107,7 +107,7 @@ class DispatcherTest {
     assertEquals(0, last("schedule").get("down").getAsInt());
   }
 
-  /** An alarm of the templates watches for troubles. */
+  /** An alarm of the templates watches for errors. */
   @Test
   void missingTopicIsLogged() {
     apply("one");
@@ -115,10 +115,10 @@ class DispatcherTest {
     dispatcher.schedule(log);
     notifier.drop(String.valueOf(Samples.spec("one", 2).topic()));
 
-    time.pause(Duration.ofHours(1)); // both are silent by then, which is alerted
+    time.pause(Duration.ofHours(1)); // both are unreachable by then, which is alerted
     dispatcher.schedule(log);
 
-    assertTrue(last("evaluated").getAsJsonArray("troubles").size() > 0, lines::toString);
+    assertTrue(last("evaluated").getAsJsonArray("evaluation-errors").size() > 0, lines::toString);
     assertEquals(1, last("schedule").get("held").getAsInt());
   }
 
@@ -221,7 +221,7 @@ class DispatcherTest {
     }
   }
 
-  /** An alarm of the templates watches for troubles. */
+  /** An alarm of the templates watches for errors. */
   @ParameterizedTest
   @EnumSource(names = {"BEAT", "FIRST_BEAT", "SCHEDULE"})
   void aDeletedRecordIsATrouble(Trigger trigger) {
@@ -230,7 +230,7 @@ class DispatcherTest {
 
     dispatcher.evaluate(Set.of("one"), trigger, log);
 
-    assertTrue(last("evaluated").get("troubles").toString().contains("handoff apply"));
+    assertTrue(last("evaluated").get("evaluation-errors").toString().contains("handoff apply"));
   }
 
   @Test

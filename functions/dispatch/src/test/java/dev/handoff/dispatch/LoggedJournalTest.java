@@ -36,7 +36,7 @@ class LoggedJournalTest extends JournalContract {
         "{\"level\":\"info\",\"event\":\"journal\",\"request\":\"request-1\",\"cluster\":\"web\","
             + "\"details\":{\"type\":\"handover-begun\",\"group\":\"front\","
             + "\"from\":\"n1\",\"to\":\"n2\",\"epoch\":3,"
-            + "\"cause\":{\"type\":\"node-silent\",\"node\":\"n1\"}},\"entry\":\"web-3-mjve7pff\"}",
+            + "\"cause\":{\"type\":\"node-unreachable\",\"node\":\"n1\"}},\"entry\":\"web-3-mjve7pff\"}",
         lines.getFirst());
   }
 }

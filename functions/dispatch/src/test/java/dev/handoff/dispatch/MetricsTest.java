@@ -80,18 +80,18 @@ class MetricsTest {
   }
 
   @Test
-  void silentNodesAreCounted() {
+  void unreachableNodesAreCounted() {
     apply("one");
     ClusterRecord record = ((Reading.Found) store.read("one")).record();
     long version = ((Reading.Found) store.read("one")).version();
-    ClusterRecord silent =
-        record.withNodes(Map.of("n1", record.node("n1").withPresence(Presence.SILENT)));
-    assertTrue(store.commit("one", version, silent) instanceof Commit.Committed);
+    ClusterRecord unreachable =
+        record.withNodes(Map.of("n1", record.node("n1").withPresence(Presence.UNREACHABLE)));
+    assertTrue(store.commit("one", version, unreachable) instanceof Commit.Committed);
     reported.clear();
 
     dispatcher.evaluate(Set.of("one"), Trigger.BEAT, log);
 
-    assertEquals(1, reported.getFirst().silentNodes());
+    assertEquals(1, reported.getFirst().unreachableNodes());
   }
 
   @Test
@@ -112,7 +112,7 @@ class MetricsTest {
   void failoverIsAMoveWithADetectionTime() {
     MetricsCollector tally = new MetricsCollector();
 
-    tally.instrument(ports).journal().append(List.of(moved(1, new Cause.NodeSilent("n1"))));
+    tally.instrument(ports).journal().append(List.of(moved(1, new Cause.NodeUnreachable("n1"))));
     tally.publishTo(reported::add);
 
     assertEquals(
@@ -142,7 +142,7 @@ class MetricsTest {
   /** This happens every minute while the topic refuses its alert. */
   @Test
   void aMoveThatIsAppendedAgainCountsOnce() {
-    JournalEntry moved = moved(1, new Cause.NodeSilent("n1"));
+    JournalEntry moved = moved(1, new Cause.NodeUnreachable("n1"));
     new MetricsCollector().instrument(ports).journal().append(List.of(moved));
     MetricsCollector minuteLater = new MetricsCollector();
 
@@ -161,7 +161,7 @@ class MetricsTest {
 
     assertThrows(
         CloudUnavailableException.class,
-        () -> watched.append(List.of(moved(1, new Cause.NodeSilent("n1")))));
+        () -> watched.append(List.of(moved(1, new Cause.NodeUnreachable("n1")))));
     tally.publishTo(reported::add);
 
     assertEquals(List.of(), reported);

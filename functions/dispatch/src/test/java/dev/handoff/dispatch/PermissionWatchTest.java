@@ -42,15 +42,15 @@ class PermissionWatchTest {
       apply("c" + i);
     }
     Set<String> tried = ConcurrentHashMap.newKeySet();
-    PermissionWatch.Trial trial =
+    PermissionWatch.DryRun dryRun =
         record -> {
           tried.add(record.spec().cluster());
           return Optional.of(List.of());
         };
 
-    scheduleAtMinute(1000, trial);
+    scheduleAtMinute(1000, dryRun);
     int first = tried.size();
-    scheduleAtMinute(1001, trial);
+    scheduleAtMinute(1001, dryRun);
 
     assertEquals(List.of(PermissionWatch.CLUSTERS_PER_RUN, size), List.of(first, tried.size()));
   }
@@ -64,7 +64,7 @@ class PermissionWatchTest {
     scheduleAtMinute(1001, _ -> Optional.empty());
 
     var found = (ClusterStore.Reading.Found) ports.store().read("web");
-    assertEquals(denied, found.record().sightings().deniedCalls());
+    assertEquals(denied, found.record().observations().deniedCalls());
   }
 
   private void apply(String cluster) {
@@ -73,8 +73,8 @@ class PermissionWatchTest {
         .operate(new OperatorEvent.Operation(cluster, "ann", apply), log);
   }
 
-  private void scheduleAtMinute(int minute, PermissionWatch.Trial trial) {
+  private void scheduleAtMinute(int minute, PermissionWatch.DryRun dryRun) {
     time.jump(Samples.NOON.plus(Duration.ofMinutes(minute)));
-    new Dispatcher(ports, _ -> List.of(), trial, Metrics.NONE).schedule(log);
+    new Dispatcher(ports, _ -> List.of(), dryRun, Metrics.NONE).schedule(log);
   }
 }

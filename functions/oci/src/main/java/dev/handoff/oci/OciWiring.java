@@ -13,8 +13,8 @@ import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.client.OciSettings;
 import dev.handoff.oci.compute.OciFence;
 import dev.handoff.oci.monitoring.HealthMetrics;
+import dev.handoff.oci.network.DryRunUpdates;
 import dev.handoff.oci.network.OciAddresses;
-import dev.handoff.oci.network.TrialUpdates;
 import dev.handoff.oci.notifications.OciNotifier;
 import dev.handoff.oci.objectstorage.Bucket;
 import dev.handoff.oci.objectstorage.NodeObjects;
@@ -81,7 +81,7 @@ final class OciWiring {
     return new FunctionResponder(
         new Dispatcher(
             ports,
-            spec -> new TrialUpdates(clients.virtualNetwork(), clients.compute(), time).of(spec)),
+            spec -> new DryRunUpdates(clients.virtualNetwork(), clients.compute(), time).of(spec)),
         accepted,
         new HealthMetrics(clients, time)::post);
   }

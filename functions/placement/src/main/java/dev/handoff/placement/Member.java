@@ -46,7 +46,7 @@ public record Member(String name, Settings settings, Observed observed) {
     UNREADABLE,
     /** The resource has reached its move limit. */
     PARKED,
-    /** A planned move away from the node has failed. */
+    /** A switchover away from the node has failed. */
     KEPT
   }
 

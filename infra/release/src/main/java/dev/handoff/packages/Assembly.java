@@ -46,7 +46,7 @@ public final class Assembly {
   private static final List<String> UNITS =
       List.of(
           "handoff-beacon.service",
-          "handoff-standby.service",
+          "handoff-block-units.service",
           "handoff-metadata-for-root.service",
           "handoff-services.target",
           "session-.scope.d/handoff-session.conf");

@@ -97,7 +97,7 @@ public final class CheckCommand {
       advise(group);
     }
     if (!reboot.isEmpty()) {
-      refuse("-", "isolation", "reboot", Host.rebootRefusal(reboot));
+      refuse("-", "self-fencing", "reboot", Host.rebootRefusal(reboot));
     }
     if (checks.isEmpty()) {
       out.println("plan " + plan.version() + " has neither monitors nor probes");
@@ -151,7 +151,10 @@ public final class CheckCommand {
   private void launch(Probe probe) {
     Duration timeout = probe.timing().timeout();
     Duration roundTimeout = timeout.plus(timeout.dividedBy(2));
-    checks.add(new PendingCheck("-", probe.name(), CheckText.of(probe), roundTimeout));
+    checks.add(
+        probe instanceof Probe.Primary primary
+            ? new PendingCheck(primary.group(), "follows", CheckText.of(probe), roundTimeout)
+            : new PendingCheck("-", probe.name(), CheckText.of(probe), roundTimeout));
     host.probe(new Action.RunProbe(checks.size(), probe));
   }
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param boot the boot id; null: the kernel's. Only the lab sets it, because its nodes reboot
  *     without their machine
  * @param stateDirectory see {@link dev.handoff.beacon.host.state.StateDirectory}
- * @param reboot the reboot command for {@code isolation: reboot}; empty: reboots are not allowed,
- *     and isolation only stops the groups
+ * @param reboot the reboot command for {@code self-fencing: reboot}; empty: reboots are not
+ *     allowed, and self-fencing only stops the groups
  * @param networkInterface the interface for private addresses; null: the one in their network
  * @param allowed what a spec may run here
  */

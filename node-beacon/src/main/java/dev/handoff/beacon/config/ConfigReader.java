@@ -31,7 +31,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  * key: …            # this node's key in the store; default: CLUSTER/NODE, on DynamoDB with the
  *                   # instance's own credentials the instance's ARN; not on Oracle Cloud
  * boot: …           # only for nodes that boot without their machine; default: the kernel's boot id
- * reboot: [systemctl, reboot, --force]       # for isolation: reboot; default: never reboots
+ * reboot: [systemctl, reboot, --force]       # for self-fencing: reboot; default: never reboots
  * interface: ens5                            # where private IPs are put; default: the interface
  *                                            # in whose network they are
  * link:                                      # for the peer link; each IP or IP:PORT

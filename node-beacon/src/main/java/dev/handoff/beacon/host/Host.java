@@ -5,10 +5,10 @@ import dev.handoff.beacon.host.address.AddressDriver;
 import dev.handoff.beacon.host.address.Connections;
 import dev.handoff.beacon.host.address.LocalIps;
 import dev.handoff.beacon.host.driver.Advice;
+import dev.handoff.beacon.host.driver.BackupChecks;
 import dev.handoff.beacon.host.driver.CommandDriver;
 import dev.handoff.beacon.host.driver.ExternalDriver;
 import dev.handoff.beacon.host.driver.ServiceDriver;
-import dev.handoff.beacon.host.driver.StandbyChecks;
 import dev.handoff.beacon.host.driver.SupervisedDriver;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.CommandRun;
@@ -61,7 +61,7 @@ public final class Host {
   private final Consumer<Throwable> faults;
   private final Map<Long, Task> tasks = new ConcurrentHashMap<>();
   private final AllowedCommands commands;
-  private final StandbyChecks standby;
+  private final BackupChecks backup;
   private final SupervisedDriver supervised;
   private final CommandDriver command;
   private final SystemdDriver systemd =
@@ -89,7 +89,7 @@ public final class Host {
     this.events = events;
     this.faults = faults;
     this.commands = new AllowedCommands(config.allowed());
-    this.standby = new StandbyChecks(commands);
+    this.backup = new BackupChecks(commands);
     this.supervised = new SupervisedDriver(state, commands, this::exited);
     this.command = new CommandDriver(state, commands);
     this.ocf = new OcfDriver(state, config.allowed());
@@ -103,7 +103,7 @@ public final class Host {
   }
 
   /** Notes the units that a plan names, so that they do not stop with their triggers. */
-  public void follow(Plan plan) {
+  public void configure(Plan plan) {
     systemd.spare(ClusterUnits.named(plan));
   }
 
@@ -146,9 +146,9 @@ public final class Host {
   /** Returns why this machine does not allow the service to start, or null. */
   public @Nullable String refusal(Service service) {
     String refused = driver(service).refusal(service);
-    return refused != null || service.standbyCheck().isEmpty()
+    return refused != null || service.backupCheck().isEmpty()
         ? refused
-        : commands.refusal(service.standbyCheck(), null);
+        : commands.refusal(service.backupCheck(), null);
   }
 
   /**
@@ -205,9 +205,9 @@ public final class Host {
         action.recheck() ? driver.recheck(service, task) : driver.inspect(service, task);
     return finding instanceof InspectionResult.IsStopped
         ? new InspectionResult.IsStopped(
-            standby.obstacle(service, driver, System.nanoTime()),
-            standby.unchecked(service),
-            standby.warning(service))
+            backup.obstacle(service, driver, System.nanoTime()),
+            backup.unchecked(service),
+            backup.warning(service))
         : finding;
   }
 

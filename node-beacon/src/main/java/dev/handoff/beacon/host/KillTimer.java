@@ -283,7 +283,7 @@ public final class KillTimer {
     command.addAll(arguments);
     ProcessBuilder builder = CleanProcess.leader(command);
     builder.environment().put("SCRIPT", SCRIPT);
-    builder.environment().put("STANDBY", file.resolveSibling(UnitFlags.STANDBY).toString());
+    builder.environment().put("NO_START", file.resolveSibling(UnitFlags.NO_START).toString());
     builder.environment().put("CGROUP", ProcessMark.CONTROL_GROUP);
     builder.environment().put("PIDS", state.pidFolder().toString());
     return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();

@@ -2,10 +2,10 @@ package dev.handoff.beacon.loop;
 
 import dev.handoff.beacon.loop.beat.BeatScheduler;
 import dev.handoff.beacon.loop.beat.OrderPoller;
-import dev.handoff.beacon.loop.beat.Significance;
 import dev.handoff.beacon.loop.beat.StatusTracker;
+import dev.handoff.beacon.loop.beat.UrgentContent;
 import dev.handoff.beacon.loop.lease.AddressLeases;
-import dev.handoff.beacon.loop.lease.IsolationGuard;
+import dev.handoff.beacon.loop.lease.SelfFencingGuard;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.BeatDraft;
 import dev.handoff.beacon.loop.message.Event;
@@ -64,7 +64,7 @@ public final class BeaconLoop {
   private final PeerWatch peers = new PeerWatch();
   private final PeerLink link = new PeerLink();
   private final OrderPoller poller;
-  private final IsolationGuard isolation;
+  private final SelfFencingGuard selfFencing;
   private final AddressLeases leases = new AddressLeases();
   private final MovedAddresses moved = new MovedAddresses();
   private final PauseDetector pauseDetector;
@@ -102,7 +102,7 @@ public final class BeaconLoop {
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(savedFailures);
     status = new StatusTracker(plans, registry, probes, outside);
-    isolation = new IsolationGuard(lease, orders, registry, nowNanos);
+    selfFencing = new SelfFencingGuard(lease, orders, registry, nowNanos);
     pauseDetector = new PauseDetector(nowNanos);
     scheduler = new BeatScheduler(nowNanos);
     poller = new OrderPoller(scheduler);
@@ -126,10 +126,10 @@ public final class BeaconLoop {
     }
     // The beacon resumes after the end of its lease, and a late reply waits among the events.
     // Another node may run the groups by now, so the reply must not hide that the lease has ended.
-    isolation.enforceEnd(nowNanos, out);
+    selfFencing.enforceEnd(nowNanos, out);
     // Most ticks and datagrams change nothing, and then the services are not looked at. But a
     // postponed stop needs the next promise at once.
-    boolean routine = !paused && !isolation.lease().isPostponed() && nowNanos < dueNanos;
+    boolean routine = !paused && !selfFencing.lease().isPostponed() && nowNanos < dueNanos;
     for (Event event : events) {
       routine &= event instanceof Event.Tick || event instanceof Event.PeerMessage;
       if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
@@ -159,13 +159,13 @@ public final class BeaconLoop {
     return wakeNanos;
   }
 
-  /** A datagram that every peer has promised postpones isolation like an acknowledged beat. */
+  /** A datagram that every peer has promised postpones self-fencing like an acknowledged beat. */
   private void renewByPromises() {
     long sentAtNanos = link.promisedNanos(scheduler.reported().link());
-    // An isolated node hears its peers again, but not the store. Only orders can confirm its
+    // A self-fenced node hears its peers again, but not the store. Only orders can confirm its
     // groups, so it must not look like an owner that serves in failsafe.
-    if (sentAtNanos != 0 && !isolation.isRecovering()) {
-      isolation.lease().renew(sentAtNanos);
+    if (sentAtNanos != 0 && !selfFencing.isRecovering()) {
+      selfFencing.lease().renew(sentAtNanos);
       leases.acknowledged(sentAtNanos);
     }
   }
@@ -226,31 +226,31 @@ public final class BeaconLoop {
 
     registry.forgive(orders);
     probes.adopt(plan.probes(), nowNanos, out);
-    outside.follow(plan);
-    peers.follow(plan.watch(), plan.beat());
-    isolation.follow(plan, nowNanos);
-    leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
-    moved.follow(plan, nowNanos, out);
-    pauseDetector.follow(plan);
-    scheduler.follow(plan.beat(), plan.isolation());
-    poller.follow(plan.beat());
-    link.follow(plan.beat(), out);
+    outside.configure(plan);
+    peers.configure(plan.watch(), plan.beat());
+    selfFencing.configure(plan, nowNanos);
+    leases.configure(registry.groups(), plan.selfFencing(), plan.beat().timeout());
+    moved.configure(plan, nowNanos, out);
+    pauseDetector.configure(plan);
+    scheduler.configure(plan.beat(), plan.selfFencing());
+    poller.configure(plan.beat());
+    link.configure(plan.beat(), out);
     // The new plan has a longer interval. The next ordinary beat would come after the old lease.
-    if (isolation.lease().awaitsBeat()) {
+    if (selfFencing.lease().awaitsBeat()) {
       scheduler.sendNow();
     }
     // The first plan of a restarted beacon shows what the saved lease is about.
-    isolation.enforceEnd(nowNanos, out);
+    selfFencing.enforceEnd(nowNanos, out);
   }
 
   private void acknowledged(long sequence, @Nullable Orders found, long nowNanos) {
-    Significance earlier = scheduler.reported();
+    UrgentContent earlier = scheduler.reported();
     long sentAtNanos = scheduler.acknowledged(sequence);
     if (sentAtNanos == Nanos.NEVER) {
       return;
     }
     shutdown.acknowledged(sequence);
-    isolation.acknowledged(sentAtNanos);
+    selfFencing.acknowledged(sentAtNanos);
     leases.acknowledged(sentAtNanos);
     link.beatAcknowledged(sequence, sentAtNanos, nowNanos);
     // This beat will cause a handover. Without a nudge, the next owner would read its order only
@@ -271,13 +271,13 @@ public final class BeaconLoop {
   private void ordersArrived(@Nullable Orders found, long sentAtNanos, long nowNanos) {
     poller.beatAcknowledged(found, sentAtNanos);
     if (found == null || found.areLast()) {
-      link.follow(null, peers, nowNanos, out);
+      link.configure(null, peers, nowNanos, out);
       release(sentAtNanos, nowNanos);
       return;
     }
     // Orders for an earlier boot name peers that have promised nothing to this one.
     if (found.boot().equals(self.boot())) {
-      link.follow(found, peers, nowNanos, out);
+      link.configure(found, peers, nowNanos, out);
     }
     Stamp before = orders.stamp();
     if (orders.accept(found, plans.version(), nowNanos, out)) {
@@ -286,17 +286,17 @@ public final class BeaconLoop {
       if (!Objects.equals(orders.stamp(), before)) {
         scheduler.ordersChanged(found.busy(), sentAtNanos);
       }
-      isolation.releaseConfirmed(sentAtNanos);
+      selfFencing.releaseConfirmed(sentAtNanos);
     }
   }
 
   /**
    * The cluster was destroyed. Its table may be deleted next, and the package removed. Nothing will
-   * take over, so isolation or a shutdown would only stop what the operator meant to keep.
+   * take over, so self-fencing or a shutdown would only stop what the operator meant to keep.
    */
   private void release(long readAtNanos, long nowNanos) {
     if (orders.release(nowNanos, out)) {
-      isolation.suspend();
+      selfFencing.suspend();
       scheduler.ordersChanged(false, readAtNanos);
     }
     Plan released = plans.release();
@@ -316,9 +316,9 @@ public final class BeaconLoop {
     link.reset();
     scheduler.reset();
     unsureSinceNanos = nowNanos;
-    // A live migration pauses the machine for longer than isolation.after. Its services need not
+    // A live migration pauses the machine for longer than self-fencing.after. Its services need not
     // restart if one beat gets through before the lease ends.
-    isolation.lease().postponeStop(Nanos.after(nowNanos, scheduler.timeoutNanos()));
+    selfFencing.lease().postponeStop(Nanos.after(nowNanos, scheduler.timeoutNanos()));
   }
 
   private void advance(long nowNanos) {
@@ -332,9 +332,9 @@ public final class BeaconLoop {
     shutdown.awaitHandover(
         orders, scheduler.hasFailedForAnInterval(nowNanos), moved.toldByNanos(), nowNanos);
     renewByPromises();
-    isolation.advance(nowNanos, out);
+    selfFencing.advance(nowNanos, out);
     registry.advance(this::desiredState, nowNanos, out);
-    leases.advance(isolation, out);
+    leases.advance(selfFencing, out);
     moved.advance(registry.groups(), orders, nowNanos, out);
     probes.advance(nowNanos, out);
     outside.advance(orders, link.peers(), nowNanos, out);
@@ -350,29 +350,29 @@ public final class BeaconLoop {
     }
     status.refresh(
         orders,
-        isolation,
+        selfFencing,
         shutdown.asksForRelief(),
         shutdown.took(),
         peers.missed(),
         link.report());
-    hasUrgentChange = scheduler.isUrgent(status.significance());
+    hasUrgentChange = scheduler.isUrgent(status.urgentContent());
     LinkMessage.Mode mode = mode(nowNanos);
     link.mode(mode);
     scheduler.quiet(mode == LinkMessage.Mode.QUIET);
     beat(nowNanos);
     poller.advance(nowNanos, out);
-    isolation.save(shutdown.isUnderWay(), out);
+    selfFencing.save(shutdown.isUnderWay(), out);
   }
 
   private LinkMessage.Mode mode(long nowNanos) {
-    if (!status.usesLink() || shutdown.isUnderWay() || isolation.isRecovering()) {
+    if (!status.usesLink() || shutdown.isUnderWay() || selfFencing.isRecovering()) {
       return LinkMessage.Mode.NORMAL;
     }
     // An owner without the store gives its group up. In failsafe the controller would go on
     // trusting its last beat, and never move the group. One lost beat is no failsafe either.
     if (scheduler.isFailing()) {
       return !scheduler.hasFailedForAnInterval(nowNanos)
-              || status.significance().needsPlacementAfter(scheduler.reported())
+              || status.urgentContent().needsPlacementAfter(scheduler.reported())
           ? LinkMessage.Mode.NORMAL
           : LinkMessage.Mode.FAILSAFE;
     }
@@ -389,8 +389,8 @@ public final class BeaconLoop {
     if (unsureSinceNanos != Nanos.NEVER) {
       modifiers.add(Group.Modifier.UNCONFIRMED);
     }
-    if (isolation.isArmed()) {
-      modifiers.add(Group.Modifier.ISOLATING);
+    if (selfFencing.isArmed()) {
+      modifiers.add(Group.Modifier.SELF_FENCING);
     }
     Order order = orders.of(group);
     if (moved.lingers(order)) {
@@ -404,16 +404,16 @@ public final class BeaconLoop {
   }
 
   private TargetState targetState(String group) {
-    if (shutdown.forcesDown(group) || isolation.holdsDown(group)) {
+    if (shutdown.forcesDown(group) || selfFencing.holdsDown(group)) {
       return TargetState.FORCED_DOWN;
     }
     Order order = orders.of(group);
-    if (order == null || isolation.holdsAsItIs(group)) {
+    if (order == null || selfFencing.holdsAsItIs(group)) {
       return TargetState.LEFT_ALONE;
     }
     return switch (order.role()) {
       case ACTIVE -> TargetState.UP;
-      case STANDBY -> TargetState.DOWN;
+      case BACKUP -> TargetState.DOWN;
       case LEAVE -> TargetState.LEFT_ALONE;
     };
   }
@@ -437,7 +437,7 @@ public final class BeaconLoop {
   private void publishIfDue(long nowNanos) {
     if (scheduler.isDue(hasUrgentChange, nowNanos)) {
       boolean ordinary = scheduler.isIntervalOver(nowNanos);
-      boolean triggers = scheduler.takeTrigger(status.significance(), nowNanos);
+      boolean triggers = scheduler.takeTrigger(status.urgentContent(), nowNanos);
       publish(triggers ? BeatDraft.Kind.URGENT : BeatDraft.Kind.ORDINARY, nowNanos);
       if (ordinary) {
         peers.accompanyBeat(nowNanos, out);
@@ -446,7 +446,7 @@ public final class BeaconLoop {
   }
 
   private long publish(BeatDraft.Kind kind, long nowNanos) {
-    long sequence = scheduler.send(status.significance(), nowNanos);
+    long sequence = scheduler.send(status.urgentContent(), nowNanos);
     link.beatSent(sequence);
     Duration uptime = Duration.ofNanos(nowNanos);
     out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, kind, status.publish())));
@@ -481,7 +481,7 @@ public final class BeaconLoop {
     long watchingNanos =
         Math.min(Math.min(peers.nextWakeNanos(), probes.nextWakeNanos()), plans.nextWakeNanos());
     return Math.min(
-        Math.min(beatNanos, Math.min(isolation.nextWakeNanos(), moved.nextWakeNanos())),
+        Math.min(beatNanos, Math.min(selfFencing.nextWakeNanos(), moved.nextWakeNanos())),
         Math.min(
             Math.min(watchingNanos, outside.nextWakeNanos()), registry.nextWakeNanos(nowNanos)));
   }

@@ -32,7 +32,7 @@ public final class FloatingAddresses {
   private FloatingAddresses() {}
 
   /** Takes over the addresses of a plan, whether or not the beacon puts them on an interface. */
-  public static void follow(Plan plan) {
+  public static void configure(Plan plan) {
     known =
         plan.groups().stream()
             .flatMap(group -> group.addresses().stream())

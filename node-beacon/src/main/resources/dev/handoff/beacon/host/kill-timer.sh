@@ -3,7 +3,7 @@
 #
 # usage: kill-timer.sh FILE NUMBER     waits until the end that FILE names, unless a timer with a higher number runs
 #        kill-timer.sh now TARGET...   kills at once
-# A target is unit:NAME/FLAG with a file in $STANDBY, or mark:NUMBER/FILE with one in $PIDS.
+# A target is unit:NAME/FLAG with a file in $NO_START, or mark:NUMBER/FILE with one in $PIDS.
 # named:NAME kills nothing. It is a unit of the spec, which does not end with the unit that triggers it.
 trap 'kill $! 2>/dev/null; exit' TERM
 file=$1
@@ -91,7 +91,7 @@ for target in $targets; do
   case $target in
     unit:*)
       # Or a socket or a timer would start the unit again, beside the new owner.
-      mkdir -p "$STANDBY" && true >"$STANDBY/${target#*/}"
+      mkdir -p "$NO_START" && true >"$NO_START/${target#*/}"
       systemctl kill --signal=SIGKILL -- "$name"
       # The stop undoes a mount or a oneshot unit, and keeps Restart= from applying.
       systemctl stop --no-block -- "$name"

@@ -11,12 +11,12 @@ import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check.Command;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.LinuxOnly;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -143,7 +143,7 @@ class CheckCommandTest {
         "web",
         "a",
         BeatSpec.DEFAULT,
-        Isolation.IGNORE,
+        SelfFencing.IGNORE,
         List.of(),
         probes,
         List.of(),

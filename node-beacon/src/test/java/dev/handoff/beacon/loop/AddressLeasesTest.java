@@ -12,7 +12,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ class AddressLeasesTest {
 
   @Test
   void renewsLeaseEveryOneOrTwoAcknowledgedBeats() {
-    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP));
     world.done.clear();
 
     world.run(Duration.ofSeconds(10));
@@ -42,7 +42,7 @@ class AddressLeasesTest {
 
   @Test
   void leaseExpiresBeforeControllerTimeout() {
-    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP));
     world.storeDelay = Duration.ofMillis(300);
     world.run(Duration.ofSeconds(10));
     world.storeAway = true;
@@ -55,7 +55,7 @@ class AddressLeasesTest {
 
   @Test
   void leasesNewAddressImmediately() {
-    LoopHarness world = LoopHarness.standby(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.backup(plan(SelfFencing.Action.STOP));
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(1));
@@ -67,7 +67,7 @@ class AddressLeasesTest {
 
   @Test
   void newBeaconRenewsNothingBeforeFirstAcknowledgement() {
-    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP));
     world.storeAway = true;
     world.done.clear();
 
@@ -78,8 +78,8 @@ class AddressLeasesTest {
   }
 
   @Test
-  void renewsNothingAfterIsolation() {
-    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+  void renewsNothingAfterSelfFencing() {
+    LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP));
     world.service("web").ignoresStop = true; // So that the address is still there after contact.
     world.storeAway = true;
     world.run(Duration.ofMillis(2600));
@@ -92,8 +92,8 @@ class AddressLeasesTest {
   }
 
   @Test
-  void addressIsPermanentWithoutIsolation() {
-    LoopHarness world = LoopHarness.active(plan(Isolation.Action.IGNORE));
+  void addressIsPermanentWithoutSelfFencing() {
+    LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.IGNORE));
 
     world.run(Duration.ofMinutes(1));
 
@@ -115,7 +115,7 @@ class AddressLeasesTest {
 
   @Test
   void aClusterThatIsForgottenLeavesTheAddressWhereItIs() {
-    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP));
     world.orders = null;
 
     world.run(Duration.ofSeconds(5));
@@ -127,7 +127,7 @@ class AddressLeasesTest {
   void addressIsPermanentIfTimeoutIsTooShortForLease() {
     BeatSpec quick = new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(3));
 
-    LoopHarness world = LoopHarness.active(plan("1", Isolation.Action.STOP, quick, group()));
+    LoopHarness world = LoopHarness.active(plan("1", SelfFencing.Action.STOP, quick, group()));
 
     assertTrue(lease(leases(world).getLast()).isPermanent());
   }
@@ -138,14 +138,14 @@ class AddressLeasesTest {
         Plans.group(
             "front", 3, new Address.Route("vip", "10.9.9.9/32", List.of("rtb-1"), true, null));
 
-    LoopHarness world = LoopHarness.active(plan("1", Isolation.Action.STOP, BEAT, loopback));
+    LoopHarness world = LoopHarness.active(plan("1", SelfFencing.Action.STOP, BEAT, loopback));
 
     assertEquals(List.of(), leases(world));
   }
 
   /** The kernel takes an address away at a full second of its own, and up to a second later. */
   @Test
-  void leaseExpiresBetweenIsolationAndTimeout() {
+  void leaseExpiresBetweenSelfFencingAndTimeout() {
     Random random = new Random(4711);
     for (int i = 0; i < 300; i++) {
       int interval = random.nextInt(100, 1_000);
@@ -157,8 +157,8 @@ class AddressLeasesTest {
   private static void cutOff(int interval, int after, int more, int delay) {
     Duration timeout = Duration.ofMillis((after + 2_000) * 11L / 10 + 1 + more);
     BeatSpec beat = new BeatSpec(Duration.ofMillis(interval), timeout);
-    Isolation isolation = new Isolation(Duration.ofMillis(after), Isolation.Action.STOP);
-    LoopHarness world = LoopHarness.standby(Plans.of("1", beat, isolation, List.of(group())));
+    SelfFencing selfFencing = new SelfFencing(Duration.ofMillis(after), SelfFencing.Action.STOP);
+    LoopHarness world = LoopHarness.backup(Plans.of("1", beat, selfFencing, List.of(group())));
     world.storeDelay = Duration.ofMillis(delay);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(5).plusMillis(interval));
@@ -172,27 +172,27 @@ class AddressLeasesTest {
     long latest = earliest + 1_000_000_000;
 
     assertFalse(lease(loan).isPermanent());
-    assertTrue(earliest >= last + isolation.after().toNanos(), "before isolation strikes");
+    assertTrue(earliest >= last + selfFencing.after().toNanos(), "before self-fencing strikes");
     assertTrue(latest <= last + timeout.toNanos(), "after the timeout");
   }
 
   /** Returns the last renewal of a leased address after its group changes to this one. */
   private static Action.RenewLease afterwards(GroupSpec changed) {
-    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP));
     world.done.clear();
-    world.plan = plan("2", Isolation.Action.STOP, BEAT, changed);
+    world.plan = plan("2", SelfFencing.Action.STOP, BEAT, changed);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(10));
     return lease(leases(world).getLast());
   }
 
-  private static Plan plan(Isolation.Action action) {
+  private static Plan plan(SelfFencing.Action action) {
     return plan("1", action, BEAT, group());
   }
 
   private static Plan plan(
-      String version, Isolation.Action action, BeatSpec beat, GroupSpec group) {
-    return Plans.of(version, beat, new Isolation(Duration.ofSeconds(2), action), List.of(group));
+      String version, SelfFencing.Action action, BeatSpec beat, GroupSpec group) {
+    return Plans.of(version, beat, new SelfFencing(Duration.ofSeconds(2), action), List.of(group));
   }
 
   private static GroupSpec group() {

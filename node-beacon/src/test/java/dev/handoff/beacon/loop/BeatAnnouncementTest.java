@@ -29,8 +29,8 @@ class BeatAnnouncementTest {
     Duration second = Duration.ofSeconds(1);
     var endpoint = new LinkEndpoint("192.0.2.2:7447", "key");
     var peer = new LinkPeer("b", "boot", endpoint, null);
-    link.follow(new BeatSpec(second, second, new LinkSpec(7447, second, second)), out);
-    link.follow(Plans.orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
+    link.configure(new BeatSpec(second, second, new LinkSpec(7447, second, second)), out);
+    link.configure(Plans.orders("boot", 1, "1", List.of(), List.of(peer)), new PeerWatch(), 0, out);
     link.opened(endpoint);
     link.beatSent(7);
   }

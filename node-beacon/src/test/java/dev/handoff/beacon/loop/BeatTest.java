@@ -58,7 +58,7 @@ class BeatTest {
 
   @Test
   void obeysTheOrdersThatFollowBusyOnesWithoutWaitingForABeat() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.run(Duration.ofSeconds(20));
     world.orders = withBusy(Objects.requireNonNull(world.orders), true);
     world.run(Duration.ofSeconds(2));
@@ -124,7 +124,7 @@ class BeatTest {
   void inspectsServicesOfKnownPlanBeforeFirstBeat() {
     LoopHarness world = new LoopHarness();
     world.plan = PLAN;
-    world.order(0, Role.STANDBY);
+    world.order(0, Role.BACKUP);
     world.service("web").runs = true;
     world.feed(new Event.PlanArrived(PLAN));
 
@@ -148,7 +148,7 @@ class BeatTest {
 
   @Test
   void countsUpTheSequenceFromTheUptimeInMilliseconds() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.run(Duration.ofSeconds(5));
 
     List<Long> sequences = world.beats().stream().map(Beat::sequence).toList();
@@ -184,7 +184,7 @@ class BeatTest {
 
   @Test
   void isUrgentWhenGroupSettles() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.answersUrgentBeats = true;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(4));
@@ -215,7 +215,7 @@ class BeatTest {
     world.answersUrgentBeats = true;
     world.plan = Plans.of("1", Plans.everywhere(process("web", List.of("web"))));
     world.service("web").startDelay = Duration.ofSeconds(2);
-    world.order(0, Role.STANDBY);
+    world.order(0, Role.BACKUP);
     world.run(Duration.ofMillis(1500));
     world.done.clear();
 
@@ -229,7 +229,7 @@ class BeatTest {
 
   @Test
   void isUrgentWhenAnAttributeChanges() {
-    LoopHarness world = LoopHarness.standby(Plans.probing(ENDLESS, "ping"));
+    LoopHarness world = LoopHarness.backup(Plans.probing(ENDLESS, "ping"));
     world.answersUrgentBeats = true;
     world.run(Duration.ofMillis(2300));
     world.done.clear();
@@ -248,7 +248,7 @@ class BeatTest {
 
   @Test
   void sendsOneBeatAtATimeAndDefersChanges() {
-    LoopHarness world = LoopHarness.standby(Plans.probing(ENDLESS, "a", "b", "c"));
+    LoopHarness world = LoopHarness.backup(Plans.probing(ENDLESS, "a", "b", "c"));
     world.storeDelay = Duration.ofMillis(300);
     world.run(Duration.ofMillis(900));
     world.done.clear();
@@ -266,7 +266,7 @@ class BeatTest {
 
   @Test
   void retriesFailedBeatQuicklyThenOncePerInterval() {
-    LoopHarness world = LoopHarness.standby(Plans.probing(ENDLESS, "a"));
+    LoopHarness world = LoopHarness.backup(Plans.probing(ENDLESS, "a"));
     world.run(Duration.ofMillis(2300));
     world.done.clear();
     world.storeAway = true;
@@ -331,7 +331,7 @@ class BeatTest {
 
   @Test
   void doesNotBeatFastWithoutFailure() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
     world.done.clear();

@@ -16,9 +16,9 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +52,7 @@ class GroupTest {
 
   @Test
   void startsALaterMemberOnlyOnceTheMonitorsOfTheEarlierOneAgree() {
-    LoopHarness world = LoopHarness.standby(THREE);
+    LoopHarness world = LoopHarness.backup(THREE);
     world.service("db").health = new TaskResult.Failed("warming up");
     world.order(1, Role.ACTIVE);
 
@@ -70,40 +70,40 @@ class GroupTest {
   void stopsTheMembersInReverse() {
     LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
 
     world.run(Duration.ofSeconds(3));
 
     assertEquals("stop web, stop app, stop db", world.steps());
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
   }
 
   @Test
-  void reportsStandbyOnlyAfterLastMemberStops() {
+  void reportsBackupOnlyAfterLastMemberStops() {
     LoopHarness world = LoopHarness.active(THREE);
     world.service("web").stopDelay = Duration.ofMillis(2900);
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
 
     world.run(Duration.ofMillis(2500));
     assertEquals("STOPPING 2", world.progress());
 
     world.run(Duration.ofSeconds(3));
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
   }
 
   @Test
   void reversesDuringStart() {
-    LoopHarness world = LoopHarness.standby(THREE);
+    LoopHarness world = LoopHarness.backup(THREE);
     world.service("app").startDelay = Duration.ofSeconds(5);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
     assertEquals("start db, start app", world.steps());
 
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(Duration.ofSeconds(2));
 
     assertEquals("start db, start app, kill app, stop app, stop db", world.steps());
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
     assertEquals(0, world.report("app").failures());
   }
 
@@ -112,7 +112,7 @@ class GroupTest {
     LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.service("web").stopDelay = Duration.ofMillis(2900);
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(Duration.ofMillis(1500));
     assertEquals("stop web", world.steps());
 
@@ -128,19 +128,19 @@ class GroupTest {
     LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.service("web").ignoresStop = true;
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
 
     world.run(Duration.ofSeconds(6));
 
     assertEquals("stop web, kill web, stop app, stop db", world.steps());
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
   }
 
   @Test
   void reportsWhatDoesNotStopEvenWhenKilled() {
     LoopHarness world = LoopHarness.active(THREE);
     world.service("web").immortal = true;
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
 
     world.run(Duration.ofSeconds(7));
 
@@ -154,22 +154,22 @@ class GroupTest {
   void retriesFailedStop() {
     LoopHarness world = LoopHarness.active(THREE);
     world.service("web").immortal = true;
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(Duration.ofSeconds(7));
 
     world.service("web").immortal = false;
     world.run(Duration.ofSeconds(10));
 
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
   }
 
   @Test
-  void keepsWhatRunsEverywhereRunningOnStandby() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", everywhere(WEB)));
+  void keepsWhatRunsEverywhereRunningOnABackup() {
+    LoopHarness world = LoopHarness.backup(Plans.of("1", everywhere(WEB)));
     world.run(Duration.ofSeconds(2));
 
     assertTrue(world.service("web").runs);
-    assertEquals("STANDBY 0", world.progress());
+    assertEquals("BACKUP 0", world.progress());
     assertEquals(State.RUNNING, world.report("web").state());
   }
 
@@ -186,11 +186,11 @@ class GroupTest {
   @Test
   void doesNotTouchWhatRunsEverywhereInAHandover() {
     LoopHarness world = LoopHarness.active(Plans.of("1", everywhere(DB), WEB));
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(Duration.ofSeconds(3));
 
     assertEquals("start web, stop web", world.steps());
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
     assertTrue(world.service("db").runs);
   }
 
@@ -205,7 +205,7 @@ class GroupTest {
 
   @Test
   void isNotActiveWhileAnEverywhereServiceOfItIsDown() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", everywhere(WEB)));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", everywhere(WEB)));
     world.service("web").health = new TaskResult.Failed("status 500");
     world.run(Duration.ofSeconds(6));
     world.order(1, Role.ACTIVE);
@@ -223,8 +223,8 @@ class GroupTest {
             group.name(), group.resources(), group.meta(), group.targetRole(), false, false);
     LoopHarness world = new LoopHarness();
     world.service("web").runs = true;
-    world.plan = Plans.of("1", Plans.BEAT, Isolation.IGNORE, List.of(unmanaged));
-    world.order(1, Role.STANDBY);
+    world.plan = Plans.of("1", Plans.BEAT, SelfFencing.IGNORE, List.of(unmanaged));
+    world.order(1, Role.BACKUP);
     world.run(Duration.ofSeconds(3));
     world.crash("web");
     world.order(2, Role.ACTIVE);
@@ -240,7 +240,7 @@ class GroupTest {
     LoopHarness world = new LoopHarness();
     world.plan = THREE;
     world.service("db").runs = true;
-    world.order(4, Role.STANDBY);
+    world.order(4, Role.BACKUP);
 
     world.run(Duration.ofSeconds(3));
 
@@ -290,16 +290,16 @@ class GroupTest {
   }
 
   @Test
-  void stopsServiceInUnknownStateOnStandby() {
+  void stopsServiceInUnknownStateOnABackup() {
     LoopHarness world = new LoopHarness();
     world.plan = Plans.of("1", DB);
     world.service("db").finding = new InspectionResult.Unclear("no such command");
-    world.order(1, Role.STANDBY);
+    world.order(1, Role.BACKUP);
 
     world.run(Duration.ofSeconds(5));
 
     assertEquals("stop db", world.steps());
-    assertEquals("STANDBY 1", world.progress());
+    assertEquals("BACKUP 1", world.progress());
   }
 
   @Test
@@ -373,7 +373,7 @@ class GroupTest {
             "web",
             "b",
             Plans.BEAT,
-            Isolation.IGNORE,
+            SelfFencing.IGNORE,
             List.of(),
             List.of(),
             List.of(),

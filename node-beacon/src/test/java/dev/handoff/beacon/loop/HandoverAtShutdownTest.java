@@ -36,9 +36,9 @@ class HandoverAtShutdownTest {
   void aProxyServesUntilTheAddressHasLeftAndItsPacketsHaveFollowed() {
     LoopHarness world = shuttingDown(PLAN);
 
-    standBy(world, 10, true, false);
+    becomeBackup(world, 10, true, false);
     world.run(Duration.ofSeconds(6));
-    standBy(world, 11, false, false);
+    becomeBackup(world, 11, false, false);
     world.run(MovedAddresses.PACKET_LAG);
 
     assertEquals("", world.steps());
@@ -51,7 +51,7 @@ class HandoverAtShutdownTest {
   @Test
   void anExternalServerKeepsItsAddressUntilTheOrderToGiveItUp() {
     Service external = Plans.service("db", new Kind.External(), Plans.http());
-    LoopHarness world = LoopHarness.standby(Plans.of("1", ON_INTERFACE, external));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", ON_INTERFACE, external));
     world.service("db").runs = true;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(3));
@@ -59,7 +59,7 @@ class HandoverAtShutdownTest {
 
     world.run(Duration.ofSeconds(10));
     assertEquals("ACTIVE 1", world.progress());
-    standBy(world, 10, true, false);
+    becomeBackup(world, 10, true, false);
     world.run(Duration.ofSeconds(2));
 
     assertFalse(world.service("ip").runs);
@@ -101,15 +101,15 @@ class HandoverAtShutdownTest {
   void nothingIsAwaitedIfNoNodeMayTakeOver() {
     LoopHarness world = shuttingDown(PLAN);
 
-    standBy(world, 10, true, true);
+    becomeBackup(world, 10, true, true);
     world.run(SECOND.plusMillis(200));
 
     assertTrue(world.exited);
   }
 
   @Test
-  void aStandbyAwaitsNothing() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+  void aBackupAwaitsNothing() {
+    LoopHarness world = LoopHarness.backup(PLAN);
     shutDown(world);
 
     world.run(Duration.ofMillis(200));
@@ -148,8 +148,9 @@ class HandoverAtShutdownTest {
     world.feed(new Event.ShutdownAsked(false));
   }
 
-  private static void standBy(LoopHarness world, long revision, boolean busy, boolean unowned) {
-    Order order = new Order("front", 2, Role.STANDBY, Map.of(), List.of(), unowned, null);
+  private static void becomeBackup(
+      LoopHarness world, long revision, boolean busy, boolean unowned) {
+    Order order = new Order("front", 2, Role.BACKUP, Map.of(), List.of(), unowned, null);
     world.orders =
         new Orders("web", "", revision, LoopHarness.BOOT, "1", List.of(order), null, busy);
   }

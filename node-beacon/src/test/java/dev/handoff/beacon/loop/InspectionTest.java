@@ -39,9 +39,9 @@ class InspectionTest {
   }
 
   @Test
-  void stopsAndReportsForeignStartOnStandby() {
-    LoopHarness world = LoopHarness.standby(PLAN);
-    world.order(1, Role.STANDBY);
+  void stopsAndReportsForeignStartOnABackup() {
+    LoopHarness world = LoopHarness.backup(PLAN);
+    world.order(1, Role.BACKUP);
 
     world.service("db").runs = true;
     world.run(Recheck.INTERVAL);
@@ -53,7 +53,7 @@ class InspectionTest {
 
   @Test
   void forgetsAForeignStartAfterADay() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     world.service("db").runs = true;
     world.run(Recheck.REPORTED_FOR.plusMinutes(1));
@@ -63,7 +63,7 @@ class InspectionTest {
 
   @Test
   void onlyReportsForeignStartOfUnmanagedService() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", "db", Plans::watched, DB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", "db", Plans::watched, DB));
 
     world.service("db").runs = true;
     world.run(Recheck.INTERVAL);
@@ -74,18 +74,18 @@ class InspectionTest {
 
   @Test
   void aRecheckWithoutAResultChangesNothing() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     world.service("db").finding = new InspectionResult.Unclear("no bus");
     world.run(ofSeconds(60));
 
     assertEquals("", world.steps());
-    assertEquals("STANDBY 0", world.progress());
+    assertEquals("BACKUP 0", world.progress());
   }
 
   @Test
   void twoUnclearRechecksInARowAreAnObstacle() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.service("db").finding = new InspectionResult.Unclear("no bus");
 
     world.run(Recheck.INTERVAL);
@@ -97,7 +97,7 @@ class InspectionTest {
 
   @Test
   void rechecksThatNeverEndAreAnObstacleUntilOneDoes() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     world.service("db").inspectionDelay = ofSeconds(999);
     world.run(ofMinutes(2));
@@ -110,7 +110,7 @@ class InspectionTest {
 
   @Test
   void theLateAnswerOfARecheckDoesNotUndoAStart() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.service("db").inspectionDelay = ofSeconds(20);
     world.run(Recheck.INTERVAL);
 
@@ -122,8 +122,8 @@ class InspectionTest {
   }
 
   @Test
-  void aStandbyStopsAUnitThatIsStillStarting() {
-    LoopHarness world = booting(PLAN, Role.STANDBY);
+  void aBackupStopsAUnitThatIsStillStarting() {
+    LoopHarness world = booting(PLAN, Role.BACKUP);
     world.service("db").finding = new InspectionResult.InTransition();
 
     world.run(ofSeconds(3));
@@ -153,7 +153,7 @@ class InspectionTest {
 
   @Test
   void aSlowInspectionDelaysAStopByTenSecondsOnly() {
-    LoopHarness world = booting(PLAN, Role.STANDBY);
+    LoopHarness world = booting(PLAN, Role.BACKUP);
     world.service("db").inspectionDelay = ofSeconds(30);
 
     world.run(ofSeconds(12));
@@ -186,7 +186,7 @@ class InspectionTest {
   void reportsTheReasonOfAFailedStop() {
     LoopHarness world = LoopHarness.active(PLAN);
     world.service("db").immortal = true;
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(ofSeconds(2));
 
     long stop = world.actions(Action.Stop.class).getLast().task();
@@ -209,7 +209,7 @@ class InspectionTest {
 
   @Test
   void reportsAnObstacleUntilARecheckFindsNone() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     world.service("db").finding = new InspectionResult.IsStopped("unit db is masked", null, null);
     world.run(Recheck.INTERVAL);
@@ -221,8 +221,8 @@ class InspectionTest {
   }
 
   @Test
-  void reportsTheWarningOfAStandbyCheckWithoutAnObstacle() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+  void reportsTheWarningOfABackupCheckWithoutAnObstacle() {
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     world.service("db").finding = new InspectionResult.IsStopped(null, null, "it lags behind");
     world.run(Recheck.INTERVAL);

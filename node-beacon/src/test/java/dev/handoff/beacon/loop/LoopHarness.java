@@ -103,17 +103,17 @@ public final class LoopHarness {
 
   /** Returns a settled node with a plan and active orders of epoch 1. */
   public static LoopHarness active(Plan plan) {
-    LoopHarness world = standby(plan);
+    LoopHarness world = backup(plan);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(3));
     return world;
   }
 
-  /** Returns a node with a plan and standby orders of epoch 0. */
-  public static LoopHarness standby(Plan plan) {
+  /** Returns a node with a plan and backup orders of epoch 0. */
+  public static LoopHarness backup(Plan plan) {
     LoopHarness world = new LoopHarness();
     world.plan = plan;
-    world.order(0, Role.STANDBY);
+    world.order(0, Role.BACKUP);
     world.run(Duration.ofSeconds(3));
     world.done.clear();
     return world;

@@ -9,10 +9,10 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ class LoopPropertyTest {
       switch (random.nextInt(18)) {
         case 0, 1 -> {
           epoch++;
-          role = random.nextBoolean() ? Role.ACTIVE : Role.STANDBY;
+          role = random.nextBoolean() ? Role.ACTIVE : Role.BACKUP;
           world.order(epoch, role);
         }
         case 2, 3 -> crash();
@@ -138,7 +138,7 @@ class LoopPropertyTest {
 
     private void converged() {
       Progress progress = world.lastBeat().groups().getFirst().progress();
-      Progress wanted = role == Role.ACTIVE ? Progress.ACTIVE : Progress.STANDBY;
+      Progress wanted = role == Role.ACTIVE ? Progress.ACTIVE : Progress.BACKUP;
       Watcher.check(progress == wanted, "healed, ordered " + role + " and yet " + world.lastBeat());
       for (Service service : plan.groups().getFirst().services()) {
         boolean shouldRun = role == Role.ACTIVE || service.runs() == Service.Runs.EVERYWHERE;
@@ -169,12 +169,12 @@ class LoopPropertyTest {
       services.add(random.nextInt(4) == 0 ? everywhere(service) : service);
     }
     int[] thresholds = {0, 1, 2, 5, 1_000_000};
-    Isolation.Action action =
-        random.nextBoolean() ? Isolation.Action.STOP : Isolation.Action.IGNORE;
+    SelfFencing.Action action =
+        random.nextBoolean() ? SelfFencing.Action.STOP : SelfFencing.Action.IGNORE;
     return Plans.of(
         "1",
         Plans.BEAT,
-        new Isolation(Duration.ofSeconds(2), action),
+        new SelfFencing(Duration.ofSeconds(2), action),
         List.of(
             Plans.group(
                 "front",

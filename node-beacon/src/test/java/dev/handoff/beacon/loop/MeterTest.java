@@ -72,7 +72,7 @@ class MeterTest {
     assertEquals(1, world.metrics().value("handoff_group_epoch{group=\"front\"}"));
     assertEquals(1, world.metrics().value("handoff_group_active{group=\"front\"}"));
 
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(SECOND.multipliedBy(3));
 
     assertEquals(2, world.metrics().value("handoff_group_epoch{group=\"front\"}"));
@@ -114,7 +114,7 @@ class MeterTest {
     LoopHarness world = LoopHarness.active(PLAN);
     world.crash("httpd");
     world.run(SECOND.multipliedBy(3));
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(SECOND.multipliedBy(3));
 
     world.restartBeacon();
@@ -129,7 +129,7 @@ class MeterTest {
 
   @Test
   void aFailedStartIsNotAMillionFailures() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.service("httpd").start = new TaskResult.Failed("no");
 
     world.order(1, Role.ACTIVE);
@@ -177,12 +177,12 @@ class MeterTest {
             "web",
             "a",
             Plans.BEAT,
-            PLAN.isolation(),
+            PLAN.selfFencing(),
             PLAN.groups(),
             List.of(),
             List.of(),
             List.of(peer));
-    LoopHarness world = LoopHarness.standby(watching);
+    LoopHarness world = LoopHarness.backup(watching);
     assertFalse(world.metrics().samples().contains("handoff_peer_beat_age_seconds{peer=\"b\"}"));
 
     world.peers.add(new PeerBeat("web/b", "boot-b", 1));

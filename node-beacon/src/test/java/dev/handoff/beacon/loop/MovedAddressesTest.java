@@ -14,10 +14,10 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ class MovedAddressesTest {
   private static final Service PROXY = everywhere(EXCLUSIVE);
   private static final Plan PLAN = Plans.of("1", IP, PROXY);
   private static final Plan FENCED =
-      PLAN.withIsolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP));
+      PLAN.withSelfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP));
   private static final Duration A_WHILE = Duration.ofSeconds(3);
 
   private long revision = 100;
@@ -48,7 +48,7 @@ class MovedAddressesTest {
 
   private LoopHarness moved(Plan plan) {
     LoopHarness world = LoopHarness.active(plan);
-    order(world, Role.STANDBY, "b");
+    order(world, Role.BACKUP, "b");
     return world;
   }
 
@@ -83,11 +83,11 @@ class MovedAddressesTest {
   void aFormerPrimaryKeepsNeitherTheAddressNorItsConnections() {
     var timing = new Probe.Timing(Duration.ofSeconds(1), Duration.ofMillis(500), Duration.ZERO);
     Probe primary = new Probe.Primary("front", new Monitor.Check.Http("http://127.0.0.1/"), timing);
-    LoopHarness world = LoopHarness.standby(PLAN.withProbes(List.of(primary)));
+    LoopHarness world = LoopHarness.backup(PLAN.withProbes(List.of(primary)));
     world.measurements.put(primary.name(), new Measurement.Value("1"));
     order(world, Role.ACTIVE, null);
 
-    order(world, Role.STANDBY, "b");
+    order(world, Role.BACKUP, "b");
 
     assertFalse(lingers(world));
     assertEquals(List.of(Duration.ZERO), endings(world));
@@ -122,9 +122,9 @@ class MovedAddressesTest {
 
   @Test
   void aNodeThatNeverHadTheGroupEndsNoConnection() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", ELASTIC, PROXY));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", ELASTIC, PROXY));
 
-    order(world, Role.STANDBY, "b");
+    order(world, Role.BACKUP, "b");
 
     assertEquals(List.of(), endings(world));
   }
@@ -168,7 +168,7 @@ class MovedAddressesTest {
   void aMoveThatIsCalledOffEndsNoConnection() {
     LoopHarness world = LoopHarness.active(Plans.of("1", ELASTIC, PROXY));
 
-    order(world, Role.STANDBY, null);
+    order(world, Role.BACKUP, null);
     order(world, Role.ACTIVE, null);
 
     assertEquals(List.of(), endings(world));
@@ -179,7 +179,7 @@ class MovedAddressesTest {
     LoopHarness world = moved(PLAN);
     long task = world.actions(Action.EndConnections.class).getFirst().task();
 
-    order(world, Role.STANDBY, null);
+    order(world, Role.BACKUP, null);
 
     assertTrue(world.actions(Action.Abandon.class).contains(new Action.Abandon(task)));
   }
@@ -188,8 +188,8 @@ class MovedAddressesTest {
   void afterASecondMoveTheResetsGoToTheThirdNode() {
     LoopHarness world = moved(PLAN);
 
-    order(world, Role.STANDBY, null);
-    order(world, Role.STANDBY, "c");
+    order(world, Role.BACKUP, null);
+    order(world, Role.BACKUP, "c");
 
     assertEquals("c", world.actions(Action.EndConnections.class).getLast().owner());
   }
@@ -199,7 +199,7 @@ class MovedAddressesTest {
     LoopHarness world = moved(PLAN);
     world.run(Duration.ofMinutes(1));
 
-    order(world, Role.STANDBY, "c");
+    order(world, Role.BACKUP, "c");
 
     assertEquals(1, endings(world).size());
   }
@@ -221,7 +221,7 @@ class MovedAddressesTest {
     LoopHarness world = LoopHarness.active(PLAN);
     world.feed(new Event.ShutdownAsked(false));
 
-    order(world, Role.STANDBY, "b");
+    order(world, Role.BACKUP, "b");
     world.run(Duration.ofSeconds(10));
 
     long toldNanos =
@@ -231,7 +231,7 @@ class MovedAddressesTest {
 
   @Test
   void aNewOwnerRelaysResetsForThirtySeconds() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     order(world, Role.ACTIVE, null);
     long beganNanos = timeOf(world, Action.RelayResets.class);

@@ -78,7 +78,7 @@ class OnFailTest {
     world.done.clear();
 
     world.crash("db");
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(Duration.ofSeconds(10));
 
     assertEquals("", world.steps());

@@ -17,7 +17,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.Stamp;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,68 +29,68 @@ class OrdersTest {
 
   private static final Plan PLAN = Plans.of("1", process("web", List.of("web")));
 
-  private final AcceptedOrders standing = new AcceptedOrders(LoopHarness.BOOT);
+  private final AcceptedOrders accepted = new AcceptedOrders(LoopHarness.BOOT);
   private final Outbox out = new Outbox();
 
   @Test
   void takesOrdersOfItsOwnBoot() {
-    assertTrue(standing.accept(orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out));
+    assertTrue(accepted.accept(orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out));
 
-    assertTrue(standing.isKnown());
-    assertEquals(order(1, Role.ACTIVE), standing.of("front"));
+    assertTrue(accepted.isKnown());
+    assertEquals(order(1, Role.ACTIVE), accepted.of("front"));
   }
 
   @Test
-  void isOnStandbyAfterAReboot() {
-    assertTrue(standing.accept(orders("boot-0", 9, order(7, Role.ACTIVE)), "1", 1, out));
+  void isABackupAfterAReboot() {
+    assertTrue(accepted.accept(orders("boot-0", 9, order(7, Role.ACTIVE)), "1", 1, out));
 
-    assertTrue(standing.isKnown());
-    assertEquals(order(0, Role.STANDBY), standing.of("front"));
+    assertTrue(accepted.isKnown());
+    assertEquals(order(0, Role.BACKUP), accepted.of("front"));
   }
 
   @Test
   void keepsItsOrdersWhenVoidOnesFollow() {
-    standing.accept(orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out);
+    accepted.accept(orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out);
 
-    assertTrue(!standing.accept(orders("boot-0", 9, order(7, Role.STANDBY)), "1", 1, out));
+    assertTrue(!accepted.accept(orders("boot-0", 9, order(7, Role.BACKUP)), "1", 1, out));
 
-    assertEquals(order(1, Role.ACTIVE), standing.of("front"));
+    assertEquals(order(1, Role.ACTIVE), accepted.of("front"));
   }
 
   @Test
   void ignoresOlderRevisionInReplyToEarlierBeat() {
-    standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
+    accepted.accept(orders(LoopHarness.BOOT, 2, order(2, Role.BACKUP)), "1", 100, out);
 
-    assertTrue(standing.isStaleReply(orders(LoopHarness.BOOT, 1, order(3, Role.ACTIVE)), 99));
-    assertTrue(standing.isStaleReply(null, 99));
-    assertFalse(standing.isStaleReply(orders(LoopHarness.BOOT, 2, order(2, Role.STANDBY)), 99));
-    assertFalse(standing.isStaleReply(orders(LoopHarness.BOOT, 3, order(3, Role.ACTIVE)), 99));
+    assertTrue(accepted.isStaleReply(orders(LoopHarness.BOOT, 1, order(3, Role.ACTIVE)), 99));
+    assertTrue(accepted.isStaleReply(null, 99));
+    assertFalse(accepted.isStaleReply(orders(LoopHarness.BOOT, 2, order(2, Role.BACKUP)), 99));
+    assertFalse(accepted.isStaleReply(orders(LoopHarness.BOOT, 3, order(3, Role.ACTIVE)), 99));
   }
 
   @Test
   void acceptsAnyRevisionInReplyToLaterBeat() {
-    standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
+    accepted.accept(orders(LoopHarness.BOOT, 2, order(2, Role.BACKUP)), "1", 100, out);
 
-    assertFalse(standing.isStaleReply(orders(LoopHarness.BOOT, 1, order(3, Role.ACTIVE)), 100));
-    assertFalse(standing.isStaleReply(null, 100));
+    assertFalse(accepted.isStaleReply(orders(LoopHarness.BOOT, 1, order(3, Role.ACTIVE)), 100));
+    assertFalse(accepted.isStaleReply(null, 100));
   }
 
   @Test
   void doesNotReturnToAFormerRecordWhoseRevisionWasHigher() {
     Orders former = orders(LoopHarness.BOOT, 9, order(1, Role.ACTIVE));
-    standing.accept(former, "1", 100, out);
-    standing.accept(ofNewRecord(5, order(0, Role.LEAVE)), "1", 200, out);
+    accepted.accept(former, "1", 100, out);
+    accepted.accept(ofNewRecord(5, order(0, Role.LEAVE)), "1", 200, out);
 
-    assertTrue(standing.isStaleReply(former, 199));
+    assertTrue(accepted.isStaleReply(former, 199));
   }
 
   @Test
   void doesNotReturnToADestroyedCluster() {
     Orders former = orders(LoopHarness.BOOT, 9, order(1, Role.ACTIVE));
-    standing.accept(former, "1", 100, out);
-    standing.release(200, out);
+    accepted.accept(former, "1", 100, out);
+    accepted.release(200, out);
 
-    assertTrue(standing.isStaleReply(former, 199));
+    assertTrue(accepted.isStaleReply(former, 199));
   }
 
   @Test
@@ -107,7 +107,7 @@ class OrdersTest {
 
   @Test
   void startsNothingBeforeItHasThePlanThatTheStartOrderNames() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of(order(5, Role.ACTIVE)));
 
     world.run(Duration.ofSeconds(5));
@@ -120,17 +120,17 @@ class OrdersTest {
 
   @Test
   void goesOnWithAGroupThatItRunsWhileItLacksThePlan() {
-    standing.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
-    standing.accept(
+    accepted.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
+    accepted.accept(
         Plans.orders(LoopHarness.BOOT, 2, "2", List.of(order(5, Role.ACTIVE))), "1", 2, out);
 
-    assertEquals(order(5, Role.ACTIVE), standing.of("front"));
+    assertEquals(order(5, Role.ACTIVE), accepted.of("front"));
   }
 
   @Test
   void stopsWithoutThePlan() {
     LoopHarness world = LoopHarness.active(PLAN);
-    world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of(order(5, Role.STANDBY)));
+    world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of(order(5, Role.BACKUP)));
 
     world.run(Duration.ofSeconds(5));
 
@@ -149,7 +149,7 @@ class OrdersTest {
 
   @Test
   void ignoresAnAnswerThatWasOvertaken() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     List<Long> sent = new ArrayList<>();
     world.onAction =
         action -> {
@@ -160,15 +160,15 @@ class OrdersTest {
     world.storeDelay = Duration.ofMinutes(5); // only the test sends replies
     world.run(Duration.ofSeconds(5));
     assertTrue(sent.size() > 1, sent::toString);
-    Orders newest = Plans.orders(LoopHarness.BOOT, 99, "1", List.of(order(5, Role.STANDBY)));
-    Orders older = Plans.orders(LoopHarness.BOOT, 98, "1", List.of(order(6, Role.STANDBY)));
+    Orders newest = Plans.orders(LoopHarness.BOOT, 99, "1", List.of(order(5, Role.BACKUP)));
+    Orders older = Plans.orders(LoopHarness.BOOT, 98, "1", List.of(order(6, Role.BACKUP)));
 
     world.feed(new Event.BeatAcknowledged(sent.get(1), newest));
     world.feed(new Event.BeatAcknowledged(sent.get(0), older));
     world.run(Duration.ofSeconds(5));
 
     assertEquals(5, world.metrics().value("handoff_group_epoch{group=\"front\"}"));
-    assertEquals("STANDBY 5", world.progress());
+    assertEquals("BACKUP 5", world.progress());
   }
 
   @Test
@@ -177,31 +177,31 @@ class OrdersTest {
     world.orders = orders(LoopHarness.BOOT, 99, order(7, Role.ACTIVE));
     world.run(Duration.ofSeconds(5));
 
-    world.orders = ofNewRecord(1, order(1, Role.STANDBY));
+    world.orders = ofNewRecord(1, order(1, Role.BACKUP));
     world.run(Duration.ofSeconds(5));
 
-    assertEquals("STANDBY 1", world.progress());
+    assertEquals("BACKUP 1", world.progress());
     assertEquals("new", world.lastBeat().incarnation());
   }
 
   @Test
   void takesTheSameRevisionAgain() {
-    standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out);
+    accepted.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out);
     out.take();
 
-    assertTrue(standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out));
+    assertTrue(accepted.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out));
 
-    assertEquals(order(2, Role.ACTIVE), standing.of("front"));
+    assertEquals(order(2, Role.ACTIVE), accepted.of("front"));
     assertEquals(List.of(), out.take());
   }
 
   @Test
   void takesAnotherRoleOfTheSameEpoch() {
-    standing.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
+    accepted.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
 
-    standing.accept(orders(LoopHarness.BOOT, 2, order(5, Role.STANDBY)), "1", 1, out);
+    accepted.accept(orders(LoopHarness.BOOT, 2, order(5, Role.BACKUP)), "1", 1, out);
 
-    assertEquals(order(5, Role.STANDBY), standing.of("front"));
+    assertEquals(order(5, Role.BACKUP), accepted.of("front"));
   }
 
   @Test
@@ -211,7 +211,7 @@ class OrdersTest {
     GroupSpec unmanaged =
         new GroupSpec(
             group.name(), group.resources(), group.meta(), group.targetRole(), false, false);
-    world.plan = Plans.of("2", Plans.BEAT, Isolation.IGNORE, List.of(unmanaged));
+    world.plan = Plans.of("2", Plans.BEAT, SelfFencing.IGNORE, List.of(unmanaged));
     world.orders = Plans.orders(LoopHarness.BOOT, 99, "2", List.of());
     world.done.clear();
 
@@ -233,7 +233,7 @@ class OrdersTest {
 
     assertEquals(List.of(new Action.FetchPlan("1")), world.actions(Action.FetchPlan.class));
     assertEquals("", world.steps());
-    assertEquals("STANDBY 0", world.progress());
+    assertEquals("BACKUP 0", world.progress());
   }
 
   @Test

@@ -14,17 +14,17 @@ import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A standby checks a group as a client would. */
+/** A backup checks a group as a client would. */
 class OutsideChecksTest {
 
   private static final OutsideCheck CHECK =
@@ -39,22 +39,22 @@ class OutsideChecksTest {
   private static final String BACKUP = Action.RunMonitor.backupName("front", "b");
   private static final Service PROXY = Plans.process("proxy", List.of("proxy"));
 
-  private static LoopHarness standby(Address address) {
+  private static LoopHarness backup(Address address) {
     GroupSpec group = Plans.group("front", 3, address).withOutside(CHECK);
     LoopHarness world =
-        LoopHarness.standby(
+        LoopHarness.backup(
             new Plan(
                 "1",
                 "web",
                 "a",
                 Plans.BEAT,
-                Isolation.IGNORE,
+                SelfFencing.IGNORE,
                 List.of(group),
                 List.of(),
                 List.of(),
                 List.of(new Plan.Peer("b", "b"))));
     world.service(SERVICE).runs = true;
-    world.order(1, Role.STANDBY);
+    world.order(1, Role.BACKUP);
     return world;
   }
 
@@ -67,7 +67,7 @@ class OutsideChecksTest {
 
   @Test
   void asksTheSharedAddressUnderTheNameInTheUrl() {
-    LoopHarness world = standby(SHARED);
+    LoopHarness world = backup(SHARED);
 
     world.run(Duration.ofSeconds(3));
 
@@ -82,10 +82,10 @@ class OutsideChecksTest {
 
   @Test
   void withoutASharedAddressItAsksThePeerButNeverAName() {
-    LoopHarness world = standby(new Address.ElasticIp("eip", "eipalloc-1", null));
+    LoopHarness world = backup(new Address.ElasticIp("eip", "eipalloc-1", null));
 
     for (String endpoint : List.of("internal.example:7447", "10.0.0.12:7447")) {
-      world.order(1, Role.STANDBY);
+      world.order(1, Role.BACKUP);
       Orders given = Objects.requireNonNull(world.orders);
       world.orders =
           Plans.orders(
@@ -104,7 +104,7 @@ class OutsideChecksTest {
 
   @Test
   void aLastingFailureIsReportedSixTimes() {
-    LoopHarness world = standby(SHARED);
+    LoopHarness world = backup(SHARED);
     world.service(SERVICE).health = new TaskResult.Failed("refused");
 
     world.run(Duration.ofMinutes(5));
@@ -115,7 +115,7 @@ class OutsideChecksTest {
 
   @Test
   void theOwnerDoesNotCheckItself() {
-    LoopHarness world = standby(SHARED);
+    LoopHarness world = backup(SHARED);
     world.run(Duration.ofSeconds(3));
 
     world.order(2, Role.ACTIVE);
@@ -128,11 +128,11 @@ class OutsideChecksTest {
   private static LoopHarness owner(Service service) {
     GroupSpec group = Plans.group("front", 3, SHARED, service).withOutside(CHECK);
     LoopHarness world =
-        LoopHarness.standby(
+        LoopHarness.backup(
             Plans.of(
                 "1",
                 new BeatSpec(Plans.BEAT.interval(), Plans.BEAT.timeout(), LinkSpec.DEFAULT),
-                Isolation.IGNORE,
+                SelfFencing.IGNORE,
                 List.of(group)));
     world.service(BACKUP).runs = true;
     world.order(1, Role.ACTIVE);

@@ -22,7 +22,7 @@ class PartialGroupTest {
 
   @Test
   void startsOnlyWhatTheOrderLeavesIn() {
-    LoopHarness world = LoopHarness.standby(THREE);
+    LoopHarness world = LoopHarness.backup(THREE);
 
     world.order(1, Role.ACTIVE, Map.of(), List.of("app", "web"));
     world.run(Duration.ofSeconds(3));
@@ -45,7 +45,7 @@ class PartialGroupTest {
 
   @Test
   void startsAgainWhatTheOrderNoLongerLeavesOut() {
-    LoopHarness world = LoopHarness.standby(THREE);
+    LoopHarness world = LoopHarness.backup(THREE);
     world.order(1, Role.ACTIVE, Map.of(), List.of("app", "web"));
     world.run(Duration.ofSeconds(3));
 

@@ -13,8 +13,8 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,7 @@ public class PauseTest {
   @Test
   void verifyingRestartsWhenChecksAreReset() {
     LoopHarness world =
-        LoopHarness.standby(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
+        LoopHarness.backup(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
     world.service("web").startDelay = Duration.ofSeconds(9);
     world.service("web").monitorDelay = Duration.ofMillis(900);
     world.order(1, Role.ACTIVE);
@@ -191,7 +191,7 @@ public class PauseTest {
     LoopHarness world = serving();
     world.service("web").stopDelay = Duration.ofMillis(1500);
     world.done.clear();
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     untilA(world, Action.Stop.class);
 
     world.freeze(Duration.ofSeconds(20));
@@ -207,7 +207,7 @@ public class PauseTest {
     LoopHarness world = serving();
     world.service("web").ignoresStop = true;
     world.done.clear();
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     untilA(world, Action.Kill.class);
 
     world.freeze(Duration.ofSeconds(20));
@@ -215,7 +215,7 @@ public class PauseTest {
     world.run(Duration.ofMinutes(1));
 
     assertEquals("stop web, kill web", world.steps());
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
     assertTrue(
         world.beats().stream()
             .flatMap(beat -> beat.resources().stream())
@@ -226,7 +226,7 @@ public class PauseTest {
   void aServiceThatDoesNotStopIsKilledEvenOnAMachineThatIsLateEveryTime() {
     LoopHarness world = serving();
     world.service("web").ignoresStop = true;
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     untilA(world, Action.Stop.class);
 
     for (int i = 0; i < 10; i++) {
@@ -241,7 +241,7 @@ public class PauseTest {
   void extendsStopTimeoutOnlyByCertainDelay() {
     LoopHarness world = serving();
     world.service("web").ignoresStop = true;
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     untilA(world, Action.Stop.class);
     world.run(Duration.ofMillis(700));
 
@@ -281,7 +281,7 @@ public class PauseTest {
 
   /** Returns a node that has just begun a start of this duration. */
   private static LoopHarness starting(Service service, Duration delay) {
-    LoopHarness world = LoopHarness.standby(patient(service));
+    LoopHarness world = LoopHarness.backup(patient(service));
     world.service("web").startDelay = delay;
     world.order(1, Role.ACTIVE);
     untilA(world, Action.Start.class);
@@ -329,7 +329,7 @@ public class PauseTest {
     return Plans.of(
         "1",
         new BeatSpec(Duration.ofSeconds(20), Duration.ofMinutes(5)),
-        Isolation.IGNORE,
+        SelfFencing.IGNORE,
         List.of(Plans.group("front", 3, service)));
   }
 }

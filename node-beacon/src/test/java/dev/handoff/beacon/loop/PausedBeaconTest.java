@@ -13,7 +13,7 @@ import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.beacon.loop.time.PauseDetector;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +26,7 @@ class PausedBeaconTest {
 
   @Test
   void reportsNoPeerAfterPause() {
-    LoopHarness world = LoopHarness.standby(watching(WEB));
+    LoopHarness world = LoopHarness.backup(watching(WEB));
     world.peers.add(new PeerBeat("key-b", "boot-b", 1));
     world.run(Duration.ofMillis(3500));
 
@@ -40,7 +40,7 @@ class PausedBeaconTest {
 
   @Test
   void withdrawsPeerReportUntilNextRead() {
-    LoopHarness world = LoopHarness.standby(watching(WEB));
+    LoopHarness world = LoopHarness.backup(watching(WEB));
     world.peers.add(new PeerBeat("key-b", "boot-b", 1));
     world.run(Duration.ofSeconds(6));
     assertEquals(1, world.lastBeat().missed().size());
@@ -83,7 +83,7 @@ class PausedBeaconTest {
 
   @Test
   void excludesPauseFromStartTimeout() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", 1, WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", 1, WEB));
     world.service("web").startDelay = Duration.ofSeconds(8);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
@@ -111,7 +111,7 @@ class PausedBeaconTest {
   void restartsNothingExclusiveBeforeOrdersAreConfirmed() {
     LoopHarness world = LoopHarness.active(Plans.of("1", process("web", List.of("web"))));
     world.run(Duration.ofMillis(2300));
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.freeze(Duration.ofSeconds(30));
     world.done.clear();
 
@@ -119,7 +119,7 @@ class PausedBeaconTest {
     world.run(Duration.ofSeconds(3));
 
     assertEquals("stop web", world.steps());
-    assertEquals("STANDBY 2", world.progress());
+    assertEquals("BACKUP 2", world.progress());
   }
 
   @Test
@@ -137,8 +137,8 @@ class PausedBeaconTest {
   }
 
   @Test
-  void triesBeatBeforeIsolating() {
-    LoopHarness world = LoopHarness.active(isolated());
+  void triesBeatBeforeSelfFencing() {
+    LoopHarness world = LoopHarness.active(selfFenced());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofMillis(3100));
     world.done.clear();
@@ -149,8 +149,8 @@ class PausedBeaconTest {
   }
 
   @Test
-  void isolatesAtOnceAfterAPauseBeyondTheLease() {
-    LoopHarness world = LoopHarness.active(isolated());
+  void selfFencesAtOnceAfterAPauseBeyondTheLease() {
+    LoopHarness world = LoopHarness.active(selfFenced());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
     world.done.clear();
@@ -161,8 +161,8 @@ class PausedBeaconTest {
   }
 
   @Test
-  void isolatesWhenFirstBeatAfterPauseTimesOut() {
-    LoopHarness world = LoopHarness.active(isolated());
+  void selfFencesWhenFirstBeatAfterPauseTimesOut() {
+    LoopHarness world = LoopHarness.active(selfFenced());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofMillis(3100));
     world.storeDelay = Duration.ofMinutes(5);
@@ -197,7 +197,7 @@ class PausedBeaconTest {
   @Test
   void checksForPausesFourTimesPerShortestTimeout() {
     PauseDetector watch = new PauseDetector(0);
-    watch.follow(Plans.of("1", WEB));
+    watch.configure(Plans.of("1", WEB));
     long second = Duration.ofSeconds(1).toNanos();
 
     assertEquals(100 + second / 2, watch.expect(Nanos.NEVER, 100));
@@ -206,11 +206,11 @@ class PausedBeaconTest {
     assertTrue(watch.isLongPause(watch.wake(107 + second + 1)));
   }
 
-  private static Plan isolated() {
+  private static Plan selfFenced() {
     return Plans.of(
         "1",
         Plans.BEAT,
-        new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP),
+        new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP),
         List.of(Plans.group("front", 3, process("web", List.of("web")))));
   }
 
@@ -221,7 +221,7 @@ class PausedBeaconTest {
         plan.cluster(),
         plan.node(),
         plan.beat(),
-        plan.isolation(),
+        plan.selfFencing(),
         plan.groups(),
         plan.probes(),
         List.of(),

@@ -24,7 +24,7 @@ class PeersTest {
 
   @Test
   void readsThePeersOnceAnInterval() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 1);
     world.done.clear();
 
@@ -64,7 +64,7 @@ class PeersTest {
 
   @Test
   void doesNotReportHealthyPeer() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     for (int i = 0; i < 20; i++) {
       storeBeat(world, i);
@@ -76,7 +76,7 @@ class PeersTest {
 
   @Test
   void reportsUnreachablePeerUrgentlyAfterTimeout() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 1);
     world.run(Duration.ofSeconds(2));
     storeBeat(world, 2);
@@ -92,14 +92,14 @@ class PeersTest {
     assertEquals("b", missed.node());
     assertEquals("boot-b", missed.boot());
     assertEquals(2, missed.sequence());
-    assertTrue(missed.silentFor().compareTo(Plans.BEAT.timeout()) >= 0);
+    assertTrue(missed.unreachableFor().compareTo(Plans.BEAT.timeout()) >= 0);
     Duration took = first.uptime().minusNanos(heard);
     assertTrue(took.compareTo(Duration.ofMillis(4050)) < 0, () -> "took " + took);
   }
 
   @Test
   void newBootCountsAsAlive() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 7);
     world.run(Duration.ofMillis(3500));
     world.peers.set(0, new PeerBeat("key-b", "boot-c", 7));
@@ -111,7 +111,7 @@ class PeersTest {
 
   @Test
   void repeatsTheReportInEachBeatAndUrgentlyOnceATimeout() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 1);
     world.run(Duration.ofSeconds(60));
     world.done.clear();
@@ -125,7 +125,7 @@ class PeersTest {
 
   @Test
   void takesTheReportBackWhenThePeerIsHeardAgain() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 1);
     world.run(Duration.ofSeconds(6));
     assertEquals(1, world.lastBeat().missed().size());
@@ -138,7 +138,7 @@ class PeersTest {
 
   @Test
   void doesNotReportPeerWithoutBeats() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
 
     world.run(Duration.ofSeconds(60));
 
@@ -147,7 +147,7 @@ class PeersTest {
 
   @Test
   void reportsNothingWhilePeersAreUnreadable() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 1);
     world.run(Duration.ofSeconds(3));
     world.peersAway = true;
@@ -159,7 +159,7 @@ class PeersTest {
 
   @Test
   void measuresFromFirstReplyToLastRequest() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     world.storeDelay = Duration.ofMillis(900);
     storeBeat(world, 1);
     world.run(Duration.ofSeconds(2));
@@ -168,14 +168,14 @@ class PeersTest {
     world.run(Duration.ofSeconds(8));
 
     MissedBeat missed = firstAccusation(world).missed().getFirst();
-    assertTrue(missed.silentFor().compareTo(Duration.ofMillis(4900)) < 0, missed::toString);
+    assertTrue(missed.unreachableFor().compareTo(Duration.ofMillis(4900)) < 0, missed::toString);
   }
 
   @Test
   void retriesUnansweredRead() {
     PeerWatch watch = new PeerWatch();
     Outbox out = new Outbox();
-    watch.follow(PLAN.watch(), Plans.BEAT);
+    watch.configure(PLAN.watch(), Plans.BEAT);
     watch.advance(5, out);
     assertEquals(1, out.take().size());
 
@@ -190,7 +190,7 @@ class PeersTest {
   @Test
   void ignoresTheAnswerToAReadingThatWasGivenUp() {
     PeerWatch watch = new PeerWatch();
-    watch.follow(PLAN.watch(), Plans.BEAT);
+    watch.configure(PLAN.watch(), Plans.BEAT);
     watch.advance(0, new Outbox());
     watch.read(77, List.of(new PeerBeat("key-b", "boot-b", 1)), 1);
 
@@ -199,12 +199,12 @@ class PeersTest {
 
   @Test
   void forgetsAPeerThatItNoLongerWatches() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 1);
     world.run(Duration.ofSeconds(6));
     assertEquals(1, world.lastBeat().missed().size());
     world.plan = watching("2");
-    world.order(0, Role.STANDBY);
+    world.order(0, Role.BACKUP);
 
     world.run(Duration.ofSeconds(5));
     world.done.clear();
@@ -216,7 +216,7 @@ class PeersTest {
 
   @Test
   void beatsFastAfterReportingPeer() {
-    LoopHarness world = LoopHarness.standby(PLAN);
+    LoopHarness world = LoopHarness.backup(PLAN);
     storeBeat(world, 1);
     world.run(Duration.ofSeconds(5));
     world.done.clear();
@@ -246,7 +246,7 @@ class PeersTest {
         plan.cluster(),
         plan.node(),
         plan.beat(),
-        plan.isolation(),
+        plan.selfFencing(),
         plan.groups(),
         plan.probes(),
         List.of(),

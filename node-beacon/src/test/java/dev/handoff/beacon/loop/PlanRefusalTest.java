@@ -9,7 +9,7 @@ import dev.handoff.events.GroupReport;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ class PlanRefusalTest {
     return Plans.of(
         version,
         new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(5)),
-        Isolation.IGNORE,
+        SelfFencing.IGNORE,
         List.of(Plans.group(group, 3, Plans.process("web", List.of("web")))));
   }
 
@@ -67,12 +67,12 @@ class PlanRefusalTest {
   void theOrderForAGroupThatOnlyTheRefusedPlanHasIsAcknowledged() {
     world.refusal = WHY;
     world.plan = plan("2", "back");
-    world.order(7, Role.STANDBY);
+    world.order(7, Role.BACKUP);
 
     world.run(Duration.ofSeconds(3));
 
     assertEquals(
-        Optional.of(new GroupReport("back", 7, GroupReport.Progress.STANDBY)),
+        Optional.of(new GroupReport("back", 7, GroupReport.Progress.BACKUP)),
         world.lastBeat().group("back"));
   }
 

@@ -87,14 +87,14 @@ class ProbesTest {
             "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
     LoopHarness world = new LoopHarness();
     world.plan = PLAN.with(List.of(), List.of(primary));
-    world.measurements.put("db-primary", new Measurement.Value("1"));
+    world.measurements.put("follows:db", new Measurement.Value("1"));
     world.feed(new Event.PlanArrived(world.plan));
     world.run(second);
 
-    world.measurements.put("db-primary", UNKNOWN);
+    world.measurements.put("follows:db", UNKNOWN);
     world.run(second.multipliedBy(2));
 
-    assertEquals(Map.of("db-primary", "unknown"), world.lastBeat().attributes());
+    assertEquals(Map.of("follows:db", "unknown"), world.lastBeat().attributes());
   }
 
   @Test
@@ -105,18 +105,18 @@ class ProbesTest {
             "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
     LoopHarness world = new LoopHarness();
     world.plan = PLAN.with(List.of(), List.of(primary));
-    world.measurements.put("db-primary", new Measurement.NotPrimary("lag 0"));
+    world.measurements.put("follows:db", new Measurement.NotPrimary("lag 0"));
     world.feed(new Event.PlanArrived(world.plan));
     world.run(Duration.ofMinutes(1));
 
     for (int lag = 1; lag <= 30; lag++) {
-      world.measurements.put("db-primary", new Measurement.NotPrimary("lag " + lag));
+      world.measurements.put("follows:db", new Measurement.NotPrimary("lag " + lag));
       world.run(second);
       assertFalse(world.lastBeat().urgent());
     }
     world.run(Duration.ofSeconds(30));
 
-    assertEquals(Map.of("db-primary", "0"), world.lastBeat().attributes());
+    assertEquals(Map.of("follows:db", "0"), world.lastBeat().attributes());
     assertEquals(Map.of("db", "lag 30"), world.lastBeat().beacon().notPrimary());
   }
 
@@ -128,10 +128,10 @@ class ProbesTest {
             "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
     LoopHarness world = new LoopHarness();
     world.plan = PLAN.with(List.of(), List.of(primary));
-    world.measurements.put("db-primary", new Measurement.Value("1"));
+    world.measurements.put("follows:db", new Measurement.Value("1"));
     world.feed(new Event.PlanArrived(world.plan));
     world.run(Duration.ofMillis(1500));
-    world.measurements.put("db-primary", new Measurement.Value("0"));
+    world.measurements.put("follows:db", new Measurement.Value("0"));
 
     List<List<String>> reported = new ArrayList<>();
     for (int check = 1; check <= 3; check++) {
@@ -210,7 +210,7 @@ class ProbesTest {
             PLAN.cluster(),
             PLAN.node(),
             PLAN.beat(),
-            PLAN.isolation(),
+            PLAN.selfFencing(),
             PLAN.groups(),
             List.of(check),
             List.of(),
@@ -283,7 +283,7 @@ class ProbesTest {
         plan.cluster(),
         plan.node(),
         plan.beat(),
-        plan.isolation(),
+        plan.selfFencing(),
         plan.groups(),
         plan.probes(),
         List.of(),

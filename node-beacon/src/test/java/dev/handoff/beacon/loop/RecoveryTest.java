@@ -94,7 +94,7 @@ class RecoveryTest {
 
   @Test
   void countsAStartThatTakesTooLongAsFailed() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", WEB));
     world.service("web").startDelay = Duration.ofSeconds(60);
     world.order(1, Role.ACTIVE);
 
@@ -109,7 +109,7 @@ class RecoveryTest {
 
   @Test
   void countsAServiceThatNeverComesUpAsAFailedStart() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
 
@@ -123,7 +123,7 @@ class RecoveryTest {
 
   @Test
   void countsACrashDuringTheStartAsAFailedStart() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
@@ -137,7 +137,7 @@ class RecoveryTest {
 
   @Test
   void countsAServiceAsUpWhoseChecksCannotBeMade() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", WEB));
     world.service("web").health = new TaskResult.Unknown("no such command");
     world.order(1, Role.ACTIVE);
 
@@ -199,21 +199,21 @@ class RecoveryTest {
   }
 
   @Test
-  void countsAndRestartsWhatRunsEverywhereOnStandbyToo() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", everywhere(BARE)));
+  void countsAndRestartsWhatRunsEverywhereOnABackupToo() {
+    LoopHarness world = LoopHarness.backup(Plans.of("1", everywhere(BARE)));
 
     world.crash("web");
     world.run(Duration.ofSeconds(2));
 
     assertEquals("stop web, start web", world.steps());
     assertEquals(1, world.report("web").failures());
-    assertEquals("STANDBY 0", world.progress());
+    assertEquals("BACKUP 0", world.progress());
   }
 
   @Test
   void givesAnExternalServiceTimeToComeUp() {
     Service external = service("web", new Kind.External(), Plans.http());
-    LoopHarness world = LoopHarness.standby(Plans.of("1", 2, external));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", 2, external));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(9));
@@ -310,7 +310,7 @@ class RecoveryTest {
   void aWorkingServiceThatIsWantedAgainAfterAFailedStopHasNoFailure() {
     LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.service("web").immortal = true;
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
     world.run(Duration.ofSeconds(8));
 
     world.order(3, Role.ACTIVE);

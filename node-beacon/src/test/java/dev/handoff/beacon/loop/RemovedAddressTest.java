@@ -13,7 +13,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class RemovedAddressTest {
     return Plans.of(
         "1",
         new BeatSpec(Duration.ofMillis(500), Duration.ofMillis(5500)),
-        new Isolation(AFTER, Isolation.Action.STOP),
+        new SelfFencing(AFTER, SelfFencing.Action.STOP),
         List.of(group));
   }
 
@@ -68,7 +68,7 @@ class RemovedAddressTest {
 
   @Test
   void aStartThatTimesOutSaysWhatItWaitedFor() {
-    LoopHarness world = LoopHarness.standby(plan(group()));
+    LoopHarness world = LoopHarness.backup(plan(group()));
     world.service("vip").startDelay = Duration.ofHours(1);
 
     world.order(1, Role.ACTIVE);
@@ -168,7 +168,7 @@ class RemovedAddressTest {
   void anAddressWhoseLeaseEndedIsGivenUpWhenTheGroupHasMoved() {
     LoopHarness world = active();
     world.freeze(Duration.ofSeconds(10));
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
 
     world.remove("vip");
     world.run(Duration.ofSeconds(3));

@@ -43,7 +43,7 @@ class ResourceOptionsTest {
     LoopHarness world = new LoopHarness();
     world.service("web").runs = true;
     world.plan = Plans.of("1", "web", Plans::watched, DB, WEB);
-    world.order(1, Role.STANDBY);
+    world.order(1, Role.BACKUP);
     world.run(Duration.ofSeconds(3));
 
     world.crash("web");
@@ -60,7 +60,7 @@ class ResourceOptionsTest {
     world.plan = Plans.of("2", "web", Plans::watched, DB, WEB);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(3));
-    world.order(2, Role.STANDBY);
+    world.order(2, Role.BACKUP);
 
     world.run(Duration.ofSeconds(5));
 

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The standby check of a service that runs everywhere. */
+/** The backup check of a service that runs everywhere. */
 class RestartCheckTest {
-  private static final String CHECK = Action.RunMonitor.standbyName("proxy");
+  private static final String CHECK = Action.RunMonitor.backupCheckName("proxy");
 
   private static LoopHarness running(Service.Runs runs) {
     Service plain = Plans.process("proxy", List.of("proxy"));
@@ -29,7 +29,7 @@ class RestartCheckTest {
             runs,
             null,
             List.of("proxy", "-t"));
-    LoopHarness world = LoopHarness.standby(Plans.of("1", proxy));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", proxy));
     world.service(CHECK).runs = true;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(5));

@@ -37,7 +37,7 @@ class ShutdownSequenceTest {
     assertTrue(world.exited);
     Beat last = world.lastBeat();
     assertTrue(last.leaving() && last.urgent());
-    assertEquals("STANDBY 1", world.progress());
+    assertEquals("BACKUP 1", world.progress());
     assertTrue(world.done.getLast().action() instanceof Action.Exit);
     assertEquals(1, world.beats().stream().filter(Beat::leaving).count());
   }

@@ -43,7 +43,7 @@ class StartDelayTest {
 
   @Test
   void theServiceCountsAsUpMeanwhile() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
 
@@ -80,7 +80,7 @@ class StartDelayTest {
   @Test
   void monitorActsNormallyIfDelayEndsBeforeServiceIsUp() {
     LoopHarness world =
-        LoopHarness.standby(Plans.of("1", process("web", List.of("web"), DELAYED, PROMPT)));
+        LoopHarness.backup(Plans.of("1", process("web", List.of("web"), DELAYED, PROMPT)));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
 

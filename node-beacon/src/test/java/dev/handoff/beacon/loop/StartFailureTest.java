@@ -71,7 +71,7 @@ class StartFailureTest {
         plan.cluster(),
         plan.node(),
         plan.beat(),
-        plan.isolation(),
+        plan.selfFencing(),
         plan.groups(),
         plan.probes(),
         List.of(ClusterOption.START_FAILURES_COUNT_ONE),

@@ -80,7 +80,7 @@ class ThresholdTest {
         plan.cluster(),
         plan.node(),
         plan.beat(),
-        plan.isolation(),
+        plan.selfFencing(),
         plan.groups(),
         plan.probes(),
         List.of(ClusterOption.KEEP_TRYING),
@@ -139,7 +139,7 @@ class ThresholdTest {
 
   @Test
   void leavesForAFailedStartWithThresholdInfinity() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", INFINITY, DB, WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", INFINITY, DB, WEB));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
 
@@ -154,7 +154,7 @@ class ThresholdTest {
 
   @Test
   void triesAFailedStartAgainAndAgainWithThresholdZero() {
-    LoopHarness world = LoopHarness.standby(Plans.of("1", 0, WEB));
+    LoopHarness world = LoopHarness.backup(Plans.of("1", 0, WEB));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(20));

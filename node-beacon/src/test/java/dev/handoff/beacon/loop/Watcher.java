@@ -6,7 +6,7 @@ import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +20,7 @@ import java.util.Set;
 final class Watcher {
 
   private final LoopHarness world;
-  private final Isolation isolation;
+  private final SelfFencing selfFencing;
   private final List<Service> services;
   private final List<String> names;
   private final Map<String, Long> reported = new HashMap<>();
@@ -38,7 +38,7 @@ final class Watcher {
 
   Watcher(LoopHarness world, Plan plan) {
     this.world = world;
-    this.isolation = plan.isolation();
+    this.selfFencing = plan.selfFencing();
     this.services = plan.groups().getFirst().services();
     this.names = services.stream().map(Service::name).toList();
     world.onEvent = this::event;
@@ -87,9 +87,10 @@ final class Watcher {
         check(world.service(earlier.name()).runs, name + " starts without " + earlier.name());
       }
     }
-    if (isExclusive(start.service()) && isolation.action() == Isolation.Action.STOP) {
+    if (isExclusive(start.service()) && selfFencing.action() == SelfFencing.Action.STOP) {
       Duration silence = Duration.ofNanos(world.nowNanos() - heard);
-      check(silence.compareTo(isolation.after()) < 0, name + " starts after silence of " + silence);
+      check(
+          silence.compareTo(selfFencing.after()) < 0, name + " starts after silence of " + silence);
     }
   }
 

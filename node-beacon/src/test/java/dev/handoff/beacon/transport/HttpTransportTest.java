@@ -72,7 +72,7 @@ class HttpTransportTest extends TransportContract {
   }
 
   @Override
-  protected String silentPeer() {
+  protected String unreachablePeer() {
     return "web/c";
   }
 

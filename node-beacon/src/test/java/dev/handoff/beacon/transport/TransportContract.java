@@ -61,7 +61,7 @@ public abstract class TransportContract {
   protected abstract String storePeerBeat(Beat beat);
 
   /** Returns the key of another node that has never sent a beat. */
-  protected abstract String silentPeer();
+  protected abstract String unreachablePeer();
 
   /** Returns the plan as a newer controller could write it, with an unknown kind of service. */
   protected static String newer(Plan plan) {
@@ -104,7 +104,7 @@ public abstract class TransportContract {
 
     assertEquals(
         List.of(new PeerBeat(key, "boot", 7)),
-        transport().peers(List.of(new Plan.Peer("c", silentPeer()), new Plan.Peer("b", key))));
+        transport().peers(List.of(new Plan.Peer("c", unreachablePeer()), new Plan.Peer("b", key))));
   }
 
   @Test
@@ -154,7 +154,7 @@ public abstract class TransportContract {
   /** An empty answer would read as "no orders" or "no beats", and a refusal as a broken node. */
   @Test
   void everyCallFailsWithoutTheStore() {
-    List<Plan.Peer> peers = List.of(new Plan.Peer("c", silentPeer()));
+    List<Plan.Peer> peers = List.of(new Plan.Peer("c", unreachablePeer()));
     Transport lost = cutOff();
 
     assertInstanceOf(Reply.Failed.class, lost.publish(Beats.beat(1, false)));

@@ -86,7 +86,7 @@ class LambdaArtifactIT {
     return new ClusterSpec(
         spec.cluster(),
         spec.beat(),
-        spec.isolation(),
+        spec.selfFencing(),
         spec.fence(),
         spec.limits(),
         spec.symmetric(),
@@ -178,7 +178,7 @@ class LambdaArtifactIT {
 
     assertTrue(output.contains("\"event\":\"evaluated\""), output);
     assertTrue(output.contains("\"type\":\"owner-changed\""), output);
-    assertTrue(output.contains("\"cause\":{\"type\":\"node-left\",\"node\":\"n1\"}"), output);
+    assertTrue(output.contains("\"cause\":{\"type\":\"node-shut-down\",\"node\":\"n1\"}"), output);
     assertFalse(output.contains(LocalFunction.SECRET), "the secret key is in the log");
   }
 

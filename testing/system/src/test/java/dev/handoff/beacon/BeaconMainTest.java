@@ -71,7 +71,7 @@ class BeaconMainTest {
     assertEquals(0, beacon.exitValue());
     Beat last = cloud.beats().getLast();
     assertTrue(last.leaving() && last.urgent(), () -> Json.write(last));
-    assertTrue(is(last, 1, Progress.STANDBY), () -> Json.write(last));
+    assertTrue(is(last, 1, Progress.BACKUP), () -> Json.write(last));
     assertFalse(ProcessHandle.of(service).isPresent());
   }
 
@@ -209,7 +209,7 @@ class BeaconMainTest {
     cloud.plan(plan, Json.write(plan).replace("supervised", "container"));
     beacon();
 
-    cloud.order("boot-1", 1, Role.STANDBY);
+    cloud.order("boot-1", 1, Role.BACKUP);
 
     Beat beat = cloud.await("refusal", b -> b.beacon().refusesPlan());
     assertTrue(
@@ -227,9 +227,9 @@ class BeaconMainTest {
 
     cloud.order("boot-1", 1, Role.ACTIVE);
 
-    Beat first = cloud.await("refusal", beat -> is(beat, 1, Progress.STANDBY));
+    Beat first = cloud.await("refusal", beat -> is(beat, 1, Progress.BACKUP));
     Beat later = cloud.await("a later heartbeat", beat -> beat.sequence() > first.sequence() + 2);
-    assertTrue(is(later, 1, Progress.STANDBY), () -> Json.write(later));
+    assertTrue(is(later, 1, Progress.BACKUP), () -> Json.write(later));
     assertFalse(Files.exists(folder.resolve("state/services/httpd.pid")));
   }
 

@@ -16,7 +16,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -72,7 +72,7 @@ class InterfaceAddressTest {
     return Plans.of(
         "1",
         new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(30)),
-        new Isolation(Duration.ofSeconds(20), Isolation.Action.STOP),
+        new SelfFencing(Duration.ofSeconds(20), SelfFencing.Action.STOP),
         List.of(Plans.group("front", 1, new Address.PrivateIp("vip", MOVES, 24))));
   }
 

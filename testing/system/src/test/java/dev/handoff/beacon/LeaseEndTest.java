@@ -12,9 +12,9 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.testing.FreeUdpPort;
 import dev.handoff.testing.Slow;
@@ -79,7 +79,7 @@ class LeaseEndTest {
     var link = new LinkSpec(FreeUdpPort.find(), Duration.ofMillis(250), Duration.ofSeconds(10));
     plan(
         new BeatSpec(Duration.ofMillis(500), Duration.ofMinutes(2), link),
-        new Isolation(Duration.ofMinutes(1), Isolation.Action.STOP));
+        new SelfFencing(Duration.ofMinutes(1), SelfFencing.Action.STOP));
     try (QuietPeer peer = new QuietPeer()) {
       peer.start();
       serve();
@@ -104,7 +104,7 @@ class LeaseEndTest {
               "boot-1",
               3,
               "1",
-              List.of(new Order("front", 2, Role.STANDBY, Map.of())),
+              List.of(new Order("front", 2, Role.BACKUP, Map.of())),
               peer.forOrders()));
 
       until(() -> !runs(service));
@@ -113,7 +113,7 @@ class LeaseEndTest {
 
   @Test
   void cutOffOwnerGivesUpAlthoughItsBeaconKeepsRestarting() throws Exception {
-    plan(TIMING, new Isolation(AFTER, Isolation.Action.STOP));
+    plan(TIMING, new SelfFencing(AFTER, SelfFencing.Action.STOP));
     serve();
     long service = servicePid();
 
@@ -130,7 +130,7 @@ class LeaseEndTest {
 
   @Test
   void cutOffOwnerGivesUpAlthoughItsBeaconKeepsStalling() throws Exception {
-    plan(TIMING, new Isolation(AFTER, Isolation.Action.STOP));
+    plan(TIMING, new SelfFencing(AFTER, SelfFencing.Action.STOP));
     Process beacon = serve();
     long service = servicePid();
 
@@ -143,7 +143,7 @@ class LeaseEndTest {
 
   @Test
   void serviceEndsWithoutAnyBeacon() throws Exception {
-    plan(TIMING, new Isolation(AFTER, Isolation.Action.STOP));
+    plan(TIMING, new SelfFencing(AFTER, SelfFencing.Action.STOP));
     Process beacon = serve();
     long service = servicePid();
 
@@ -154,7 +154,7 @@ class LeaseEndTest {
 
   @Test
   void serviceOutlivesTheLeaseOfABeaconThatWasReplaced() throws Exception {
-    plan(TIMING, new Isolation(AFTER, Isolation.Action.STOP));
+    plan(TIMING, new SelfFencing(AFTER, SelfFencing.Action.STOP));
     Process first = serve();
     long service = servicePid();
 
@@ -169,7 +169,7 @@ class LeaseEndTest {
 
   @Test
   void nodeRebootsOnceDuringAnOutageOfTheStore() throws Exception {
-    plan(TIMING, new Isolation(AFTER, Isolation.Action.REBOOT));
+    plan(TIMING, new SelfFencing(AFTER, SelfFencing.Action.REBOOT));
     Process beacon = serve();
     long service = servicePid();
     cloud.ignore(_ -> true);
@@ -186,8 +186,8 @@ class LeaseEndTest {
     assertFalse(Files.exists(folder.resolve("rebooted")));
   }
 
-  private void plan(BeatSpec timing, Isolation isolation) {
-    cloud.plan(Plans.of("1", timing, isolation, List.of(Plans.group("front", 3, STUBBORN))));
+  private void plan(BeatSpec timing, SelfFencing selfFencing) {
+    cloud.plan(Plans.of("1", timing, selfFencing, List.of(Plans.group("front", 3, STUBBORN))));
   }
 
   /** Starts a beacon, and returns it once its service runs. */

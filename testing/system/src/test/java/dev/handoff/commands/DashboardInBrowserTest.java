@@ -123,8 +123,8 @@ final class DashboardInBrowserTest {
     browser.await("document.querySelector('#title').innerText === 'web is served by node-b.'");
     assertEquals("web is served by node-b.", browser.text("#announcer"));
     browser.await("document.querySelector('#why-title').innerText === 'Why is web on node-b?'");
-    browser.await("document.querySelector('.handover:not(.planned)')");
-    browser.click(".handover:not(.planned)");
+    browser.await("document.querySelector('.handover:not(.switchover)')");
+    browser.click(".handover:not(.switchover)");
     browser.await("document.querySelector('#why-title').innerText === 'Failover of web'");
     String report = browser.evaluate("document.querySelector('#why .button').href");
     assertTrue(report.endsWith("report?group=web&epoch=2"), report);
@@ -221,7 +221,7 @@ final class DashboardInBrowserTest {
           draw(pool, {nodes: [
             member('i-4aebed18dd54d558a', 'eu-central-1a', '10.0.1.17', {member: 'draining: it has a spot notice'}),
             member('i-d1a8efe9caf7ce941', 'eu-central-1b', '10.0.2.203'),
-            member('i-07c2f1b3a9e4d5c68', 'eu-central-1c', '10.0.3.88', {presence: 'silent'})]});
+            member('i-07c2f1b3a9e4d5c68', 'eu-central-1c', '10.0.3.88', {presence: 'unreachable'})]});
           return true;
         })\
         """);

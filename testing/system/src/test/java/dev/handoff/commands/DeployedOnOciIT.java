@@ -87,7 +87,7 @@ final class DeployedOnOciIT {
     assertDoctor();
 
     done("standby node1");
-    site.awaitAt("node2", "node1 is to stand by");
+    site.awaitAt("node2", "node1 is to go on standby");
     site.awaitSettled("node2");
     done("explain vip");
     assertTrue(out.contains("not on node1"), out);

@@ -22,7 +22,7 @@ class FailoverInLabTest {
       """;
 
   @Test
-  void theStandbyServesClientsAfterTheOwnerDies(@TempDir Path folder) throws IOException {
+  void theBackupServesClientsAfterTheOwnerDies(@TempDir Path folder) throws IOException {
     Path scenario = folder.resolve("scenario.yaml");
     Files.writeString(scenario, "spec: " + LabRun.TOLERANT_QUICKSTART + "\n" + STEPS);
 

@@ -80,7 +80,7 @@ final class ManualInBrowserTest {
   void searchLeadsFromAMailToItsEntry() throws IOException {
     for (List<String> words :
         List.of(
-            List.of("all-silent", "every node is unreachable"),
+            List.of("all-unreachable", "every node is unreachable"),
             List.of("fence-refused", "could not be powered off"),
             List.of("controller-silent", "controller-silent"),
             List.of("keeps failing", "keeps failing, and no other node can take over"),

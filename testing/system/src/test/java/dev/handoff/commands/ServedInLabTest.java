@@ -38,7 +38,7 @@ final class ServedInLabTest {
       """
       cluster: shop
       beat: {interval: 500ms, timeout: 4s}
-      isolation: {after: 2s, do: stop}
+      self-fencing: {after: 2s, do: stop}
       nodes:
         node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
         node-b: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}

@@ -52,7 +52,7 @@ final class ControllerInLabTest {
       """
       cluster: c
       beat: {interval: 500ms, timeout: 6s}
-      isolation: {after: 4s, do: stop}
+      self-fencing: {after: 4s, do: stop}
       nodes: {oak: {instance: i-0aaaaaaaaaaaaaaaa}, elm: {instance: i-0bbbbbbbbbbbbbbbb}}
       groups:
         web:
@@ -136,7 +136,8 @@ final class ControllerInLabTest {
     start(LINKED.replace("nodes: {", "nodes: {ash: {}, "));
     waitUntil(() -> hasHealthyLink("oak") && hasHealthyLink("elm"));
     machine("ash").shutDown();
-    waitUntil(() -> lab.record().orElseThrow().node("ash").presence() == NodeRecord.Presence.LEFT);
+    waitUntil(
+        () -> lab.record().orElseThrow().node("ash").presence() == NodeRecord.Presence.SHUT_DOWN);
     assertOnlyOakServesFor(Duration.ofSeconds(3));
 
     lab.connected("oak", LabLink.STORE, false);
@@ -157,7 +158,7 @@ final class ControllerInLabTest {
   }
 
   @Test
-  void falseReportOfTheStandbyDoesNotPowerTheOwnerOff() throws IOException {
+  void falseReportOfTheBackupDoesNotPowerTheOwnerOff() throws IOException {
     start(LINKED + "fence: stop\n");
     waitUntil(() -> hasHealthyLink("oak") && hasHealthyLink("elm"));
 
@@ -202,8 +203,8 @@ final class ControllerInLabTest {
             new Listener());
     // On a busy machine the first start may not wait for oak.
     waitUntil(() ->
-        lab.record().orElseThrow().node("oak").presence() == NodeRecord.Presence.PRESENT
-            && lab.record().orElseThrow().node("elm").presence() == NodeRecord.Presence.PRESENT
+        lab.record().orElseThrow().node("oak").presence() == NodeRecord.Presence.ONLINE
+            && lab.record().orElseThrow().node("elm").presence() == NodeRecord.Presence.ONLINE
             && web().phase() instanceof Phase.Settled);
     if (!"oak".equals(web().owner())) {
       operate(new OperatorCommand.Move("web", "oak", null));

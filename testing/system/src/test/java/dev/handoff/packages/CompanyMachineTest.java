@@ -10,9 +10,9 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.testing.Turn;
 import java.nio.file.Files;
@@ -114,9 +114,9 @@ class CompanyMachineTest extends SingleNodeCase {
     serve(SLEEP);
     startAStrangerWithTheMarkOf("/usr/bin/sleep 1000");
 
-    order(Role.STANDBY);
+    order(Role.BACKUP);
 
-    await(Progress.STANDBY);
+    await(Progress.BACKUP);
     assertEquals("active", node.show("stranger", "ActiveState"));
   }
 
@@ -124,7 +124,7 @@ class CompanyMachineTest extends SingleNodeCase {
   void theKillTimerEndsADaemonOfTheServiceButNoUsersProcess() throws Exception {
     Service forks =
         Plans.process("app", List.of("sh", "-c", "(setsid sleep 1001 &); exec sleep 1002"));
-    Isolation fences = new Isolation(Duration.ofSeconds(5), Isolation.Action.STOP);
+    SelfFencing fences = new SelfFencing(Duration.ofSeconds(5), SelfFencing.Action.STOP);
     BeatSpec beat = new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(20));
     cloud.plan(Plans.of("1", beat, fences, List.of(Plans.group("front", 3, forks))));
     join(Role.ACTIVE);
@@ -171,7 +171,7 @@ class CompanyMachineTest extends SingleNodeCase {
   void aFloatingNameServerIsReported() throws Exception {
     node.write("/etc/resolv.conf", "nameserver " + FLOATING + "\n");
 
-    standBy(PLAIN);
+    becomeBackup(PLAIN);
 
     cloud.await("the name server", beat -> FLOATING.equals(beat.beacon().floatingNameServer()));
   }
@@ -267,8 +267,8 @@ class CompanyMachineTest extends SingleNodeCase {
 
     serve(PLAIN);
     assertTrue(hasTheAddress("eth0"));
-    order(Role.STANDBY);
-    Beat beat = await(Progress.STANDBY);
+    order(Role.BACKUP);
+    Beat beat = await(Progress.BACKUP);
 
     assertFalse(hasTheAddress("eth0"));
     assertTrue(hasTheAddress("other"));

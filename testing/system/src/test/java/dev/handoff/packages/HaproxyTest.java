@@ -116,7 +116,7 @@ class HaproxyTest extends SingleNodeCase {
       assertTrue(node.isPopulated("haproxy.service"));
       assertFalse(hasLeft());
     } finally {
-      order(Role.STANDBY);
+      order(Role.BACKUP);
       shutdown.get();
       node.boot();
     }

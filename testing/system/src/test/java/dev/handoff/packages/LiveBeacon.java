@@ -107,8 +107,8 @@ final class LiveBeacon {
     return cloud.await(what, wanted);
   }
 
-  void standBy() {
-    cloud.order("boot-1", 2, Role.STANDBY);
+  void becomeBackup() {
+    cloud.order("boot-1", 2, Role.BACKUP);
   }
 
   Beat last() {

@@ -64,19 +64,19 @@ class RealServersTest extends SingleNodeCase {
   }
 
   @Test
-  void anEnabledDatabaseDoesNotStartWhenAStandbyBoots() throws Exception {
-    standBy(unit("mariadb"));
+  void anEnabledDatabaseDoesNotStartWhenABackupBoots() throws Exception {
+    becomeBackup(unit("mariadb"));
 
     reboot();
 
-    await(Progress.STANDBY);
+    await(Progress.BACKUP);
     assertFalse(node.isPopulated("mariadb.service"));
     assertEquals("0", node.show("mariadb", "ExecMainPID"));
   }
 
   @Test
   void dockerPsWorksOnTheOwnerOnly() throws Exception {
-    standBy(unit("docker"));
+    becomeBackup(unit("docker"));
 
     node.sh("timeout 20 docker ps || :");
 
@@ -160,7 +160,7 @@ class RealServersTest extends SingleNodeCase {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void reportsTheMistakeInAConfiguration(boolean byAgent) throws Exception {
-    standBy(byAgent ? NGINX : unit("nginx"));
+    becomeBackup(byAgent ? NGINX : unit("nginx"));
     node.write("/etc/nginx/sites-enabled/bad", "bogus on;\n");
     try {
       order(Role.ACTIVE);
@@ -175,7 +175,7 @@ class RealServersTest extends SingleNodeCase {
   void reportsThatDockerIsDown() throws Exception {
     node.sh("systemctl stop docker.socket docker");
     try {
-      begin(Role.STANDBY, CONTAINER);
+      begin(Role.BACKUP, CONTAINER);
       cloud.await("the plan", beat -> !beat.resources().isEmpty());
 
       assertCheckPrints("): Docker service is");
@@ -225,7 +225,7 @@ class RealServersTest extends SingleNodeCase {
     Service apache = service("www", new Kind.Ocf("heartbeat:apache", Map.of()));
     Service missing = service("none", new Kind.Ocf("heartbeat:nosuch", Map.of()));
     begin(
-        Role.STANDBY,
+        Role.BACKUP,
         unit("docker"),
         unit("nosuch"),
         agent("Filesystem", Map.of("devise", "x")),

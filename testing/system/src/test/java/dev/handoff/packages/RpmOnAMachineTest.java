@@ -145,7 +145,7 @@ class RpmOnAMachineTest {
   @Test
   @Order(5)
   void enrollRemovesIt() throws Exception {
-    beacon.standBy();
+    beacon.becomeBackup();
 
     sh("sh /root/enroll.sh remove_beacon").orFail();
 

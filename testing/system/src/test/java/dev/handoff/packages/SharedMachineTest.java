@@ -7,8 +7,8 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.testing.Turn;
 import java.time.Duration;
@@ -71,7 +71,7 @@ class SharedMachineTest extends SingleNodeCase {
 
   @Test
   void aKilledBeaconReturnsWhileAUnitIsStillStarting() throws Exception {
-    standBy(define("slow", "ExecStartPre=sh -c 'until [ -e /run/go ]; do sleep 0.1; done'"));
+    becomeBackup(define("slow", "ExecStartPre=sh -c 'until [ -e /run/go ]; do sleep 0.1; done'"));
     order(Role.ACTIVE);
     node.await("the start", () -> node.show("slow", "ActiveState").equals("activating"));
     String run = node.show("slow", "InvocationID");
@@ -86,11 +86,11 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
-  void aStandbyStopsAUnitThatIsStillStarting() throws Exception {
+  void aBackupStopsAUnitThatIsStillStarting() throws Exception {
     Service late = define("late", "ExecStartPre=sleep 60");
     node.sh("systemctl start --no-block late");
 
-    standBy(late);
+    becomeBackup(late);
 
     assertFalse(node.isPopulated("late.service"));
   }
@@ -99,8 +99,8 @@ class SharedMachineTest extends SingleNodeCase {
   void aStopWaitsForThePartsOfAUnit() throws Exception {
     serve(wrapperOf("slow-part", "ExecStop=sleep 4"));
 
-    order(Role.STANDBY);
-    await(Progress.STANDBY);
+    order(Role.BACKUP);
+    await(Progress.BACKUP);
 
     assertFalse(node.isPopulated("slow-part.service"));
   }
@@ -110,15 +110,15 @@ class SharedMachineTest extends SingleNodeCase {
     serve(triggers());
     startTheTriggeredUnits();
 
-    order(Role.STANDBY);
-    await(Progress.STANDBY);
+    order(Role.BACKUP);
+    await(Progress.BACKUP);
 
     assertEquals("kept.service", triggeredUnits());
   }
 
   @Test
   void theEndOfTheLeaseKillsWhatTriggersHaveStarted() throws Exception {
-    serveWithIsolation(triggers());
+    serveWithSelfFencing(triggers());
     startTheTriggeredUnits();
 
     loseTheBeacon();
@@ -128,15 +128,15 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
-  void aStandbyStopsTheJobOfAStoppedTimer() throws Exception {
+  void aBackupStopsTheJobOfAStoppedTimer() throws Exception {
     node.write("/usr/lib/systemd/system/stray.timer", "[Timer]\nOnActiveSec=1h\n");
     define("stray", "");
-    standBy(unit("stray.timer"));
+    becomeBackup(unit("stray.timer"));
 
     node.sh("systemctl start stray");
 
     awaitDetail("was started outside the cluster");
-    await(Progress.STANDBY);
+    await(Progress.BACKUP);
     assertFalse(node.isPopulated("stray.service"));
   }
 
@@ -194,26 +194,26 @@ class SharedMachineTest extends SingleNodeCase {
             "jobs", "KillMode=process\nExecStart=\nExecStart=sh -c 'sleep 999 & exec sleep 998'"));
     awaitDetail("KillMode=process leaves processes");
 
-    order(Role.STANDBY);
-    await(Progress.STANDBY);
+    order(Role.BACKUP);
+    await(Progress.BACKUP);
 
     assertFalse(node.isPopulated("jobs.service"));
     assertEquals(0, failures());
   }
 
   @Test
-  void aStandbyKillsWhatAnEarlierStopHasLeftBehind() throws Exception {
+  void aBackupKillsWhatAnEarlierStopHasLeftBehind() throws Exception {
     Service left = define("left", "KillMode=none");
     node.sh("systemctl start left; systemctl stop left");
 
-    standBy(left);
+    becomeBackup(left);
 
     assertFalse(node.isPopulated("left.service"));
   }
 
   @Test
   void aUnitCannotRefuseTheClustersStarts() throws Exception {
-    standBy(
+    becomeBackup(
         define(
             "limited",
             "[Unit]\nStartLimitIntervalSec=1h\nStartLimitBurst=1\nRefuseManualStart=yes"));
@@ -252,7 +252,7 @@ class SharedMachineTest extends SingleNodeCase {
 
   @Test
   void theLeaseEndsWhileTheBeaconsWholeUnitIsPaused() throws Exception {
-    serveWithIsolation(define("plain", ""));
+    serveWithSelfFencing(define("plain", ""));
 
     node.sh("systemctl kill --signal=STOP " + BEACON);
     // The watchdog must not end the pause. The store is there, so a new beacon would serve on.
@@ -276,9 +276,9 @@ class SharedMachineTest extends SingleNodeCase {
     return unit(whole);
   }
 
-  /** Serves with isolation. Then the beacon restarts with a mistake in its configuration. */
+  /** Serves with self-fencing. Then the beacon restarts with a mistake in its configuration. */
   private void serveUntilTheBeaconIsLost(Service service) throws Exception {
-    serveWithIsolation(service);
+    serveWithSelfFencing(service);
     loseTheBeacon();
   }
 
@@ -286,12 +286,12 @@ class SharedMachineTest extends SingleNodeCase {
     node.sh("echo mistake >>%s; systemctl restart %s || :".formatted(LiveBeacon.CONFIG, BEACON));
   }
 
-  private void serveWithIsolation(Service... services) throws Exception {
+  private void serveWithSelfFencing(Service... services) throws Exception {
     cloud.plan(
         Plans.of(
             "1",
             new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(12)),
-            new Isolation(Duration.ofSeconds(8), Isolation.Action.STOP),
+            new SelfFencing(Duration.ofSeconds(8), SelfFencing.Action.STOP),
             List.of(Plans.group("front", 3, services))));
     join(Role.ACTIVE);
     await(Progress.ACTIVE);
@@ -300,8 +300,8 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
-  void aStandbySkipsAStartByHand() throws Exception {
-    standBy(define("manual", ""));
+  void aBackupSkipsAStartByHand() throws Exception {
+    becomeBackup(define("manual", ""));
     node.await("the drop-in", () -> !node.show("manual", "DropInPaths").isEmpty());
 
     node.sh("systemctl start manual");
@@ -310,14 +310,14 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
-  void standbyStopsAndReportsUnitThatStartsAnyway() throws Exception {
-    standBy(define("forced", ""), define("plain", ""));
+  void backupStopsAndReportsUnitThatStartsAnyway() throws Exception {
+    becomeBackup(define("forced", ""), define("plain", ""));
     dropIn("forced", "zzz", "[Unit]\nConditionPathExists=");
 
     node.sh("systemctl start forced");
 
     awaitDetail("was started outside the cluster");
-    await(Progress.STANDBY);
+    await(Progress.BACKUP);
     assertEquals("inactive", node.show("forced", "ActiveState"));
   }
 
@@ -380,7 +380,7 @@ class SharedMachineTest extends SingleNodeCase {
   void reportsWhyAStopCommandFailed() throws Exception {
     List<String> stop = List.of("sh", "-c", "echo the disk is busy; exit 1");
 
-    begin(Role.STANDBY, service("disk", new Kind.Command(List.of("true"), stop, List.of("true"))));
+    begin(Role.BACKUP, service("disk", new Kind.Command(List.of("true"), stop, List.of("true"))));
 
     awaitDetail("the disk is busy");
   }
@@ -404,8 +404,8 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
-  void aStandbyReportsAMissingUnitUntilItIsInstalled() throws Exception {
-    standBy(unit("absent"));
+  void aBackupReportsAMissingUnitUntilItIsInstalled() throws Exception {
+    becomeBackup(unit("absent"));
     assertEquals(
         "unit absent is not installed", cloud.beats().getLast().resources().getFirst().obstacle());
 

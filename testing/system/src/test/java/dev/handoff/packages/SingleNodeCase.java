@@ -114,10 +114,10 @@ abstract class SingleNodeCase {
     await(Progress.ACTIVE);
   }
 
-  void standBy(Resource... services) throws Exception {
-    begin(Role.STANDBY, services);
-    await(Progress.STANDBY);
-    await(Progress.STANDBY); // The drop-ins are written concurrently with the first heartbeat.
+  void becomeBackup(Resource... services) throws Exception {
+    begin(Role.BACKUP, services);
+    await(Progress.BACKUP);
+    await(Progress.BACKUP); // The drop-ins are written concurrently with the first heartbeat.
   }
 
   void order(Role role) {
@@ -159,11 +159,11 @@ abstract class SingleNodeCase {
     return cloud.beats().stream().anyMatch(Beat::leaving);
   }
 
-  /** Reboots as a standby, and returns the last heartbeat before that. */
+  /** Reboots as a backup, and returns the last heartbeat before that. */
   Beat reboot() throws Exception {
     node.goDownForReboot();
     Beat last = cloud.beats().getLast();
-    order(Role.STANDBY);
+    order(Role.BACKUP);
     node.boot();
     return last;
   }

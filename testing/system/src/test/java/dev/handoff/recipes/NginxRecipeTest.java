@@ -15,7 +15,7 @@ final class NginxRecipeTest extends RecipeCase {
   }
 
   @Test
-  void aPlannedMoveTellsTheClientsThatTheirConnectionsHaveEnded() throws Exception {
+  void aSwitchoverTellsTheClientsThatTheirConnectionsHaveEnded() throws Exception {
     Outcome outcome = play(Event.MOVE);
 
     assertEquals(Fate.CLOSED, outcome.download());
@@ -23,7 +23,7 @@ final class NginxRecipeTest extends RecipeCase {
   }
 
   @Test
-  void aPlannedMoveStopsNothingWhileEc2IsDown() throws Exception {
+  void aSwitchoverStopsNothingWhileEc2IsDown() throws Exception {
     assertEquals(Fate.KEPT, play(Event.MOVE_WHILE_EC2_IS_DOWN).download());
   }
 }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * nginx is stopped on the backup, and its {@code standby-check} finds neither of these faults. So
+ * nginx is stopped on the backup, and its {@code backup-check} finds neither of these faults. So
  * they show only when the backup takes over, and the group has to return.
  */
 @OnDemand

@@ -118,14 +118,14 @@ public final class StoredCluster implements AutoCloseable {
         && record.spec().groups().stream().allMatch(group -> isAtRest(record.group(group.name())))
         && record.spec().nodes().stream()
             .map(node -> record.node(node.name()))
-            .allMatch(node -> node.presence() == Presence.PRESENT && node.formerPlans() == null);
+            .allMatch(node -> node.presence() == Presence.ONLINE && node.formerPlans() == null);
   }
 
   private static boolean isAtRest(Assignment group) {
     return group.phase() instanceof Phase.Settled
         // A node that is back from a pause may still be stopping its services.
         && group.otherHolders().isEmpty()
-        && group.awaitingProbes().isEmpty()
+        && group.awaitingInspection().isEmpty()
         && group.hold() == null;
   }
 

@@ -106,7 +106,7 @@ final class Rollout {
         .forEach(group -> record.awaitsSecondStep(group.name()).ifPresent(open::add));
     for (NodeSpec node : record.spec().nodes()) {
       NodeRecord known = record.node(node.name());
-      if (known.presence() == NodeRecord.Presence.UNSEEN) {
+      if (known.presence() == NodeRecord.Presence.NEVER_SEEN) {
         open.add(node.name() + " has never sent a heartbeat");
       } else if (known.formerPlans() != null && !known.isKnownToBeGone()) {
         open.add(node.name() + " has not confirmed the spec");
@@ -119,7 +119,7 @@ final class Rollout {
   private static List<String> unproven(ClusterRecord record, ClusterView view) {
     return view.groups().stream()
         .flatMap(group -> group.services().stream())
-        .filter(each -> record.trials().of(each.name()).isPresent())
+        .filter(each -> record.unproven().of(each.name()).isPresent())
         .filter(each -> each.state() != ResourceReport.State.STOPPED)
         .filter(each -> !record.node(each.node()).isKnownToBeGone())
         .map(each ->
@@ -156,7 +156,7 @@ final class Rollout {
     if (group.state() == GroupState.MOVING || group.state() == GroupState.HELD) {
       return Optional.of("%s is %s: %s".formatted(group.name(), group.state(), group.detail()));
     }
-    List<String> notStarted = record.group(group.name()).awaitingProbes();
+    List<String> notStarted = record.group(group.name()).awaitingInspection();
     if (!notStarted.isEmpty() && group.state() != GroupState.STOPPED) {
       return Optional.of(String.join(", ", notStarted) + " has not been started yet");
     }

@@ -140,7 +140,7 @@ final class BeatChecks {
     return true;
   }
 
-  /** Passes on what a node says about a service that works, or rests as a standby. */
+  /** Passes on what a node says about a service that works, or rests as a backup. */
   private void service(String label, ResourceReport report) {
     boolean steady = List.of(State.RUNNING, State.STOPPED).contains(report.state());
     if (steady && report.detail() != null) {

@@ -3,9 +3,9 @@ package dev.handoff.commands.doctor;
 import dev.handoff.events.Beat;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.SelfFencing;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,12 +54,12 @@ final class LinkChecks {
   }
 
   private static Check off(ClusterSpec spec) {
-    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
     return Check.ok(
         LINK,
         spec.cluster()
             + ": the peer link is off. 'link' in the spec detects a lost node sooner and writes fewer heartbeats"
-            + (isolates ? ". Without it, an outage of the store stops your services" : ""));
+            + (selfFences ? ". Without it, an outage of the store stops your services" : ""));
   }
 
   private static Check pair(ClusterSpec spec, LinkSpec link, Beat one, Beat other) {

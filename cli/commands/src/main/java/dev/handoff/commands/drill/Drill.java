@@ -3,7 +3,7 @@ package dev.handoff.commands.drill;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -58,7 +58,7 @@ public final class Drill {
   }
 
   /**
-   * A planned drill.
+   * A drill that is ready to begin.
    *
    * @param epoch the epoch that the move must exceed
    * @param nodes the number of online nodes
@@ -72,7 +72,7 @@ public final class Drill {
       long epoch,
       int nodes,
       @Nullable URI url,
-      @Nullable OperatorConstraint kept) {}
+      @Nullable RuntimeConstraint kept) {}
 
   /**
    * Checks the preconditions. Changes nothing.
@@ -85,18 +85,18 @@ public final class Drill {
     ClusterView view = client.status();
     ClusterRecord record = client.record();
     GroupView group = group(view, record.spec(), named);
-    List<OperatorConstraint> manualMoves = manualMoves(record, group.name());
+    List<RuntimeConstraint> manualMoves = manualMoves(record, group.name());
     List<String> reasons = new ArrayList<>(problems(view, group));
     manualMoves.stream()
         .filter(manualMove -> !manualMove.isOn(String.valueOf(group.owner())))
         .forEach(manualMove ->
             reasons.add(
                 "it was manually moved to %s ('%s' undoes that)"
-                    .formatted(manualMove.node(), manualMove.lift())));
+                    .formatted(manualMove.node(), manualMove.undo())));
     String to =
         node != null
             ? node
-            : Stream.concat(group.freeCandidates().stream(), group.standbyCandidates().stream())
+            : Stream.concat(group.freeCandidates().stream(), group.backups().stream())
                 .findFirst()
                 .orElse(null);
     if (record.spec().followedBy(group.name()).isPresent()) {
@@ -108,14 +108,14 @@ public final class Drill {
       reasons.add(group.name() + " is on " + to + " already");
     } else if (group.lastResort().containsKey(to)) {
       reasons.add(group.lastResort().get(to));
-    } else if (!group.standbyCandidates().contains(to)) {
+    } else if (!group.backups().contains(to)) {
       reasons.add(to + " could not take " + group.name() + ineligibleReasons(group, to));
     }
     if (!reasons.isEmpty()) {
       throw new ClusterClientException(
           "no drill, and nothing was changed: " + String.join("; ", reasons), true);
     }
-    int online = (int) view.nodes().stream().filter(n -> n.presence() == NodeState.PRESENT).count();
+    int online = (int) view.nodes().stream().filter(n -> n.presence() == NodeState.ONLINE).count();
     return new Exercise(
         group.name(),
         Objects.requireNonNull(group.owner()),
@@ -127,12 +127,12 @@ public final class Drill {
   }
 
   /** Returns the active manual moves that the drill would replace. */
-  private List<OperatorConstraint> manualMoves(ClusterRecord record, String group) {
+  private List<RuntimeConstraint> manualMoves(ClusterRecord record, String group) {
     return record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group) && !constraint.isOver(time.now()))
         .filter(constraint ->
-            constraint.kind() == OperatorConstraint.Kind.PREFER
-                || constraint.kind() == OperatorConstraint.Kind.MOVE)
+            constraint.kind() == RuntimeConstraint.Kind.PREFER
+                || constraint.kind() == RuntimeConstraint.Kind.MOVE)
         .toList();
   }
 
@@ -164,7 +164,7 @@ public final class Drill {
       problems.add(group.service().sentence(group.name()));
     }
     view.nodes().stream()
-        .filter(node -> node.presence() == NodeState.SILENT)
+        .filter(node -> node.presence() == NodeState.UNREACHABLE)
         .map(NodeView::name)
         .forEach(node -> problems.add(node + " is unreachable"));
     return problems;
@@ -218,7 +218,7 @@ public final class Drill {
   public ClusterEvent.OwnerChanged moveBack(
       Exercise exercise, ClusterEvent.OwnerChanged firstMove, Duration timeout)
       throws ClusterClientException {
-    OperatorConstraint kept = exercise.kept();
+    RuntimeConstraint kept = exercise.kept();
     Instant now = time.now();
     if (kept != null && !kept.isOver(now)) {
       return move(
@@ -231,7 +231,7 @@ public final class Drill {
     return back;
   }
 
-  private static Lifetime remaining(OperatorConstraint manualMove, Instant now) {
+  private static Lifetime remaining(RuntimeConstraint manualMove, Instant now) {
     return manualMove.until() == null
         ? Lifetime.FOREVER
         : Lifetime.of(Duration.between(now, manualMove.until()));

@@ -8,8 +8,8 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.net.OutageLog;
-import dev.handoff.lab.net.ProbeClient;
-import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.lab.net.SteadyCaller;
+import dev.handoff.lab.net.UrlCall;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     name = "drill",
     description = {
       "Move a group as a test, and measure the outage.",
-      "The drill does not start if a node is silent or if no other node can run the"
+      "The drill does not start if a node is unreachable or if no other node can run the"
           + " group. It moves the group like 'handoff move', but the move expires after 10"
           + " minutes.",
       "The exit code is 1 if the drill does not start, a move does not finish, or the"
@@ -114,13 +114,13 @@ public final class DrillCommand extends BaseCommand {
       print(
           "checked  %s is served by %s; %s can take over; %d nodes are online"
               .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.nodes()));
-      URI probeUrl = url == null ? exercise.url() : url;
-      if (probeUrl == null) {
+      URI calledUrl = url == null ? exercise.url() : url;
+      if (calledUrl == null) {
         print("client   none; use --url URL to measure the downtime");
         runDrill(client, drill, exercise, null);
       } else {
-        try (ProbeClient probe = ProbeClient.start(new UrlProbe(probeUrl))) {
-          runDrill(client, drill, exercise, ready(probe.gaps(), probeUrl));
+        try (SteadyCaller caller = SteadyCaller.start(new UrlCall(calledUrl))) {
+          runDrill(client, drill, exercise, ready(caller.gaps(), calledUrl));
         }
       }
     }
@@ -135,10 +135,10 @@ public final class DrillCommand extends BaseCommand {
   }
 
   /** Requires steady responses before the move. Otherwise there is nothing to measure. */
-  private OutageLog ready(OutageLog client, URI probeUrl) throws ClusterClientException {
+  private OutageLog ready(OutageLog client, URI calledUrl) throws ClusterClientException {
     if (!isSteady(client, STEADY.multipliedBy(5))) {
       throw new ClusterClientException(
-          "no drill, and nothing was changed: " + probeUrl + " does not answer steadily", true);
+          "no drill, and nothing was changed: " + calledUrl + " does not answer steadily", true);
     }
     return client;
   }

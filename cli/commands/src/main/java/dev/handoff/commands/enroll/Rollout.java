@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Changes the nodes of a cluster one at a time, so that a mistake reaches at most one of them, and
- * that one is a standby if the cluster has any.
+ * that one is a backup if the cluster has any.
  *
  * @param reportError gets a node's name, and what went wrong there
  */
@@ -29,7 +29,7 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
     for (Enrollment node : nodes) {
       attempt(node, () -> order.add(node.inspect(packages)));
     }
-    // The node that cannot be inspected may be the only standby.
+    // The node that cannot be inspected may be the only backup.
     if (order.size() < nodes.size()) {
       skip(order, "not changed, because another node failed. To go on without it, name the nodes.");
       return false;

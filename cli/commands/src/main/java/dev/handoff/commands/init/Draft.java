@@ -56,7 +56,7 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
       } else if (service.kind() instanceof Kind.Supervised process) {
         lines.add(process.command());
       }
-      lines.add(service.standbyCheck());
+      lines.add(service.backupCheck());
       service.monitors().forEach(monitor -> checks.add(monitor.check()));
     }
     for (Probe probe : spec.probes()) {

@@ -32,7 +32,7 @@ final class NatGateway {
       start: [%2$s, start]
       stop: [%2$s, stop]
       monitor: {command: [%2$s, monitor], interval: 2s, timeout: 2s}
-      standby-check: [%2$s, check]
+      backup-check: [%2$s, check]
       migration-threshold: 1
     """
         .formatted(String.join(", ", tables), HOOK);

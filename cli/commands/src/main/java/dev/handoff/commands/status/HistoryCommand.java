@@ -63,7 +63,7 @@ public final class HistoryCommand extends BaseCommand {
       paramLabel = "KIND",
       split = ",",
       completionCandidates = Kinds.class,
-      description = "Show only entries of these kinds, such as owner-changed,node-silent.")
+      description = "Show only entries of these kinds, such as owner-changed,node-unreachable.")
   private List<String> kinds = List.of();
 
   @Option(

@@ -151,11 +151,11 @@ public final class StatusCommand extends BaseCommand {
     ClusterHealth health = ClusterHealth.of(view);
     List<JsonBuilder> problems =
         health.problems().stream()
-            .map(p -> JsonBuilder.of("level", p.level()).with("words", p.message()))
+            .map(p -> JsonBuilder.of("level", p.level()).with("message", p.message()))
             .toList();
     return JsonLine.of("status", view.at())
         .with("level", health.level())
-        .with("troubles", problems)
+        .with("problems", problems)
         .withMembersOf(view)
         .build();
   }

@@ -37,7 +37,7 @@ final class RolloutTest {
 
   @Test
   void namesTheNodesThatHaveNotConfirmedWhenTheTimeIsOver() throws Exception {
-    SimulatedCluster cluster = SimulatedCluster.after("standby-check-skipped");
+    SimulatedCluster cluster = SimulatedCluster.after("backup-check-skipped");
     ClusterSpec next = cluster.spec().withLimits(new Limits(9, Duration.ofHours(1)));
     operate(cluster, new OperatorCommand.Apply(next));
     List<String> open =
@@ -50,7 +50,7 @@ final class RolloutTest {
 
   @Test
   void anotherSpecEndsTheWait() throws Exception {
-    SimulatedCluster cluster = SimulatedCluster.after("standby-check-skipped");
+    SimulatedCluster cluster = SimulatedCluster.after("backup-check-skipped");
 
     assertEquals(
         List.of("another spec was applied in the meantime; 'handoff spec' shows it"),
@@ -59,7 +59,7 @@ final class RolloutTest {
 
   @Test
   void maintenanceEndsTheWait() throws Exception {
-    SimulatedCluster cluster = SimulatedCluster.after("standby-check-skipped");
+    SimulatedCluster cluster = SimulatedCluster.after("backup-check-skipped");
     operate(cluster, new OperatorCommand.Maintenance(true));
 
     assertEquals(

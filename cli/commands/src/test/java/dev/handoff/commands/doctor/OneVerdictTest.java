@@ -42,8 +42,8 @@ final class OneVerdictTest {
     "first-start,           node-a, true",
     "failover,              '',     false",
     "stopped-everywhere,    '',     false",
-    "standby-check-skipped, '',     true",
-    "standby-check-failed,  '',     false"
+    "backup-check-skipped, '',     true",
+    "backup-check-failed,  '',     false"
   })
   void allFourAgreeOnWhetherTheGroupCanFailOver(String scene, String untagged, boolean can)
       throws ClusterClientException {
@@ -108,7 +108,7 @@ final class OneVerdictTest {
 
   @Test
   void aFailoverHasOneDurationFromTheFaultUntilItIsServed() throws ClusterClientException {
-    SimulatedCluster cluster = SimulatedCluster.after("node-silent-and-back");
+    SimulatedCluster cluster = SimulatedCluster.after("node-unreachable-and-back");
     SimulatedClient client = new SimulatedClient(cluster);
     List<JournalEntry> journal = client.history(100);
 

@@ -10,8 +10,8 @@ import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -80,7 +80,7 @@ class DrillTest {
   void restoresManualMoveWithRemainingLifetime() throws Exception {
     cluster.constraints =
         List.of(
-            new OperatorConstraint(
+            new RuntimeConstraint(
                 "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(20))));
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
@@ -94,7 +94,7 @@ class DrillTest {
 
   @Test
   void restoresPermanentManualMove() throws Exception {
-    cluster.constraints = List.of(new OperatorConstraint("web", "a", Kind.PREFER, null));
+    cluster.constraints = List.of(new RuntimeConstraint("web", "a", Kind.PREFER, null));
     Exercise exercise = drill.check("web", null);
     drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
 
@@ -106,7 +106,7 @@ class DrillTest {
   void doesNotRestoreExpiredManualMove() throws Exception {
     cluster.constraints =
         List.of(
-            new OperatorConstraint(
+            new RuntimeConstraint(
                 "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(1))));
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
@@ -118,14 +118,14 @@ class DrillTest {
 
   @Test
   void refusesIfManuallyMovedToAnotherNode() {
-    cluster.constraints = List.of(new OperatorConstraint("web", "b", Kind.PREFER, null));
+    cluster.constraints = List.of(new RuntimeConstraint("web", "b", Kind.PREFER, null));
 
     refused("it was manually moved to b ('handoff clear web b' undoes that)");
   }
 
   @Test
   void refusesWhileANodeIsUnreachable() {
-    cluster.second = NodeState.SILENT;
+    cluster.second = NodeState.UNREACHABLE;
 
     refused("b is unreachable");
   }
@@ -212,7 +212,7 @@ class DrillTest {
   private static final class Cluster implements ClusterClient {
     final List<OperatorCommand> commands = new ArrayList<>();
     final List<JournalEntry> journal = new ArrayList<>();
-    NodeState second = NodeState.PRESENT;
+    NodeState second = NodeState.ONLINE;
     GroupState state = GroupState.ACTIVE;
     String owner = "a";
     long epoch = 3;
@@ -221,7 +221,7 @@ class DrillTest {
     List<String> reserve = List.of("b");
     Map<String, String> lastResort = Map.of();
     List<IneligibleNode> ineligible = List.of();
-    List<OperatorConstraint> constraints = List.of();
+    List<RuntimeConstraint> constraints = List.of();
 
     @Override
     public ApplyPreview preview(OperatorCommand command) {
@@ -284,8 +284,9 @@ class DrillTest {
           null,
           null,
           List.of(
-              new NodeView("a", NodeState.PRESENT, false, Map.of(), null, null, null, null),
-              new NodeView("b", second, false, Map.of(), null, null, null, null)),
+              new NodeView(
+                  "a", NodeState.ONLINE, false, Map.of(), Map.of(), null, null, null, null),
+              new NodeView("b", second, false, Map.of(), Map.of(), null, null, null, null)),
           List.of(group),
           calm.addresses(),
           List.of(),

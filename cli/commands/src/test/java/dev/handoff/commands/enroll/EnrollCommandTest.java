@@ -92,14 +92,14 @@ final class EnrollCommandTest {
   }
 
   @Test
-  void beginsWithTheStandby() throws IOException {
+  void beginsWithTheBackup() throws IOException {
     assertEquals(ExitCode.DONE, enroll(UP_TO_DATE + OWNER_IS_A), output::toString);
 
     assertEquals(List.of("a inspect", "b inspect", "b start_beacon", "a start_beacon"), calls());
   }
 
   @Test
-  void sparesTheOwnerAfterTheStandbyHasFailed() throws IOException {
+  void sparesTheOwnerAfterTheBackupHasFailed() throws IOException {
     assertEquals(ExitCode.FAILED, enroll(UP_TO_DATE + OWNER_IS_A + "[ $step = inspect ]"));
 
     assertEquals(List.of("a inspect", "b inspect", "b start_beacon"), calls());

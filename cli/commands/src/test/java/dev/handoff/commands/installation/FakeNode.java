@@ -90,7 +90,7 @@ public final class FakeNode {
 
   private void send(boolean leaving) {
     sequence++;
-    List<GroupReport> shown = leaving ? standby() : reports;
+    List<GroupReport> shown = leaving ? backup() : reports;
     Beat beat =
         Beat.builder(spec.cluster(), name, "boot-of-" + name)
             .sequence(sequence)
@@ -146,9 +146,9 @@ public final class FakeNode {
     return new ResourceReport(service.name(), runs ? State.RUNNING : State.STOPPED, 0, null);
   }
 
-  private List<GroupReport> standby() {
+  private List<GroupReport> backup() {
     return reports.stream()
-        .map(report -> new GroupReport(report.group(), report.epoch(), Progress.STANDBY))
+        .map(report -> new GroupReport(report.group(), report.epoch(), Progress.BACKUP))
         .toList();
   }
 
@@ -161,7 +161,7 @@ public final class FakeNode {
     incarnation = orders(text.s()).stamp().incarnation();
     List<GroupReport> obeyed = new ArrayList<>();
     for (Order order : orders(text.s()).orders()) {
-      Progress progress = order.role() == Role.ACTIVE ? Progress.ACTIVE : Progress.STANDBY;
+      Progress progress = order.role() == Role.ACTIVE ? Progress.ACTIVE : Progress.BACKUP;
       obeyed.add(new GroupReport(order.group(), order.epoch(), progress));
     }
     reports = obeyed;

@@ -105,9 +105,9 @@ final class WatchScreenTest {
   @Test
   void coloursReachTheTerminal() throws IOException {
     try (WatchScreen screen = new WatchScreen(terminal(80, 24))) {
-      screen.show(List.of(new AnsiColors(true).red("x SILENT")));
+      screen.show(List.of(new AnsiColors(true).red("x UNREACHABLE")));
 
-      assertEquals("x SILENT", shown(80, 24).getFirst());
+      assertEquals("x UNREACHABLE", shown(80, 24).getFirst());
     }
     assertTrue(written.toString(StandardCharsets.UTF_8).contains("\u001b[31m"));
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Finds what a tracked script changes besides reporting. As a monitor it runs on every node, so one
  * that takes the address back would fight the controller, and one that restarts a unit would start
- * it on a standby.
+ * it on a backup.
  */
 record CheckEffects(Remarks remarks, Source.Finder finder) {
 

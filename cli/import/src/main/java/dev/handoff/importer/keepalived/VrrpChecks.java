@@ -286,7 +286,7 @@ final class VrrpChecks {
    * Turns the weighted checks into probes, unless there is only one and it always moves the group.
    *
    * @param gap the difference between the two highest priorities
-   * @param mayBan whether the group preempts, and its checks can pass on a standby
+   * @param mayBan whether the group preempts, and its checks can pass on a backup
    */
   void convertWeights(String group, int gap, boolean mayBan, ImportedNames names) {
     List<Tracked> weighted = checks.values().stream().filter(check -> check.weight() != 0).toList();

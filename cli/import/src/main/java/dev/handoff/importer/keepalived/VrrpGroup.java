@@ -146,7 +146,7 @@ final class VrrpGroup {
     List<Field> keys = new ArrayList<>(checks.follows());
     Map<String, List<Field>> services = services(units);
     int gap = ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0;
-    // A check may fail on every standby if it needs something that only the owner has.
+    // A check may fail on every backup if it needs something that only the owner has.
     boolean mayBan =
         ranked.getLast().preempts() && named.onOwner().isEmpty() && !checks.mention(addresses::has);
     checks.convertWeights(name, gap, mayBan, names);

@@ -138,7 +138,7 @@ final class MetaAttributes {
       case "ordered", "collocated" -> "the resources of a group run together and in order";
       case "allow-migrate" -> "live migration is not supported";
       case "multiple-active" -> "there cannot be two owners: orders carry an epoch";
-      case "requires" -> "'fence' and 'isolation' decide what is waited for";
+      case "requires" -> "'fence' and 'self-fencing' decide what is waited for";
       case "remote-node", "container-attribute-target" -> "every node runs a beacon of its own";
       default -> "there is no such meta-attribute";
     };

@@ -22,7 +22,9 @@ final class Properties {
   private static final Map<String, String> REASONS =
       Map.ofEntries(
           Map.entry("stonith-action", FENCING),
-          Map.entry("stonith-watchdog-timeout", "an isolated node reboots: isolation: do: reboot"),
+          Map.entry(
+              "stonith-watchdog-timeout",
+              "a node that is cut off reboots: self-fencing: do: reboot"),
           Map.entry("startup-fencing", FENCING),
           Map.entry("fence-reaction", FENCING),
           Map.entry("default-action-timeout", "set it as op_defaults: timeout"),
@@ -140,7 +142,7 @@ final class Properties {
           policy.line(),
           what,
           alone
-              + "; to have an isolated node stop its groups, write isolation: {do: stop, after:"
+              + "; to have a node that is cut off stop its groups, write self-fencing: {do: stop, after:"
               + " …}");
     }
   }

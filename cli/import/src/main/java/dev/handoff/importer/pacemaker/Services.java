@@ -181,7 +181,7 @@ final class Services {
           }
           return action.equals("start")
               ? "a failed start bans the node for the group until 'cleanup'; another is tried"
-              : "'fence' and 'isolation' decide what follows a failed stop";
+              : "'fence' and 'self-fencing' decide what follows a failed stop";
         });
   }
 

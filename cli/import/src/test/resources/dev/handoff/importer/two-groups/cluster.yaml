@@ -6,7 +6,7 @@
 # fill in: cache-clone has no location that names a.example.com, b.example.com: it runs on every node, despite symmetric-cluster=false
 # fill in: node b.example.com: standby=on: a state, not a setting: after 'handoff apply', handoff standby b.example.com
 # fill in: property: maintenance-mode=true: a state, not a setting: after 'handoff apply', handoff maintenance on
-# fill in: property: no-quorum-policy=stop: nodes do not vote, the controller decides alone; to have an isolated node stop its groups, write isolation: {do: stop, after: …}
+# fill in: property: no-quorum-policy=stop: nodes do not vote, the controller decides alone; to have a node that is cut off stop its groups, write self-fencing: {do: stop, after: …}
 cluster: two-groups
 fence: stop
 symmetric-cluster: false

@@ -157,7 +157,7 @@ public final class LabPlans {
         service.stopTimeout(),
         service.runs(),
         own,
-        simulated ? List.of() : service.standbyCheck());
+        simulated ? List.of() : service.backupCheck());
   }
 
   /** Returns one line for each substitution. */

@@ -1,6 +1,7 @@
 package dev.handoff.lab.scenario;
 
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.ui.status.GroupState;
@@ -28,6 +29,10 @@ public sealed interface Expectation {
 
   /** A node reports this state for a service. */
   record ServiceIs(String resource, String node, ResourceReport.State state, Duration within)
+      implements Expectation {}
+
+  /** The check that a group follows gives this answer on a node. */
+  record Follows(String group, String node, Probe.Primary.Answer answer, Duration within)
       implements Expectation {}
 
   /** A node publishes this value of an attribute. */
@@ -76,6 +81,7 @@ public sealed interface Expectation {
           e.resource + " is " + Kebab.of(e.state) + " on " + e.node + within(e.within);
       case LinkIs e ->
           "the peer link of " + e.node + " " + (e.up ? "up" : "down") + within(e.within);
+      case Follows e -> e.node + " is " + e.answer.describe(e.group) + within(e.within);
       case AttributeIs e -> e.attribute + " of " + e.node + " is " + e.value + within(e.within);
       case TakenOver e -> e.group + " active on a node other than " + e.from + within(e.within);
       case NeverTwo e -> e.resource + " never ran on two nodes at once";

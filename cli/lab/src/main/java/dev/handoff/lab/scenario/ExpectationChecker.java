@@ -7,6 +7,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.InstanceCount;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Polls until an expectation is met or times out. */
 final class ExpectationChecker {
@@ -54,6 +56,7 @@ final class ExpectationChecker {
       case Expectation.GroupIs e -> until(e.within(), () -> group(e));
       case Expectation.FailCountIs e -> until(e.within(), () -> failCount(e));
       case Expectation.ServiceIs e -> until(e.within(), () -> service(e));
+      case Expectation.Follows e -> until(e.within(), () -> follows(e));
       case Expectation.AttributeIs e -> until(e.within(), () -> attribute(e));
       case Expectation.LinkIs e -> until(e.within(), () -> link(e));
       case Expectation.TakenOver e -> until(e.within(), () -> takenOver(e));
@@ -196,6 +199,18 @@ final class ExpectationChecker {
             + expected.node()
             + (value == null ? " is not defined" : " is " + value);
     return new StepResult(expected.value().equals(value), message);
+  }
+
+  private StepResult follows(Expectation.Follows expected) {
+    Probe.Primary.Answer answer =
+        target.view().stream()
+            .flatMap(view -> view.nodes().stream())
+            .filter(node -> node.name().equals(expected.node()))
+            .flatMap(node -> Stream.ofNullable(node.follows().get(expected.group())))
+            .findFirst()
+            .orElse(Probe.Primary.Answer.UNKNOWN);
+    return new StepResult(
+        answer == expected.answer(), "it is " + answer.describe(expected.group()));
   }
 
   private StepResult link(Expectation.LinkIs expected) {

@@ -4,6 +4,7 @@ import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
 import dev.handoff.config.Problems;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.ui.status.GroupState;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +57,13 @@ final class ExpectationReader {
       return new Expectation.AttributeIs(
           names.node(fields), names.attribute(fields), value == null ? "" : value, within(fields));
     }
+    if (fields.has("follows")) {
+      return new Expectation.Follows(
+          names.followingGroup(fields),
+          names.node(fields),
+          fields.choice("follows", Probe.Primary.Answer.PRIMARY),
+          within(fields));
+    }
     if (fields.has("link")) {
       boolean up = "up".equals(fields.oneOf("link", List.of("up", "down")));
       return new Expectation.LinkIs(names.node(fields), up, within(fields));
@@ -91,7 +99,7 @@ final class ExpectationReader {
         fields.place(),
         "'expect' does not say what is expected",
         "one of: group, resource, address, alert, attribute, gap, still, never-two, nowhere,"
-            + " cluster, link");
+            + " cluster, link, follows");
     return null;
   }
 

@@ -72,7 +72,7 @@ final class IdleWaiter {
                 || group.services().stream().anyMatch(service -> isInTransition(group, service)));
   }
 
-  /** Ignores a failed service on a standby node, which is retried indefinitely. */
+  /** Ignores a failed service on a backup, which is retried indefinitely. */
   private static boolean isInTransition(GroupView group, ServiceView service) {
     boolean isRetrying =
         service.state() == State.STARTING

@@ -63,15 +63,16 @@ public final class JsonReporter implements LabReporter {
               .with("threshold", h.threshold())
               .withOptional("on-fail", h.onFail())
               .with("detail", h.detail());
-      case ClusterEvent.NodeSilent h ->
-          line.with("node", h.node()).with("silent-ms", h.silentFor().toMillis());
+      case ClusterEvent.NodeUnreachable h ->
+          line.with("node", h.node()).with("unreachable-ms", h.unreachableFor().toMillis());
       case ClusterEvent.NodeReturned h -> line.with("node", h.node());
       case ClusterEvent.Held h -> line.with("group", h.group()).with("reason", h.hold().describe());
       case ClusterEvent.ClusterDestroyed h -> line.with("disposal", h.disposal().describe());
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,
-          ClusterEvent.NodeLeft _,
+          ClusterEvent.PrimaryChanged _,
+          ClusterEvent.NodeShutDown _,
           ClusterEvent.HandoverBegun _,
           ClusterEvent.GroupStopped _,
           ClusterEvent.GroupPartiallyActive _,

@@ -80,7 +80,7 @@ final class SpecNames {
 
   /** A node attribute that a probe publishes. */
   String attribute(Fields fields) {
-    List<String> published = spec.probes().stream().map(Probe::name).toList();
+    List<String> published = spec.namedProbes().map(Probe::name).toList();
     return declared(fields, "attribute", "probe", published);
   }
 

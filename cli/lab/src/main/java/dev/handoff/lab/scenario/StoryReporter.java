@@ -67,7 +67,7 @@ public final class StoryReporter implements LabReporter {
   @Override
   public synchronized void onEvent(JournalEntry entry) {
     if (entry.details() instanceof ClusterEvent.ResourceFailed
-        || entry.details() instanceof ClusterEvent.NodeSilent) {
+        || entry.details() instanceof ClusterEvent.NodeUnreachable) {
       print(JournalMessages.of(entry), line -> line);
     }
   }

@@ -59,7 +59,7 @@ public final class TextReporter implements LabReporter {
               + colors.bold(address.name())
               + (url == null ? " is " + address.displayName() : ": try it with curl " + url));
     }
-    line("  A client probes each address 100 times a second to measure outages.");
+    line("  A client calls each address 100 times a second to measure outages.");
     notes.forEach(note -> line("  " + note));
     line("");
     early.forEach(out);

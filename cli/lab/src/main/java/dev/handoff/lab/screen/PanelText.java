@@ -65,11 +65,11 @@ public final class PanelText {
   private static String describe(NodeView node, AnsiColors colors) {
     String presence =
         switch (node.presence()) {
-          case PRESENT -> "up";
+          case ONLINE -> "up";
           case OVERDUE -> "no recent heartbeat";
-          case SILENT -> colors.red("UNREACHABLE");
-          case LEFT -> "shut down";
-          case UNSEEN -> "never seen";
+          case UNREACHABLE -> colors.red("UNREACHABLE");
+          case SHUT_DOWN -> "shut down";
+          case NEVER_SEEN -> "never seen";
         };
     return node.standby() ? presence + ", standby" : presence;
   }

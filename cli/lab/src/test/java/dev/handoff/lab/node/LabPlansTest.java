@@ -203,7 +203,7 @@ final class LabPlansTest {
             "web",
             node,
             sample.beat(),
-            sample.isolation(),
+            sample.selfFencing(),
             spec.groups(),
             List.of(),
             List.of(),

@@ -61,7 +61,7 @@ final class FakeTarget implements ScenarioTarget {
   void failed(String node, int count) {
     nodes.put(
         node,
-        NodeRecord.UNSEEN.withFailures(Map.of("httpd", new Failures(count, 0, Samples.NOON))));
+        NodeRecord.NEVER_SEEN.withFailures(Map.of("httpd", new Failures(count, 0, Samples.NOON))));
   }
 
   void alert(String subject) {

@@ -52,12 +52,12 @@ final class JsonReporterTest {
             "threshold":2,"detail":"killed\"\
             """),
         Arguments.of(
-            new ClusterEvent.NodeSilent("a", Duration.ofSeconds(2)),
-            "\"event\":\"node-silent\",\"node\":\"a\",\"silent-ms\":2000"),
+            new ClusterEvent.NodeUnreachable("a", Duration.ofSeconds(2)),
+            "\"event\":\"node-unreachable\",\"node\":\"a\",\"unreachable-ms\":2000"),
         Arguments.of(
             new ClusterEvent.NodeReturned("a"), "\"event\":\"node-returned\",\"node\":\"a\""),
         Arguments.of(
-            new ClusterEvent.Held("front", new Hold.AllSilent()),
+            new ClusterEvent.Held("front", new Hold.AllUnreachable()),
             """
             "event":"held","group":"front",\
             "reason":"every node is unreachable, so nothing is moved until one reports again\"\

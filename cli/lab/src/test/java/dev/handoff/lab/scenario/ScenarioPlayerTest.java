@@ -44,7 +44,7 @@ final class ScenarioPlayerTest {
 
   @Test
   void distinguishesGroupStates() {
-    target.owned(1, "n1", new Phase.Settled(), new Hold.AllSilent());
+    target.owned(1, "n1", new Phase.Settled(), new Hold.AllUnreachable());
     assertTrue(advance(group("n1", GroupState.HELD, 1)));
     assertFalse(advance(group("n1", GroupState.STOPPED, 1)));
 

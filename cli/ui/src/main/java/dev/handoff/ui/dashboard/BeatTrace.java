@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The observed beats of one node since the first poll.
  *
- * @param presence unseen, present, silent or left, as recorded by the controller
+ * @param presence never-seen, online, unreachable or shut-down, as recorded by the controller
  * @param latest the newest beat
  * @param quietSince when the newest beat arrived; initially when the controller saw it, or else the
  *     first poll

@@ -49,9 +49,9 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
     DOWN,
     UNKNOWN,
     HELD,
-    PRESENT,
-    SILENT,
-    LEFT,
+    ONLINE,
+    UNREACHABLE,
+    SHUT_DOWN,
     MAINTENANCE
   }
 
@@ -72,8 +72,8 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
    * A period in one state.
    *
    * @param to null if it is ongoing
-   * @param what for a group: on, moving, stopped, partial, down, unknown, held; for a node:
-   *     present, silent, left; for the cluster: held, maintenance
+   * @param what for a group: on, moving, stopped, partial, down, unknown, held; for a node: online,
+   *     unreachable, shut-down; for the cluster: held, maintenance
    * @param node the group's node or destination
    * @param text description
    * @param epoch of the related handover; null if unknown
@@ -141,17 +141,18 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
       }
       for (NodeView node : view.nodes()) {
         LaneBuilder draft = draft(nodes, LaneKind.NODE, node.name());
-        if (node.presence() != NodeState.UNSEEN) {
+        if (node.presence() != NodeState.NEVER_SEEN) {
           SpanKind kind =
               switch (node.presence()) {
-                case SILENT -> SpanKind.SILENT;
-                case LEFT -> SpanKind.LEFT;
-                default -> SpanKind.PRESENT;
+                case UNREACHABLE -> SpanKind.UNREACHABLE;
+                case SHUT_DOWN -> SpanKind.SHUT_DOWN;
+                default -> SpanKind.ONLINE;
               };
           draft.fillIfEmpty(from, kind, null, Kebab.of(kind));
         }
         if (node.lastHeard() != null) {
-          draft.startSpan(node.lastHeard(), SpanKind.SILENT, null, "no recent heartbeat", null);
+          draft.startSpan(
+              node.lastHeard(), SpanKind.UNREACHABLE, null, "no recent heartbeat", null);
         }
         lanes.add(draft.since(from));
       }
@@ -198,19 +199,20 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.WarningCleared h -> lane(h.warning().group()).mark(entry, text);
         case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
         case ClusterEvent.NodeReturned h ->
-            node(h.node()).startSpan(at, SpanKind.PRESENT, null, "present", null);
-        case ClusterEvent.NodeSilent h -> {
-          Instant since = at.minus(h.silentFor());
+            node(h.node()).startSpan(at, SpanKind.ONLINE, null, "online", null);
+        case ClusterEvent.NodeUnreachable h -> {
+          Instant since = at.minus(h.unreachableFor());
           LaneBuilder lane = node(h.node());
-          lane.before(since, SpanKind.PRESENT, null, "present");
-          lane.startSpan(since, SpanKind.SILENT, null, text, null);
+          lane.before(since, SpanKind.ONLINE, null, "online");
+          lane.startSpan(since, SpanKind.UNREACHABLE, null, text, null);
         }
         // A member that is gone has no lane any more.
         case ClusterEvent.MemberChanged h -> cluster.mark(entry, text);
         case ClusterEvent.ProbeChanged h -> node(h.node()).mark(entry, text);
-        case ClusterEvent.NodeLeft h -> {
-          node(h.node()).before(at, SpanKind.PRESENT, null, "present");
-          node(h.node()).startSpan(at, SpanKind.LEFT, null, text, null);
+        case ClusterEvent.PrimaryChanged h -> node(h.node()).mark(entry, text);
+        case ClusterEvent.NodeShutDown h -> {
+          node(h.node()).before(at, SpanKind.ONLINE, null, "online");
+          node(h.node()).startSpan(at, SpanKind.SHUT_DOWN, null, text, null);
         }
         case ClusterEvent.Held h -> held(entry, h, text);
         case ClusterEvent.HoldEnded h -> holdEnded(entry, h, text);
@@ -236,7 +238,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         return;
       }
       lane(held.group()).startSpan(entry.at(), SpanKind.HELD, null, text, null);
-      if (held.hold() instanceof Hold.AllSilent) {
+      if (held.hold() instanceof Hold.AllUnreachable) {
         groups
             .values()
             .forEach(lane -> lane.startSpan(entry.at(), SpanKind.UNKNOWN, null, text, null));
@@ -249,7 +251,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         return;
       }
       lane(ended.group()).resume(entry.at());
-      if (ended.hold() instanceof Hold.AllSilent) {
+      if (ended.hold() instanceof Hold.AllUnreachable) {
         groups.values().forEach(lane -> lane.resume(entry.at()));
       }
     }

@@ -70,7 +70,7 @@ record Headline(Level level, String title, List<String> notes) {
   }
 
   private static Stream<IneligibleNode> fixable(GroupView group) {
-    return group.standbyCandidates().isEmpty()
+    return group.backups().isEmpty()
         ? group.ineligible().stream().filter(bar -> !bar.remedies().isEmpty())
         : Stream.empty();
   }
@@ -107,7 +107,7 @@ record Headline(Level level, String title, List<String> notes) {
     int min =
         view.groups().stream()
             .filter(group -> group.owner() != null && group.managed())
-            .mapToInt(group -> group.standbyCandidates().size())
+            .mapToInt(group -> group.backups().size())
             .min()
             .orElse(0);
     String more =
@@ -120,6 +120,6 @@ record Headline(Level level, String title, List<String> notes) {
   }
 
   private static boolean isOnline(NodeView node) {
-    return node.presence() == NodeState.PRESENT && !node.standby();
+    return node.presence() == NodeState.ONLINE && !node.standby();
   }
 }

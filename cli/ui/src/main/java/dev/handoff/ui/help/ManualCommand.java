@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "Read the manual: what to do about an alert, or a whole page.",
       "Each mail names its entry. Without a topic, the command lists the pages."
     },
-    footer = {"handoff manual node-silent", "handoff manual haproxy | less"})
+    footer = {"handoff manual node-unreachable", "handoff manual haproxy | less"})
 public final class ManualCommand extends BaseCommand {
 
   private static final Pattern ENTRY =

@@ -159,7 +159,7 @@ public final class MoveOutcome {
     };
   }
 
-  /** Whether a planned move may still fail, or has failed and the old owner does not serve yet. */
+  /** Whether a switchover may still fail, or has failed and the old owner does not serve yet. */
   private static boolean isUndecided(Assignment group, OperatorCommand command) {
     Phase.Handover handover = group.phase().handoverUnderWay();
     if (command instanceof OperatorCommand.Standby) {

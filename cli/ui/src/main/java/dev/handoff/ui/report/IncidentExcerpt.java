@@ -100,10 +100,11 @@ record IncidentExcerpt(List<JournalEntry> entries) {
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.NodeReturned _,
-          ClusterEvent.NodeSilent _,
+          ClusterEvent.NodeUnreachable _,
           ClusterEvent.ProbeChanged _,
+          ClusterEvent.PrimaryChanged _,
           ClusterEvent.MemberChanged _,
-          ClusterEvent.NodeLeft _ ->
+          ClusterEvent.NodeShutDown _ ->
           null;
     };
   }

@@ -42,7 +42,7 @@ public record BeatSnapshot(
   /**
    * The newest beat of one node.
    *
-   * @param presence unseen, present, silent or left, as the controller has recorded it
+   * @param presence never-seen, online, unreachable or shut-down, as the controller has recorded it
    * @param boot of the machine; null: no beat is there
    * @param sequence grows with every beat of a boot; zero: no beat is there
    * @param uptime the machine's monotonic clock when it was made; zero: no beat is there

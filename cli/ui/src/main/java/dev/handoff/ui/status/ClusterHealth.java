@@ -1,6 +1,6 @@
 package dev.handoff.ui.status;
 
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.Warning;
@@ -50,7 +50,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
               "maintenance is on: nothing fails over; it "
                   + TimeText.ends(view.at(), view.maintenanceUntil(), "handoff maintenance off")));
     }
-    if (view.closing() != null) {
+    if (view.deletionPolicy() != null) {
       problems.add(new Problem(Level.DEGRADED, "being destroyed"));
     }
     for (Warning warning : view.warnings()) {
@@ -63,8 +63,8 @@ public record ClusterHealth(Level level, List<Problem> problems) {
         problems.add(new Problem(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
       }
     }
-    view.manualPreferences().stream()
-        .filter(mark -> mark.kind() == OperatorConstraint.Kind.KEPT)
+    view.runtimeConstraints().stream()
+        .filter(mark -> mark.kind() == RuntimeConstraint.Kind.KEPT)
         .map(mark -> new Warning(WarningKind.MOVE_FAILED, mark.group(), null, mark.node(), ""))
         .forEach(warning -> problems.add(new Problem(Level.DEGRADED, warning.title())));
     for (NodeView node : view.nodes()) {
@@ -118,8 +118,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
       String waits = group.reasons().getFirst();
       return Optional.of(new Problem(Level.DEGRADED, group.name() + ": " + waits));
     }
-    boolean alone =
-        group.standbyCandidates().isEmpty() && group.managed() && !group.ineligible().isEmpty();
+    boolean alone = group.backups().isEmpty() && group.managed() && !group.ineligible().isEmpty();
     return alone
         ? Optional.of(
             new Problem(
@@ -129,7 +128,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
 
   private static Optional<Problem> of(NodeView node) {
     return switch (node.presence()) {
-      case PRESENT ->
+      case ONLINE ->
           node.standby()
               ? Optional.of(
                   new Problem(
@@ -138,9 +137,9 @@ public record ClusterHealth(Level level, List<Problem> problems) {
               : Optional.empty();
       case OVERDUE ->
           Optional.of(new Problem(Level.DEGRADED, node.name() + " has no recent heartbeat"));
-      case SILENT -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is UNREACHABLE"));
-      case LEFT -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is shut down"));
-      case UNSEEN ->
+      case UNREACHABLE -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is UNREACHABLE"));
+      case SHUT_DOWN -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is shut down"));
+      case NEVER_SEEN ->
           Optional.of(new Problem(Level.DEGRADED, node.name() + " has never sent a heartbeat"));
     };
   }

@@ -4,12 +4,13 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Instant;
@@ -23,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at the controller's clock
  * @param hold why the whole cluster is on hold; null if it is not
- * @param closing the deletion policy; null unless the cluster is being destroyed
+ * @param deletionPolicy the deletion policy; null unless the cluster is being destroyed
  * @param constraints the spec's constraints, one per line
- * @param manualPreferences manual moves and bans, and failed starts
+ * @param runtimeConstraints manual moves and bans, and what failed moves have left
  * @param incidents open incidents
  * @param warnings conditions that need an operator, except those that other members show
  * @param maintenanceUntil when maintenance expires; null if never, or if it is off
@@ -35,12 +36,12 @@ public record ClusterView(
     Instant at,
     boolean maintenance,
     @Nullable String hold,
-    @Nullable String closing,
+    @Nullable String deletionPolicy,
     List<NodeView> nodes,
     List<GroupView> groups,
     List<AddressView> addresses,
     List<String> constraints,
-    List<ManualPreference> manualPreferences,
+    List<ConstraintView> runtimeConstraints,
     List<IncidentView> incidents,
     List<Warning> warnings,
     @Nullable Instant maintenanceUntil) {
@@ -50,7 +51,7 @@ public record ClusterView(
     groups = List.copyOf(groups);
     addresses = List.copyOf(addresses);
     constraints = List.copyOf(constraints);
-    manualPreferences = List.copyOf(manualPreferences);
+    runtimeConstraints = List.copyOf(runtimeConstraints);
     incidents = List.copyOf(incidents);
     warnings = List.copyOf(warnings);
   }
@@ -59,6 +60,7 @@ public record ClusterView(
    * A node.
    *
    * @param attributes what location rules can ask for: of the spec, and of probes
+   * @param follows what the check of each group with {@code follows} says about this node, by group
    * @param lastHeard when an overdue node sent its last beat; otherwise null
    * @param link its link to each peer, by name; null without a link or without a recent beat
    * @param member how it comes to its pool or leaves it; null if there is nothing to say
@@ -69,12 +71,14 @@ public record ClusterView(
       NodeState presence,
       boolean standby,
       Map<String, String> attributes,
+      Map<String, Probe.Primary.Answer> follows,
       @Nullable Instant lastHeard,
       @Nullable Map<String, LinkReport.State> link,
       @Nullable String member,
       @Nullable String oldBeacon) {
     public NodeView {
       attributes = SortedCopy.of(attributes);
+      follows = SortedCopy.of(follows);
       link = link == null ? null : SortedCopy.of(link);
     }
   }
@@ -88,8 +92,8 @@ public record ClusterView(
    *     not started
    * @param members names of its addresses and services, in start order
    * @param managed whether the controller moves it
-   * @param standbyCandidates the other nodes that can take over the whole group now
-   * @param lastResort for each of those that a planned move may not use, a sentence that says so
+   * @param backups the other nodes that can take over the whole group now
+   * @param lastResort for each of those that a switchover may not use, a sentence that says so
    * @param ineligible the other nodes that cannot, and why
    * @param unready by node, what it has yet to show before the group may depend on it
    * @param service whether it is served
@@ -104,7 +108,7 @@ public record ClusterView(
       List<String> members,
       List<ServiceView> services,
       boolean managed,
-      List<String> standbyCandidates,
+      List<String> backups,
       Map<String, String> lastResort,
       List<IneligibleNode> ineligible,
       Map<String, String> unready,
@@ -114,14 +118,14 @@ public record ClusterView(
       reasons = List.copyOf(reasons);
       members = List.copyOf(members);
       services = List.copyOf(services);
-      standbyCandidates = List.copyOf(standbyCandidates);
+      backups = List.copyOf(backups);
       lastResort = SortedCopy.of(lastResort);
       ineligible = List.copyOf(ineligible);
     }
 
-    /** Returns the nodes that can take over, and that a planned move may use too. */
+    /** Returns the nodes that can take over, and that a switchover may use too. */
     public List<String> freeCandidates() {
-      return standbyCandidates.stream().filter(node -> !lastResort.containsKey(node)).toList();
+      return backups.stream().filter(node -> !lastResort.containsKey(node)).toList();
     }
 
     /** Returns the group without the texts that count seconds. */
@@ -136,7 +140,7 @@ public record ClusterView(
           members,
           services,
           managed,
-          standbyCandidates,
+          backups,
           lastResort,
           ineligible,
           unready,
@@ -161,7 +165,7 @@ public record ClusterView(
    *
    * @param about for example {@code group web}
    * @param id of its first alert
-   * @param times consecutive occurrences; zero if it was planned
+   * @param times consecutive occurrences; zero if no fault caused it
    */
   public record IncidentView(String about, String id, Instant since, int times) {}
 
@@ -205,13 +209,13 @@ public record ClusterView(
       @Nullable String url) {}
 
   /**
-   * A manual move or ban, or a failed start on a node.
+   * A constraint that is not in the spec: a manual move or ban, or the mark of a failed move.
    *
    * @param until when it expires; null if never
-   * @param lift the command that removes it
+   * @param undo the command that removes it
    */
-  public record ManualPreference(
-      String group, String node, Kind kind, @Nullable Instant until, String lift) {}
+  public record ConstraintView(
+      String group, String node, Kind kind, @Nullable Instant until, String undo) {}
 
   /**
    * Builds the view.
@@ -238,12 +242,12 @@ public record ClusterView(
         Instant.EPOCH,
         maintenance,
         hold,
-        closing,
+        deletionPolicy,
         nodes,
         groups.stream().map(GroupView::withoutTimes).toList(),
         addresses,
         constraints,
-        manualPreferences,
+        runtimeConstraints,
         incidents,
         warnings,
         maintenanceUntil);

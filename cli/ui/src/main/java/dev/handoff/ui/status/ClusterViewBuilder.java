@@ -11,10 +11,10 @@ import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.PoolMember;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeover;
@@ -31,14 +31,15 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.status.ClusterView.AddressView;
+import dev.handoff.ui.status.ClusterView.ConstraintView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.IncidentView;
 import dev.handoff.ui.status.ClusterView.IneligibleNode;
-import dev.handoff.ui.status.ClusterView.ManualPreference;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import java.lang.module.ModuleDescriptor.Version;
@@ -103,16 +104,16 @@ final class ClusterViewBuilder {
         record.constraints().stream()
             // A kept group stays until the next evaluation has asked the cloud again.
             .filter(c ->
-                c.kind() == OperatorConstraint.Kind.KEPT
+                c.kind() == RuntimeConstraint.Kind.KEPT
                     ? KeptGroups.isOnItsNode(record, c)
                     : !c.isOver(now))
             .map(constraint ->
-                new ManualPreference(
+                new ConstraintView(
                     constraint.group(),
                     constraint.node(),
                     constraint.kind(),
                     constraint.until(),
-                    constraint.lift()))
+                    constraint.undo()))
             .toList(),
         record.incidents().stream()
             .filter(incident -> incident.isOpen() && !Incidents.isReminder(incident))
@@ -144,12 +145,19 @@ final class ClusterViewBuilder {
     if (isPresent(node.name())) {
       beat(node.name()).ifPresent(beat -> attributes.putAll(beat.attributes()));
     }
+    Map<String, Probe.Primary.Answer> follows = new TreeMap<>();
+    for (Probe probe : record.spec().probes()) {
+      if (probe instanceof Probe.Primary primary && attributes.containsKey(primary.name())) {
+        follows.put(primary.group(), Probe.Primary.Answer.of(attributes.remove(primary.name())));
+      }
+    }
     if (serving.isOverdue(node.name())) {
       return new NodeView(
           node.name(),
           NodeState.OVERDUE,
           known.standby(),
           attributes,
+          follows,
           beat(node.name()).map(Beat::sent).orElse(null),
           null,
           member(node.name()),
@@ -160,6 +168,7 @@ final class ClusterViewBuilder {
         NodeState.of(known.presence()),
         known.standby(),
         attributes,
+        follows,
         null,
         link(node.name()),
         member(node.name()),
@@ -184,7 +193,7 @@ final class ClusterViewBuilder {
 
   private @Nullable String oldBeacon(String node) {
     String beacon = beat(node).map(beat -> beat.beacon().version()).orElse(null);
-    String controller = record.sightings().controllerVersion();
+    String controller = record.observations().controllerVersion();
     try {
       return beacon != null
               && controller != null
@@ -207,7 +216,7 @@ final class ClusterViewBuilder {
   }
 
   private boolean isPresent(String node) {
-    return record.node(node).presence() == NodeRecord.Presence.PRESENT && !serving.isOverdue(node);
+    return record.node(node).presence() == NodeRecord.Presence.ONLINE && !serving.isOverdue(node);
   }
 
   private Optional<Beat> beat(String node) {
@@ -231,7 +240,7 @@ final class ClusterViewBuilder {
         assignment.owner(),
         assignment.epoch(),
         detail(group, assignment),
-        Stream.concat(reasons(assignment), awaitedProbes(assignment)).toList(),
+        Stream.concat(reasons(assignment), awaitedInspections(assignment)).toList(),
         group.resources().stream().map(Resource::name).toList(),
         services,
         group.managed(),
@@ -306,12 +315,12 @@ final class ClusterViewBuilder {
   }
 
   /** Explains why a newly added service has not started. */
-  private Stream<String> awaitedProbes(Assignment assignment) {
-    return assignment.awaitingProbes().stream()
-        .flatMap(service -> others(assignment).flatMap(node -> awaitedProbes(service, node)));
+  private Stream<String> awaitedInspections(Assignment assignment) {
+    return assignment.awaitingInspection().stream()
+        .flatMap(service -> others(assignment).flatMap(node -> awaitedInspections(service, node)));
   }
 
-  private Stream<String> awaitedProbes(String service, String node) {
+  private Stream<String> awaitedInspections(String service, String node) {
     Optional<ResourceReport.State> reported =
         beat(node).flatMap(beat -> beat.resource(service)).map(ResourceReport::state);
     boolean isKnown = reported.filter(state -> state != ResourceReport.State.UNKNOWN).isPresent();

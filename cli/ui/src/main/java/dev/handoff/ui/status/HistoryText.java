@@ -53,7 +53,7 @@ public final class HistoryText {
           h.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.WARNING : Mark.NONE;
       case ClusterEvent.HandoverBegun _ -> Mark.MOVING;
       case ClusterEvent.ResourceFailed _,
-          ClusterEvent.NodeSilent _,
+          ClusterEvent.NodeUnreachable _,
           ClusterEvent.DriftFound _,
           ClusterEvent.FallbackBegun _,
           ClusterEvent.StartFailed _,
@@ -69,7 +69,8 @@ public final class HistoryText {
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.ProbeChanged _,
-          ClusterEvent.NodeLeft _ ->
+          ClusterEvent.PrimaryChanged _,
+          ClusterEvent.NodeShutDown _ ->
           Mark.NONE;
     };
   }

@@ -30,12 +30,13 @@ public final class JournalMessages {
       case ClusterEvent.ClusterDestroyed h ->
           "the cluster is deleted: " + h.disposal().describe() + addresses(h);
       case ClusterEvent.NodeReturned h -> h.node() + " is online";
-      case ClusterEvent.NodeSilent h ->
-          h.node() + " is unreachable: no heartbeat for " + TimeText.span(h.silentFor());
+      case ClusterEvent.NodeUnreachable h ->
+          h.node() + " is unreachable: no heartbeat for " + TimeText.span(h.unreachableFor());
       case ClusterEvent.ProbeChanged h ->
           h.describe() + (h.before() == null ? "" : " (was " + h.before() + ")");
+      case ClusterEvent.PrimaryChanged h -> h.describe();
       case ClusterEvent.MemberChanged h -> h.describe();
-      case ClusterEvent.NodeLeft h -> h.node() + " is shutting down cleanly";
+      case ClusterEvent.NodeShutDown h -> h.node() + " is shutting down cleanly";
       case ClusterEvent.ResourceFailed h ->
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
       case ClusterEvent.ResourceRecovered h -> recovered(h);
@@ -125,7 +126,7 @@ public final class JournalMessages {
             h.to(),
             addresses,
             TimeText.span(timing.total()),
-            h.cause().isUnplanned() ? "fault" : "decision");
+            h.cause().isFailure() ? "fault" : "decision");
   }
 
   private static String because(@Nullable String detail) {

@@ -110,6 +110,6 @@ final class MemberText {
         && view.nodes().stream()
             .anyMatch(n ->
                 n.name().equals(service.node())
-                    && Set.of(NodeState.PRESENT, NodeState.OVERDUE).contains(n.presence()));
+                    && Set.of(NodeState.ONLINE, NodeState.OVERDUE).contains(n.presence()));
   }
 }

@@ -4,7 +4,7 @@ import static dev.handoff.ui.text.RelativeTime.left;
 import static dev.handoff.ui.text.RelativeTime.moment;
 import static dev.handoff.ui.text.RelativeTime.since;
 
-import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.ResourceReport;
@@ -12,10 +12,10 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.text.FailCounts;
+import dev.handoff.ui.status.ClusterView.ConstraintView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.IncidentView;
 import dev.handoff.ui.status.ClusterView.IneligibleNode;
-import dev.handoff.ui.status.ClusterView.ManualPreference;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import dev.handoff.ui.text.AnsiColors;
@@ -25,11 +25,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Renders a cluster's health, groups, addresses, standby nodes and nodes. Then, like {@code crm_mon
+ * Renders a cluster's health, groups, addresses, backups and nodes. Then, like {@code crm_mon
  * -Af1}: attributes, fail-counts, failed actions, constraints, and manual moves and bans. Empty
  * sections are omitted.
  */
@@ -76,9 +77,10 @@ public final class StatusText {
                     health.level(),
                     health.problems().isEmpty() ? allClear() : "")));
     health.problems().forEach(p -> rows.add(row(mark(p.level()), 0, p.message())));
-    if (view.closing() != null) {
+    if (view.deletionPolicy() != null) {
       rows.add(
-          Row.heading("BEING DESTROYED: " + view.closing() + "; 'handoff apply' cancels this"));
+          Row.heading(
+              "BEING DESTROYED: " + view.deletionPolicy() + "; 'handoff apply' cancels this"));
     }
     section("Groups", view.groups().stream().flatMap(this::group));
     section("Nodes", view.nodes().stream().map(this::node));
@@ -88,7 +90,8 @@ public final class StatusText {
     section("Failed actions", services().flatMap(service -> failed(service).stream()));
     section("Warnings", services().filter(StatusText::hasWarning).map(this::warning));
     section("Constraints", view.constraints().stream().map(line -> row(Mark.NONE, 0, line)));
-    section("Manual moves and bans", view.manualPreferences().stream().map(this::manualConstraint));
+    section("Manual moves and bans", runtimeConstraints(kind -> !kind.isFailure()));
+    section("Failed moves", runtimeConstraints(Kind::isFailure));
     return rows;
   }
 
@@ -101,8 +104,7 @@ public final class StatusText {
     if (!stopped.isEmpty()) {
       return ", stopped by the spec: " + String.join(", ", stopped);
     }
-    boolean reserves =
-        view.groups().stream().noneMatch(group -> group.standbyCandidates().isEmpty());
+    boolean reserves = view.groups().stream().noneMatch(group -> group.backups().isEmpty());
     return ", everything is served" + (reserves ? " and can fail over" : "");
   }
 
@@ -134,16 +136,16 @@ public final class StatusText {
   private Row node(NodeView node) {
     String presence =
         switch (node.presence()) {
-          case PRESENT -> "online";
+          case ONLINE -> "online";
           case OVERDUE -> "NO RECENT HEARTBEAT";
-          case SILENT -> "UNREACHABLE";
-          case LEFT -> "offline: it was shut down";
-          case UNSEEN -> "never seen";
+          case UNREACHABLE -> "UNREACHABLE";
+          case SHUT_DOWN -> "offline: it was shut down";
+          case NEVER_SEEN -> "never seen";
         };
     Mark mark =
         switch (node.presence()) {
-          case PRESENT -> node.standby() ? Mark.WARNING : Mark.HEALTHY;
-          case SILENT -> Mark.BROKEN;
+          case ONLINE -> node.standby() ? Mark.WARNING : Mark.HEALTHY;
+          case UNREACHABLE -> Mark.BROKEN;
           default -> Mark.WARNING;
         };
     return named(
@@ -151,9 +153,16 @@ public final class StatusText {
         node.name(),
         presence
             + (node.standby() ? ", standby" : "")
+            + follows(node)
             + (node.member() == null ? "" : ", " + node.member())
             + link(node)
             + oldBeacon(node));
+  }
+
+  private static String follows(NodeView node) {
+    return node.follows().entrySet().stream()
+        .map(each -> ", " + each.getValue().describe(each.getKey()))
+        .collect(Collectors.joining());
   }
 
   private static String oldBeacon(NodeView node) {
@@ -212,13 +221,13 @@ public final class StatusText {
 
   /** Lists the nodes that can take over, and why the others cannot. */
   private List<Row> reserve(GroupView group) {
-    int others = group.standbyCandidates().size() + group.ineligible().size();
+    int others = group.backups().size() + group.ineligible().size();
     if (group.owner() == null || !group.managed() || group.state() == GroupState.PARTIAL) {
       return List.of();
     }
     List<Row> all = new ArrayList<>();
 
-    if (group.standbyCandidates().isEmpty()) {
+    if (group.backups().isEmpty()) {
       String none = others == 0 ? "none: there is no other node" : "none";
       all.add(named(others == 0 ? Mark.NONE : Mark.WARNING, "  backup", none));
     } else if (!group.freeCandidates().isEmpty()) {
@@ -295,29 +304,35 @@ public final class StatusText {
     return named(Mark.NONE, service.node(), service.name() + ": " + service.detail());
   }
 
-  /** Describes a manual move or ban, its remaining time and how to remove it. */
-  private Row manualConstraint(ManualPreference preference) {
+  private Stream<Row> runtimeConstraints(Predicate<Kind> wanted) {
+    return view.runtimeConstraints().stream()
+        .filter(constraint -> wanted.test(constraint.kind()))
+        .map(this::runtimeConstraint);
+  }
+
+  /** Describes a move, a ban or a failed move, its remaining time and how to remove it. */
+  private Row runtimeConstraint(ConstraintView constraint) {
     String description =
-        switch (preference.kind()) {
-          case PREFER -> "prefers " + preference.node() + " since a move";
-          case MOVE -> "asked to move to " + preference.node();
-          case AWAY, DRAIN -> "asked to leave " + preference.node();
-          case BAN -> "BANNED from " + preference.node();
-          case ADDRESS_REFUSED -> "the cloud refused to move it to " + preference.node();
-          case NOT_REACHED -> "its outside-check failed on " + preference.node();
-          case START_FAILED -> "did not start on " + preference.node();
-          case KEPT -> preference.node() + " still serves it, because its move has failed";
+        switch (constraint.kind()) {
+          case PREFER -> "prefers " + constraint.node() + " since a move";
+          case MOVE -> "asked to move to " + constraint.node();
+          case AWAY, DRAIN -> "asked to leave " + constraint.node();
+          case BAN -> "BANNED from " + constraint.node();
+          case ADDRESS_REFUSED -> "the cloud refused to move it to " + constraint.node();
+          case NOT_REACHED -> "its outside-check failed on " + constraint.node();
+          case START_FAILED -> "did not start on " + constraint.node();
+          case KEPT -> constraint.node() + " still serves it, because its move has failed";
         };
-    Instant until = preference.until();
+    Instant until = constraint.until();
     String end = until == null ? "no end" : left(view.at(), until) + " left";
-    boolean against = preference.kind() == Kind.BAN || preference.kind().isFailure();
-    String rest = ", " + end + "; undo: " + preference.lift();
-    if (preference.kind() == Kind.KEPT) {
+    boolean against = constraint.kind() == Kind.BAN || constraint.kind().isFailure();
+    String rest = ", " + end + "; undo: " + constraint.undo();
+    if (constraint.kind() == Kind.KEPT) {
       rest =
           until == null
-              ? "; allow another attempt: " + preference.lift()
+              ? "; allow another attempt: " + constraint.undo()
               : "; Handoff asks the cloud each minute";
     }
-    return named(against ? Mark.WARNING : Mark.NONE, preference.group(), description + rest);
+    return named(against ? Mark.WARNING : Mark.NONE, constraint.group(), description + rest);
   }
 }

@@ -9,7 +9,7 @@ import * as timeline from "./timeline.js";
 
 const RANGES = [600, 3600, 21_600, 86_400];
 const LOUD = new Set(["owner-changed", "held", "group-stopped", "group-partially-active"]);
-const BAD = new Set(["node-silent", "resource-failed", "group-stopped", "group-partially-active", "start-failed", "address-move-refused", "held"]);
+const BAD = new Set(["node-unreachable", "resource-failed", "group-stopped", "group-partially-active", "start-failed", "address-move-refused", "held"]);
 const GOOD = new Set(["owner-changed", "node-returned", "hold-ended", "resource-recovered"]);
 
 const beatTraces = new BeatTraces(byId("traces"));
@@ -74,11 +74,11 @@ function draw() {
   }
   timeline.draw(byId("timeline"), state, beatTraces.now(), reach, chosen,
     (handover) => choose({kind: "handover", entry: handover.entry}));
-  keyed(byId("legend"), ["failover", "planned", "silent", "unknown", "failed"], (k) => k, legend, () => {});
+  keyed(byId("legend"), ["failover", "switchover", "unreachable", "unknown", "failed"], (k) => k, legend, () => {});
 }
 
 function legend(kind) {
-  const words = {failover: "failover", planned: "planned start or move", silent: "unreachable, or not served", unknown: "not known", failed: "a service failed"};
+  const words = {failover: "failover", switchover: "start or switchover", unreachable: "unreachable, or not served", unknown: "not known", failed: "a service failed"};
   return html("li", {}, html("i", {class: kind}, kind === "failed" ? "×" : ""), words[kind]);
 }
 

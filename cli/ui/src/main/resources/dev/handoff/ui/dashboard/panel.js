@@ -3,6 +3,9 @@
 import {ago, at, clock, html, millis, span, stamp} from "./dom.js";
 import {PRESENCE, count, links} from "./picture.js";
 
+// The kinds of runtime constraints that an operator sets. The controller sets the others.
+const MANUAL = new Set(["prefer", "move", "away", "ban"]);
+
 const paragraphs = (lines) => (lines ?? []).map((line) => html("p", {}, line));
 
 const list = (title, lines) => (lines ?? []).length === 0 ? []
@@ -42,18 +45,21 @@ export function node(name, state, now) {
   }
   const services = (state.view.groups ?? []).flatMap((g) =>
     (g.services ?? []).filter((s) => s.node === name).map((s) => ({...s, group: g.name})));
-  const constraints = (state.view.manualPreferences ?? []).filter((b) => b.node === name)
-    .map((b) => `${b.kind} of ${b.group}${b.until ? `, until ${clock(at(b.until))}` : ""}; undo: ${b.lift}`);
+  const constraints = (manual) => (state.view.runtimeConstraints ?? [])
+    .filter((c) => c.node === name && MANUAL.has(c.kind) === manual)
+    .map((c) => `${c.kind} of ${c.group}${c.until ? `, until ${clock(at(c.until))}` : ""}; undo: ${c.undo}`);
   return {
     title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}${found.member ? `, ${found.member}` : ""}`,
     body: [
       facts(Object.entries(found.attributes ?? {})),
+      ...list("Groups that follow a primary", Object.entries(found.follows ?? {}).map(([group, answer]) => `${group}: ${answer.replace("-", " ")}`)),
       ...list("Peer link", links(found)),
       ...list("Services", services.map((s) =>
         `${s.name} (${s.group}): ${s.state}` + (s.failCount ? `, failed ${count(s)}` : "")
         + (s.lastFailure ? `, last ${ago(now - at(s.lastFailure))}` : "")
         + (s.lastDetail ? `: ${s.lastDetail}` : s.detail ? `: ${s.detail}` : ""))),
-      ...list("Manual moves and bans", constraints),
+      ...list("Manual moves and bans", constraints(true)),
+      ...list("Failed moves", constraints(false)),
       ...(found.standby ? [html("p", {}, html("code", {}, `handoff online ${name}`), " ends standby.")] : []),
     ],
   };

@@ -148,11 +148,11 @@ function look({state, service}) {
 export const links = (node) => Object.entries(node.link ?? {}).map(([peer, state]) => `${peer}: ${LINK[state]}`);
 const LINK = {up: "up", failsafe: "up, but that node cannot reach the store", down: "down", lost: "down", released: "down"};
 
-export const PRESENCE = {present: "online", overdue: "no recent heartbeat", silent: "UNREACHABLE", left: "shut down", unseen: "never seen"};
+export const PRESENCE = {online: "online", overdue: "no recent heartbeat", unreachable: "UNREACHABLE", "shut-down": "shut down", "never-seen": "never seen"};
 
 function drawNode(element, {node, x, y, head, width, height: tall}, view, chosen) {
   const here = (view.groups ?? []).filter((g) => g.owner === node.name).map((g) => g.name);
-  const draining = node.presence === "present" && Boolean(node.member?.startsWith("draining"));
+  const draining = node.presence === "online" && Boolean(node.member?.startsWith("draining"));
   const state = (draining ? "draining" : PRESENCE[node.presence]) + (node.standby ? ", standby" : "");
   const is = chosen?.kind === "node" && chosen.name === node.name;
   set(element, {
@@ -165,7 +165,7 @@ function drawNode(element, {node, x, y, head, width, height: tall}, view, chosen
   set(frame, {width, height: tall});
   set(presence, {x: width - PAD - 4});
   // The bold digits of an instance's id are as wide as the letters of a larger font.
-  text(name, fit(node.name, width - 62 - state.length * (node.presence === "silent" ? 9 : 6.6), 16.5));
+  text(name, fit(node.name, width - 62 - state.length * (node.presence === "unreachable" ? 9 : 6.6), 16.5));
   text(presence, state);
   text(where, fit(whereabouts(node), width - 34 - PAD, 10.5));
   set(idle, {y: head + 18});
@@ -174,7 +174,7 @@ function drawNode(element, {node, x, y, head, width, height: tall}, view, chosen
 
 /** Whether a node that runs nothing could take over, and if not, why. */
 function standing(node, view) {
-  if (node.presence !== "present") return "cannot take over";
+  if (node.presence !== "online") return "cannot take over";
   if (node.standby) return "kept empty: standby";
   if (node.member) return node.member.replace(/^draining: /, "").split(":")[0];
   const ineligible = (view.groups ?? []).flatMap((g) => (g.ineligible ?? [])

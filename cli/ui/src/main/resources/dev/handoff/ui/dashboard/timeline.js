@@ -123,7 +123,7 @@ function drawMark(element, mark, middle) {
 function drawHandover(element, {handover, failover, text: words, x, width}, lane, chosen) {
   const is = chosen?.kind === "handover" && chosen.entry === handover.entry;
   set(element, {
-    class: `handover ${failover ? "" : "planned"} ${handover.outcome} ${is ? "chosen" : ""}`,
+    class: `handover ${failover ? "" : "switchover"} ${handover.outcome} ${is ? "chosen" : ""}`,
     "aria-pressed": is,
     "aria-label": `${clock(at(handover.begun))} ${words}`,
   });

@@ -70,7 +70,7 @@ export class BeatTraces {
   }
 
   #isQuiet(node) {
-    return node.latest.boot == null || node.presence !== "present"
+    return node.latest.boot == null || node.presence !== "online"
       || this.#quiet(node) > this.#beat.timeout + millis(node.latest.quietDelay);
   }
 
@@ -105,7 +105,7 @@ export class BeatTraces {
 
   #words(node) {
     if (node.latest.boot == null) return "no heartbeat yet";
-    if (node.presence === "left") return "shut down";
+    if (node.presence === "shut-down") return "shut down";
     const quiet = this.#quiet(node);
     return this.#isQuiet(node) ? `no heartbeat for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
   }

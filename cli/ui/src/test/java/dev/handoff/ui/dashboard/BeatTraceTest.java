@@ -86,14 +86,7 @@ final class BeatTraceTest {
   void anUrgentBeatIsSeen() {
     NodeBeat urgent =
         new NodeBeat(
-            "a",
-            NodeState.PRESENT,
-            "boot",
-            11,
-            Duration.ofMillis(1_300),
-            true,
-            Duration.ZERO,
-            null);
+            "a", NodeState.ONLINE, "boot", 11, Duration.ofMillis(1_300), true, Duration.ZERO, null);
 
     BeatTrace trace =
         BeatTrace.first(beat("boot", 10, 1_000), NOON).withPoll(urgent, NOON, NOON.plusMillis(400));
@@ -124,7 +117,7 @@ final class BeatTraceTest {
   private static NodeBeat beat(@Nullable String boot, long sequence, long uptimeMillis) {
     return new NodeBeat(
         "a",
-        NodeState.PRESENT,
+        NodeState.ONLINE,
         boot,
         sequence,
         Duration.ofMillis(uptimeMillis),

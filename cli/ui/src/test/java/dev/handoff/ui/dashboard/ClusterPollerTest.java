@@ -64,8 +64,7 @@ final class ClusterPollerTest {
         SampleViews.view(
             SampleViews.group(GroupState.MOVING, "b", "starting services", 0),
             List.of(
-                SampleViews.node("a", NodeState.PRESENT),
-                SampleViews.node("b", NodeState.PRESENT)));
+                SampleViews.node("a", NodeState.ONLINE), SampleViews.node("b", NodeState.ONLINE)));
     for (int i = 0; i < 4; i++) {
       poller.poll();
       clock.passes(Duration.ofMillis(250));

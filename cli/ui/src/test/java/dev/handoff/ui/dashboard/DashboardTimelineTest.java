@@ -69,14 +69,14 @@ final class DashboardTimelineTest {
     Lane b =
         lanes(
                 journal(
-                    100, new ClusterEvent.NodeSilent("b", Duration.ofSeconds(8)),
+                    100, new ClusterEvent.NodeUnreachable("b", Duration.ofSeconds(8)),
                     40, new ClusterEvent.NodeReturned("b")))
             .get(2);
 
-    assertEquals(List.of("present", "silent", "present"), whats(b));
-    Span silent = b.spans().get(1);
-    assertEquals(NOON.minusSeconds(108), silent.from());
-    assertEquals(NOON.minusSeconds(40), silent.to());
+    assertEquals(List.of("online", "unreachable", "online"), whats(b));
+    Span unreachable = b.spans().get(1);
+    assertEquals(NOON.minusSeconds(108), unreachable.from());
+    assertEquals(NOON.minusSeconds(40), unreachable.to());
   }
 
   @Test
@@ -86,10 +86,10 @@ final class DashboardTimelineTest {
         lanes(
                 journal(
                     yesterday + 100, new ClusterEvent.NodeReturned("b"),
-                    yesterday + 50, new ClusterEvent.NodeSilent("b", Duration.ofSeconds(8))))
+                    yesterday + 50, new ClusterEvent.NodeUnreachable("b", Duration.ofSeconds(8))))
             .get(2);
 
-    assertEquals(List.of("silent"), whats(b));
+    assertEquals(List.of("unreachable"), whats(b));
     assertEquals(YESTERDAY, b.spans().getFirst().from());
   }
 
@@ -159,9 +159,10 @@ final class DashboardTimelineTest {
           switch (random.nextInt(10)) {
             case 0 -> begun("a", node, number);
             case 1 -> changed("a", node, number);
-            case 2 -> new ClusterEvent.NodeSilent(node, Duration.ofSeconds(random.nextInt(9_000)));
+            case 2 ->
+                new ClusterEvent.NodeUnreachable(node, Duration.ofSeconds(random.nextInt(9_000)));
             case 3 -> new ClusterEvent.NodeReturned(node);
-            case 4 -> new ClusterEvent.NodeLeft(node);
+            case 4 -> new ClusterEvent.NodeShutDown(node);
             case 5 -> new ClusterEvent.Held(random.nextBoolean() ? "web" : null, hold);
             case 6 -> new ClusterEvent.HoldEnded(random.nextBoolean() ? "web" : null, hold);
             case 7 ->

@@ -65,9 +65,9 @@ final class FakeClient implements ClusterClient {
         new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8)),
         List.of(
             new NodeBeat(
-                "a", NodeState.PRESENT, "boot-a", sequence, uptime, false, Duration.ZERO, null),
+                "a", NodeState.ONLINE, "boot-a", sequence, uptime, false, Duration.ZERO, null),
             new NodeBeat(
-                "b", NodeState.PRESENT, "boot-b", sequence, uptime, false, Duration.ZERO, null)));
+                "b", NodeState.ONLINE, "boot-b", sequence, uptime, false, Duration.ZERO, null)));
   }
 
   @Override

@@ -29,7 +29,7 @@ final class HeadlineTest {
         Headline.of(
             view(
                 group(GroupState.ACTIVE, "a", null, 1),
-                List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT))));
+                List.of(node("a", NodeState.ONLINE), node("b", NodeState.ONLINE))));
 
     assertEquals(Level.OK, headline.level());
     assertEquals(
@@ -38,12 +38,12 @@ final class HeadlineTest {
   }
 
   @Test
-  void groupWithoutStandbyNodeNamesTheFix() {
+  void groupWithoutBackupNamesTheFix() {
     Headline headline =
         Headline.of(
             view(
                 group(GroupState.ACTIVE, "b", null, 2),
-                List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT))));
+                List.of(node("a", NodeState.ONLINE), node("b", NodeState.ONLINE))));
 
     assertEquals(Level.DEGRADED, headline.level());
     assertEquals("web is served by b.", headline.title());
@@ -61,7 +61,7 @@ final class HeadlineTest {
         Headline.of(
             view(
                 group(GroupState.ACTIVE, "a", null, 0),
-                List.of(node("a", NodeState.PRESENT), node("b", NodeState.SILENT))));
+                List.of(node("a", NodeState.ONLINE), node("b", NodeState.UNREACHABLE))));
 
     assertEquals(Level.DEGRADED, headline.level());
     assertEquals("b is UNREACHABLE.", headline.notes().getFirst());
@@ -73,11 +73,11 @@ final class HeadlineTest {
     Headline headline =
         Headline.of(
             view(
-                group(GroupState.MOVING, "b", "moving addresses: a is silent", 0),
-                List.of(node("a", NodeState.SILENT), node("b", NodeState.PRESENT))));
+                group(GroupState.MOVING, "b", "moving addresses: a is unreachable", 0),
+                List.of(node("a", NodeState.UNREACHABLE), node("b", NodeState.ONLINE))));
 
     assertEquals(Level.MOVING, headline.level());
-    assertEquals("web moves: moving addresses: a is silent.", headline.title());
+    assertEquals("web moves: moving addresses: a is unreachable.", headline.title());
     assertTrue(headline.notes().contains("a is UNREACHABLE."), headline.notes()::toString);
   }
 
@@ -87,7 +87,7 @@ final class HeadlineTest {
         Headline.of(
             view(
                 group(GroupState.STOPPED, null, "no node may run it", 2),
-                List.of(node("a", NodeState.PRESENT), node("b", NodeState.SILENT))));
+                List.of(node("a", NodeState.ONLINE), node("b", NodeState.UNREACHABLE))));
 
     assertEquals(Level.DOWN, headline.level());
     assertEquals("web is not served: no node may run it.", headline.title());

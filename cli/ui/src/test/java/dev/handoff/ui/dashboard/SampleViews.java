@@ -11,9 +11,9 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Score;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.AddressView;
+import dev.handoff.ui.status.ClusterView.ConstraintView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.IneligibleNode;
-import dev.handoff.ui.status.ClusterView.ManualPreference;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import dev.handoff.ui.status.GroupState;
@@ -54,11 +54,11 @@ public final class SampleViews {
   public static ClusterView healthy() {
     return view(
         group(GroupState.ACTIVE, "a", null, 0),
-        List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT)));
+        List.of(node("a", NodeState.ONLINE), node("b", NodeState.ONLINE)));
   }
 
   static ClusterView view(
-      GroupView group, List<NodeView> nodes, ManualPreference... manualPreferences) {
+      GroupView group, List<NodeView> nodes, ConstraintView... runtimeConstraints) {
     String at = group.owner() == null ? "nowhere" : "at " + group.owner();
     return new ClusterView(
         "shop",
@@ -70,14 +70,14 @@ public final class SampleViews {
         List.of(group),
         List.of(new AddressView("ip", "elastic-ip 203.0.113.10", group.owner(), at, true, null)),
         List.of(),
-        List.of(manualPreferences),
+        List.of(runtimeConstraints),
         List.of(),
         List.of(),
         null);
   }
 
   static NodeView node(String name, NodeState presence) {
-    return new NodeView(name, presence, false, Map.of(), null, null, null, null);
+    return new NodeView(name, presence, false, Map.of(), Map.of(), null, null, null, null);
   }
 
   /** Returns the group, running on its owner, with the given fail-count on node a. */

@@ -23,7 +23,7 @@ final class ManualCommandTest {
 
   @Test
   void anAlertsNameGivesItsEntryAndNoOther() {
-    String entry = read("node-silent");
+    String entry = read("node-unreachable");
 
     assertTrue(entry.startsWith("### NODE is unreachable\n") && entry.contains("\n1. "), entry);
     assertEquals(1, entry.lines().filter(line -> line.startsWith("###")).count(), entry);
@@ -41,6 +41,6 @@ final class ManualCommandTest {
 
   @Test
   void aMistypedTopicGetsASuggestion() {
-    assertTrue(read("node-slient").contains("did you mean node-silent?"));
+    assertTrue(read("node-unrechable").contains("did you mean node-unreachable?"));
   }
 }

@@ -8,9 +8,9 @@ import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Cause;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.client.ClusterClientException;
@@ -27,16 +27,16 @@ import org.junit.jupiter.api.Test;
 class MoveOutcomeTest {
   private static final Instant NOON = SampleViews.NOON;
   private static final String GROUP = SampleViews.SPEC.groups().getFirst().name();
-  private static final Phase.Handover PLANNED =
+  private static final Phase.Handover SWITCHOVER =
       new Phase.Handover("a", new Cause.NodeStandby("a"), NOON, Duration.ZERO).withDeadline(NOON);
-  private static final ClusterRecord STOPPING = record("b", new Phase.Releasing(PLANNED, NOON));
+  private static final ClusterRecord STOPPING = record("b", new Phase.Releasing(SWITCHOVER, NOON));
 
   private final Deque<ClusterRecord> records = new ArrayDeque<>(List.of(STOPPING));
 
   @Test
   void returnsOnceTheAddressesHaveArrived() throws ClusterClientException {
-    records.add(record("b", new Phase.Moving(PLANNED, null, false)));
-    records.add(record("b", new Phase.Starting(PLANNED, NOON, NOON)));
+    records.add(record("b", new Phase.Moving(SWITCHOVER, null, false)));
+    records.add(record("b", new Phase.Starting(SWITCHOVER, NOON, NOON)));
     records.add(record("b", new Phase.Settled()));
 
     await(new OperatorCommand.Ban(GROUP, "a", null));
@@ -106,7 +106,7 @@ class MoveOutcomeTest {
 
   @Test
   void failsIfTheGroupReturns() {
-    var kept = new OperatorConstraint(GROUP, "a", OperatorConstraint.Kind.KEPT, null);
+    var kept = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.KEPT, null);
     records.add(record("a", new Phase.Settled()).withConstraints(List.of(kept)));
 
     String why =
@@ -117,8 +117,9 @@ class MoveOutcomeTest {
 
   @Test
   void doesNotSayThatANodeServesIfTheGroupCannotReturnToIt() {
-    var kept = new OperatorConstraint(GROUP, "a", OperatorConstraint.Kind.KEPT, null);
-    records.add(record("b", new Phase.Moving(PLANNED, null, false)).withConstraints(List.of(kept)));
+    var kept = new RuntimeConstraint(GROUP, "a", RuntimeConstraint.Kind.KEPT, null);
+    records.add(
+        record("b", new Phase.Moving(SWITCHOVER, null, false)).withConstraints(List.of(kept)));
 
     String why =
         String.valueOf(assertThrows(ClusterClientException.class, this::await).getMessage());

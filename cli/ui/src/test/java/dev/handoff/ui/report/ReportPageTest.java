@@ -39,7 +39,7 @@ final class ReportPageTest {
           62, failed("a"),
           60, begun("a", "b", 4),
           59, changed("a", "b", 4),
-          30, new ClusterEvent.NodeSilent("a", Duration.ofSeconds(8)),
+          30, new ClusterEvent.NodeUnreachable("a", Duration.ofSeconds(8)),
           20, begun("b", "a", 5),
           19, changed("b", "a", 5));
 
@@ -63,7 +63,7 @@ final class ReportPageTest {
   }
 
   @Test
-  void plannedMoveHasNoFault() {
+  void switchoverHasNoFault() {
     List<JournalEntry> journal =
         journal(
             60,

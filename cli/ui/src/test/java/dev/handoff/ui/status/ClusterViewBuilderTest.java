@@ -14,8 +14,8 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
@@ -23,6 +23,8 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.text.AnsiColors;
 import java.time.Duration;
@@ -56,7 +58,7 @@ class ClusterViewBuilderTest {
 
   @Test
   void waitsForANodeThatHasNotReported() {
-    GroupView front = front(Presence.PRESENT, beat());
+    GroupView front = front(Presence.ONLINE, beat());
 
     assertEquals(GroupState.ACTIVE, front.state());
     assertEquals(
@@ -64,24 +66,62 @@ class ClusterViewBuilderTest {
         front.reasons());
     assertEquals(
         List.of("worker waits: node-b has not reported yet whether it runs there"),
-        front(Presence.PRESENT, beat(State.UNKNOWN)).reasons());
+        front(Presence.ONLINE, beat(State.UNKNOWN)).reasons());
   }
 
   @Test
-  void showsTheLinkOnlyAsAPresentNodeReportsIt() {
+  void aRefusalOfTheCloudIsNoManualMove() {
+    var refused =
+        new RuntimeConstraint("front", "node-b", RuntimeConstraint.Kind.ADDRESS_REFUSED, null);
+    ClusterRecord record =
+        record(SPEC, Assignment.NONE, NodeRecord.NEVER_SEEN).withConstraints(List.of(refused));
+
+    List<String> lines = StatusText.lines(view(record, beat()));
+
+    assertFalse(lines.contains("Manual moves and bans:"), lines::toString);
+    assertTrue(
+        lines.get(lines.indexOf("Failed moves:") + 1).contains("the cloud refused"),
+        lines::toString);
+  }
+
+  @Test
+  void theResultOfFollowsIsNoAttribute() {
+    Duration second = Duration.ofSeconds(1);
+    var check =
+        new Probe.Primary(
+            "front",
+            new Monitor.Check.Tcp("127.0.0.1", 1),
+            new Probe.Timing(second, second, Duration.ZERO));
+    Beat beat =
+        Beat.builder("web", "node-b", "boot-1")
+            .sequence(1)
+            .sent(NOW)
+            .attributes(Map.of(check.name(), Probe.Primary.PASSES))
+            .build();
+    NodeRecord online = NodeRecord.NEVER_SEEN.withPresence(Presence.ONLINE);
+
+    ClusterView view = view(record(SPEC.withProbes(List.of(check)), Assignment.NONE, online), beat);
+
+    assertTrue(StatusText.lines(view).toString().contains("online, the primary of front"));
+    assertEquals(Map.of(), view.nodes().getLast().attributes());
+  }
+
+  @Test
+  void showsTheLinkOnlyAsAnOnlineNodeReportsIt() {
     var link =
         new LinkReport(null, List.of(new LinkReport.Peer("node-a", LinkReport.State.UP, null)));
     Beat beat = Beat.builder("web", "node-b", "boot-1").sequence(1).sent(NOW).link(link).build();
-    ClusterView view = view(Presence.PRESENT, beat);
+    ClusterView view = view(Presence.ONLINE, beat);
 
     assertTrue(StatusText.lines(view).toString().contains("online; link to node-a: up"));
     assertTrue(Json.write(view).contains("\"link\":{\"node-a\":\"up\"}"));
-    assertFalse(StatusText.lines(view(Presence.SILENT, beat)).toString().contains("link:"));
+    assertFalse(StatusText.lines(view(Presence.UNREACHABLE, beat)).toString().contains("link:"));
   }
 
   @Test
   void showsThatTheStartWaitsForAHolderAfterTheAddressesHaveMoved() {
-    var handover = new Phase.Handover("node-b", new Cause.NodeSilent("node-b"), NOW, Duration.ZERO);
+    var handover =
+        new Phase.Handover("node-b", new Cause.NodeUnreachable("node-b"), NOW, Duration.ZERO);
     Assignment moved =
         Assignment.NONE
             .withHolders(Map.of("node-b", new Holder(1, "boot-1", false)))
@@ -89,27 +129,27 @@ class ClusterViewBuilderTest {
 
     assertEquals(
         "waits until node-b must have stopped: " + handover.cause().describe(),
-        view(moved, Presence.SILENT, beat()).groups().getFirst().detail());
+        view(moved, Presence.UNREACHABLE, beat()).groups().getFirst().detail());
   }
 
   @ParameterizedTest
   @CsvSource({"1.9.0, true", "1.10.0-SNAPSHOT, true", "1.10.0, false", "2.0.0, false", "x, false"})
   void showsABeaconThatIsOlderThanTheController(String version, boolean shown) {
-    String text = StatusText.lines(view(Presence.PRESENT, beat().withVersion(version))).toString();
+    String text = StatusText.lines(view(Presence.ONLINE, beat().withVersion(version))).toString();
 
     assertEquals(shown, text.contains("its beacon " + version + " is older"), text);
   }
 
   @Test
   void nodesWithoutALinkSurviveJson() throws Exception {
-    ClusterView view = view(Presence.PRESENT, beat());
+    ClusterView view = view(Presence.ONLINE, beat());
 
     assertEquals(view.nodes(), Json.read(Json.write(view), ClusterView.class).nodes());
   }
 
   @Test
   void saysThatANodeStillServesAfterAFailedMove() {
-    var kept = new OperatorConstraint("front", "node-a", OperatorConstraint.Kind.KEPT, null);
+    var kept = new RuntimeConstraint("front", "node-a", RuntimeConstraint.Kind.KEPT, null);
     var back = new Assignment(3, "node-a", "boot", new Phase.Settled(), null, List.of(), null);
     ClusterRecord record =
         Operations.create(SPEC, 1, NOW, null)
@@ -124,7 +164,7 @@ class ClusterViewBuilderTest {
 
   @Test
   void waitingServiceIsAProblem() {
-    ClusterView view = view(Presence.PRESENT, beat());
+    ClusterView view = view(Presence.ONLINE, beat());
 
     assertEquals(ClusterHealth.Level.DEGRADED, ClusterHealth.of(view).level());
     assertEquals(
@@ -136,13 +176,13 @@ class ClusterViewBuilderTest {
   void waitsForANodeThatRunsTheService() {
     assertEquals(
         List.of("worker waits: it is running on node-b"),
-        front(Presence.LEFT, beat(State.RUNNING)).reasons());
+        front(Presence.SHUT_DOWN, beat(State.RUNNING)).reasons());
   }
 
   @Test
   void ignoresOfflineNodesAndStoppedInstances() {
-    assertEquals(List.of(), front(Presence.SILENT, beat()).reasons());
-    assertEquals(List.of(), front(Presence.PRESENT, beat(State.STOPPED)).reasons());
+    assertEquals(List.of(), front(Presence.UNREACHABLE, beat()).reasons());
+    assertEquals(List.of(), front(Presence.ONLINE, beat(State.STOPPED)).reasons());
   }
 
   @Test
@@ -151,8 +191,7 @@ class ClusterViewBuilderTest {
         beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 0, "was started")));
 
     String text =
-        String.join(
-            "\n", StatusText.lines(view(Presence.PRESENT, beat), 80, new AnsiColors(false)));
+        String.join("\n", StatusText.lines(view(Presence.ONLINE, beat), 80, new AnsiColors(false)));
 
     assertTrue(text.matches("(?s).*Warnings.*node-b +httpd: was started.*"), text);
   }
@@ -175,7 +214,7 @@ class ClusterViewBuilderTest {
     NodeRecord.Failures cleared =
         NodeRecord.Failures.NONE.withCounter(1, "killed", NOW).withAllForgiven();
     NodeRecord nodeB =
-        NodeRecord.UNSEEN.withPresence(Presence.PRESENT).withFailures(Map.of("httpd", cleared));
+        NodeRecord.NEVER_SEEN.withPresence(Presence.ONLINE).withFailures(Map.of("httpd", cleared));
     Beat beat = beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 1, detail)));
     Assignment served =
         new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
@@ -207,25 +246,31 @@ class ClusterViewBuilderTest {
   private static ClusterView view(Presence nodeB, Beat beat) {
     Assignment served =
         new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
-    return view(served.withAwaitingProbes(List.of("worker")), nodeB, beat);
+    return view(served.withAwaitingInspection(List.of("worker")), nodeB, beat);
   }
 
   private static ClusterView view(Assignment front, Presence nodeB, Beat beat) {
-    return view(front, NodeRecord.UNSEEN.withPresence(nodeB), beat);
+    return view(front, NodeRecord.NEVER_SEEN.withPresence(nodeB), beat);
   }
 
   private static ClusterView view(Assignment front, NodeRecord nodeB, Beat beat) {
-    ClusterRecord record =
-        new ClusterRecord(
-            SPEC,
-            Map.of("node-a", NodeRecord.UNSEEN.withPresence(Presence.PRESENT), "node-b", nodeB),
-            Map.of("front", front),
-            List.of(),
-            false,
-            null,
-            null,
-            1,
-            List.of());
+    return view(record(SPEC, front, nodeB), beat);
+  }
+
+  private static ClusterRecord record(ClusterSpec spec, Assignment front, NodeRecord nodeB) {
+    return new ClusterRecord(
+        spec,
+        Map.of("node-a", NodeRecord.NEVER_SEEN.withPresence(Presence.ONLINE), "node-b", nodeB),
+        Map.of("front", front),
+        List.of(),
+        false,
+        null,
+        null,
+        1,
+        List.of());
+  }
+
+  private static ClusterView view(ClusterRecord record, Beat beat) {
     return ClusterView.of(
         record.withControllerVersion("1.10.0"),
         Map.of(

@@ -1,16 +1,16 @@
 package dev.handoff.ui.status;
 
 import dev.handoff.controller.explain.Answer;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Score;
 import dev.handoff.ui.status.ClusterView.AddressView;
+import dev.handoff.ui.status.ClusterView.ConstraintView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.IncidentView;
 import dev.handoff.ui.status.ClusterView.IneligibleNode;
-import dev.handoff.ui.status.ClusterView.ManualPreference;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import java.time.Instant;
@@ -26,8 +26,7 @@ public enum Views {
       return cluster(
           null,
           List.of(
-              node("srv-lb01", NodeState.PRESENT, false),
-              node("srv-lb02", NodeState.PRESENT, false)),
+              node("srv-lb01", NodeState.ONLINE, false), node("srv-lb02", NodeState.ONLINE, false)),
           List.of(
               forgiven(
                   front(
@@ -48,8 +47,7 @@ public enum Views {
       return cluster(
           null,
           List.of(
-              node("srv-lb01", NodeState.PRESENT, false),
-              node("srv-lb02", NodeState.PRESENT, false)),
+              node("srv-lb01", NodeState.ONLINE, false), node("srv-lb02", NodeState.ONLINE, false)),
           List.of(
               front(
                   GroupState.ACTIVE,
@@ -66,7 +64,7 @@ public enum Views {
                   State.RUNNING)),
           "srv-lb02",
           List.of(
-              new ManualPreference(
+              new ConstraintView(
                   "front",
                   "srv-lb01",
                   Kind.BAN,
@@ -81,15 +79,15 @@ public enum Views {
       return cluster(
           null,
           List.of(
-              node("srv-lb01", NodeState.SILENT, false),
-              node("srv-lb02", NodeState.PRESENT, false)),
+              node("srv-lb01", NodeState.UNREACHABLE, false),
+              node("srv-lb02", NodeState.ONLINE, false)),
           List.of(
               front(
                   GroupState.MOVING,
                   "srv-lb02",
                   "starting services: srv-lb01 is unreachable",
                   List.of(),
-                  List.of(new IneligibleNode("srv-lb01", "silent", List.of())),
+                  List.of(new IneligibleNode("srv-lb01", "unreachable", List.of())),
                   State.STARTING)),
           "srv-lb02",
           List.of(),
@@ -104,7 +102,8 @@ public enum Views {
       return cluster(
           null,
           List.of(
-              node("srv-lb01", NodeState.PRESENT, false), node("srv-lb02", NodeState.LEFT, false)),
+              node("srv-lb01", NodeState.ONLINE, false),
+              node("srv-lb02", NodeState.SHUT_DOWN, false)),
           List.of(
               new GroupView(
                   "front",
@@ -139,8 +138,7 @@ public enum Views {
       return cluster(
           "every node is unreachable, so nothing is moved until one reports again",
           List.of(
-              node("srv-lb01", NodeState.PRESENT, true),
-              node("srv-lb02", NodeState.PRESENT, false)),
+              node("srv-lb01", NodeState.ONLINE, true), node("srv-lb02", NodeState.ONLINE, false)),
           List.of(
               front(
                   GroupState.ACTIVE,
@@ -151,7 +149,7 @@ public enum Views {
                   State.UNKNOWN)),
           "srv-lb01",
           List.of(
-              new ManualPreference(
+              new ConstraintView(
                   "front", "srv-lb01", Kind.PREFER, null, "handoff clear front srv-lb01")),
           List.of(new IncidentView("cluster", "web-40-mjve7xtk", NOW.minusSeconds(7_300), 1)));
     }
@@ -168,7 +166,7 @@ public enum Views {
       List<NodeView> nodes,
       List<GroupView> groups,
       @Nullable String address,
-      List<ManualPreference> manualPreferences,
+      List<ConstraintView> runtimeConstraints,
       List<IncidentView> incidents) {
     return new ClusterView(
         "web",
@@ -189,7 +187,7 @@ public enum Views {
         List.of(
             "front on srv-lb01: +50",
             "front where not defined default_ping_set or default_ping_set < 1000: -INFINITY"),
-        manualPreferences,
+        runtimeConstraints,
         incidents,
         List.of(),
         null);
@@ -197,7 +195,15 @@ public enum Views {
 
   private static NodeView node(String name, NodeState presence, boolean standby) {
     return new NodeView(
-        name, presence, standby, Map.of("default_ping_set", "1000"), null, null, null, null);
+        name,
+        presence,
+        standby,
+        Map.of("default_ping_set", "1000"),
+        Map.of(),
+        null,
+        null,
+        null,
+        null);
   }
 
   private static GroupView front(
@@ -243,7 +249,7 @@ public enum Views {
         group.members(),
         group.services().stream().map(Views::forgiven).toList(),
         group.managed(),
-        group.standbyCandidates(),
+        group.backups(),
         Map.of(),
         group.ineligible(),
         Map.of(),

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterSpec(
     String cluster,
     BeatSpec beat,
-    Isolation isolation,
+    SelfFencing selfFencing,
     Fencing fence,
     Limits limits,
     boolean symmetric,
@@ -185,5 +185,12 @@ public record ClusterSpec(
 
   public Stream<Address> addresses() {
     return groups.stream().flatMap(group -> group.addresses().stream());
+  }
+
+  /**
+   * Returns the probes under the spec's key {@code probes}, without the checks of {@code follows}.
+   */
+  public Stream<Probe> namedProbes() {
+    return probes.stream().filter(probe -> !(probe instanceof Probe.Primary));
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.events.spec;
 
-/** Whether the controller powers a silent node off before it takes a group from it. */
+/** Whether the controller powers an unreachable node off before it takes a group from it. */
 public enum Fencing {
   NONE,
   STOP,

@@ -11,6 +11,11 @@ public sealed interface Probe {
   /** The node attribute that carries the result. */
   String name();
 
+  /** Returns what messages call it, in the words of the spec. */
+  default String title() {
+    return "probe " + name();
+  }
+
   Timing timing();
 
   /**
@@ -154,9 +159,40 @@ public sealed interface Probe {
     /** So many checks in a row must fail before an owner loses a tie with another primary. */
     public static final int FAILURES_IN_A_TIE = 3;
 
+    /** What a node's check says about that node. */
+    public enum Answer {
+      PRIMARY,
+      NOT_PRIMARY,
+      UNKNOWN;
+
+      /** Returns the meaning of a value that a beat has; null: it has none. */
+      public static Answer of(@Nullable String published) {
+        return switch (published) {
+          case PASSES -> PRIMARY;
+          case FAILS -> NOT_PRIMARY;
+          case null, default -> UNKNOWN;
+        };
+      }
+
+      /** Returns what the node is, such as {@code the primary of writer}. */
+      public String describe(String group) {
+        return switch (this) {
+          case PRIMARY -> "the primary of " + group;
+          case NOT_PRIMARY -> "not the primary of " + group;
+          case UNKNOWN -> "not known to be the primary of " + group;
+        };
+      }
+    }
+
+    /** Returns the key of the result in a beat. No spec can declare it, or test it in a rule. */
     @Override
     public String name() {
-      return group + "-primary";
+      return "follows:" + group;
+    }
+
+    @Override
+    public String title() {
+      return "'follows' of " + group;
     }
 
     /** Returns the check in the form in which a beacon runs it. */

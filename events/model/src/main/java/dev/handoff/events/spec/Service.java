@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param stopTimeout longest time a stop may take before it is forced
  * @param port where the lab's forwarder points an address of the same group; null: not a network
  *     service
- * @param standbyCheck a command that must exit with 0 while the service is stopped, or else the
- *     node may not take its group. If the service runs everywhere, the command also runs beside it,
- *     and a failure then only warns. Empty: none
+ * @param backupCheck a command that must exit with 0 while the service is stopped, or else the node
+ *     may not take its group. If the service runs everywhere, the command also runs beside it, and
+ *     a failure then only warns. Empty: none
  */
 public record Service(
     String name,
@@ -25,15 +25,15 @@ public record Service(
     Duration stopTimeout,
     Runs runs,
     @Nullable Integer port,
-    List<String> standbyCheck)
+    List<String> backupCheck)
     implements Resource {
 
   public Service {
     monitors = List.copyOf(monitors);
-    standbyCheck = List.copyOf(standbyCheck);
+    backupCheck = List.copyOf(backupCheck);
   }
 
-  /** Creates a service without a standby check. */
+  /** Creates a service without a backup check. */
   public Service(
       String name,
       Kind kind,

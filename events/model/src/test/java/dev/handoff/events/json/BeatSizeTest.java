@@ -38,11 +38,11 @@ class BeatSizeTest {
     mustFit(
         List.of(
             new GroupReport("front", 12, GroupReport.Progress.ACTIVE),
-            new GroupReport("metrics", 7, GroupReport.Progress.STANDBY),
+            new GroupReport("metrics", 7, GroupReport.Progress.BACKUP),
             new GroupReport("database", 101, GroupReport.Progress.ACTIVE)),
         List.of(
             new Order("front", 12, Role.ACTIVE, Map.of()),
-            new Order("metrics", 7, Role.STANDBY, Map.of()),
+            new Order("metrics", 7, Role.BACKUP, Map.of()),
             new Order("database", 101, Role.ACTIVE, Map.of())));
   }
 

@@ -31,7 +31,7 @@ class JsonTest {
   @Test
   void spellsNamesInKebabCaseAndTimesInIso8601() {
     assertEquals(
-        "{\"node\":\"b\",\"boot\":\"x\",\"sequence\":7,\"silentFor\":\"PT2.5S\"}",
+        "{\"node\":\"b\",\"boot\":\"x\",\"sequence\":7,\"unreachableFor\":\"PT2.5S\"}",
         Json.write(new MissedBeat("b", "x", 7, Duration.ofMillis(2500))));
     assertEquals(
         "{\"group\":\"web\",\"epoch\":3,\"progress\":\"stop-failed\"}",
@@ -69,8 +69,8 @@ class JsonTest {
 
   @Test
   void leavesOutEmptyListsAndMapsAndReadsThemBack() throws MalformedMessageException {
-    Order order = new Order("web", 3, Role.STANDBY, Map.of());
-    String json = "{\"group\":\"web\",\"epoch\":3,\"role\":\"standby\"}";
+    Order order = new Order("web", 3, Role.BACKUP, Map.of());
+    String json = "{\"group\":\"web\",\"epoch\":3,\"role\":\"backup\"}";
     assertEquals(json, Json.write(order));
     assertEquals(order, Json.read(json, Order.class));
     refusal(json.replace("}", ",\"forgiven\":null}"), Order.class);
@@ -140,14 +140,15 @@ class JsonTest {
   @Test
   void anUnknownConstantIsRefusedWithTheKnownOnes() {
     assertEquals(
-        "not a Order: 'master' is not one of [active, standby, leave] at $.role",
+        "not a Order: 'master' is not one of [active, backup, leave] at $.role",
         refusal("{\"group\":\"g\",\"epoch\":1,\"role\":\"master\",\"forgiven\":{}}", Order.class));
   }
 
   @Test
   void anUnknownVariantIsRefusedWithTheKnownOnes() {
     String refused = refusal("{\"type\":\"bored\"}", Hold.class);
-    assertTrue(refused.startsWith("not a Hold: \"bored\" is not one of [all-silent, "), refused);
+    assertTrue(
+        refused.startsWith("not a Hold: \"bored\" is not one of [all-unreachable, "), refused);
     assertTrue(refused.endsWith(" at $"), refused);
   }
 
@@ -187,8 +188,8 @@ class JsonTest {
     refusal("null", Order.class);
     refusal("[]", Order.class);
     refusal("{\"group\"", Order.class);
-    refusal("{\"type\":\"all-silent\"} {}", Hold.class);
-    refusal("{type:'all-silent'}", Hold.class);
+    refusal("{\"type\":\"all-unreachable\"} {}", Hold.class);
+    refusal("{type:'all-unreachable'}", Hold.class);
   }
 
   @Test

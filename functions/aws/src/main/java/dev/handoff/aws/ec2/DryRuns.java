@@ -65,9 +65,9 @@ public final class DryRuns {
    *
    * @param request must be a dry run
    */
-  private record Trial<R extends Ec2Request>(String on, R request, BiConsumer<Ec2Client, R> call) {
+  private record DryRun<R extends Ec2Request>(String on, R request, BiConsumer<Ec2Client, R> call) {
 
-    Trial {
+    DryRun {
       // Without this flag, a permission check would move the production address.
       if (!request.getValueForField("DryRun", Boolean.class).orElse(false)) {
         throw new IllegalArgumentException("not a dry run: " + request);
@@ -77,27 +77,27 @@ public final class DryRuns {
 
   /** Tries every call that a spec can need and that has a dry run, one attempt each. */
   public List<Permission> of(ClusterSpec spec) {
-    List<Trial<?>> trials = new ArrayList<>(reads(spec));
-    spec.addresses().forEach(address -> trials.addAll(moves(spec, address)));
+    List<DryRun<?>> dryRuns = new ArrayList<>(reads(spec));
+    spec.addresses().forEach(address -> dryRuns.addAll(moves(spec, address)));
     if (spec.fence() != Fencing.NONE) {
       for (NodeSpec node : spec.nodes()) {
         if (node.isMember()) {
           var terminate = TerminateInstancesRequest.builder().instanceIds(node.name()).dryRun(true);
-          trials.add(new Trial<>(node.name(), terminate.build(), Ec2Client::terminateInstances));
+          dryRuns.add(new DryRun<>(node.name(), terminate.build(), Ec2Client::terminateInstances));
         } else if (node.instance() != null) {
           var stop = StopInstancesRequest.builder().instanceIds(node.instance()).dryRun(true);
-          trials.add(new Trial<>(node.name(), stop.build(), Ec2Client::stopInstances));
+          dryRuns.add(new DryRun<>(node.name(), stop.build(), Ec2Client::stopInstances));
         }
       }
     }
     return Stream.concat(
-            Parallel.map(trials, this::dryRun).stream(),
+            Parallel.map(dryRuns, this::dryRun).stream(),
             spec.addresses().flatMap(address -> extra(spec, address)))
         .toList();
   }
 
   /** A dry run of the schedule, and the address and node that depend on its call. */
-  private record Needed(@Nullable String address, @Nullable String node, Trial<?> trial) {}
+  private record Needed(@Nullable String address, @Nullable String node, DryRun<?> dryRun) {}
 
   /**
    * Tries only the calls that a failover makes. Those for a private IP have no dry run, so they are
@@ -124,16 +124,16 @@ public final class DryRuns {
       return Optional.empty();
     }
     List<Needed> needed = needed(record, tables);
-    List<ChangeResult> results = Parallel.map(needed, each -> send(each.trial()));
+    List<ChangeResult> results = Parallel.map(needed, each -> send(each.dryRun()));
     List<DeniedCall> denied = new ArrayList<>(deniedByTags(record, interfaces));
     for (int i = 0; i < needed.size(); i++) {
       Needed each = needed.get(i);
       ChangeResult result = results.get(i);
-      String call = Ec2Calls.action(each.trial().request()) + " " + each.trial().on();
+      String call = Ec2Calls.action(each.dryRun().request()) + " " + each.dryRun().on();
       if (result.isRefusedWith("UnauthorizedOperation")) {
         denied.add(new DeniedCall(each.address(), each.node(), call));
       } else if (GONE.stream().anyMatch(result::isRefusedWith)) {
-        // Somebody has deleted the standby's interface since the spec was applied.
+        // Somebody has deleted the backup's interface since the spec was applied.
         denied.add(new DeniedCall(each.address(), each.node(), call + " (not found)"));
       } else if (result instanceof ChangeResult.Throttled
           || result instanceof ChangeResult.GivenUp) {
@@ -198,8 +198,8 @@ public final class DryRuns {
       }
       if (record.spec().fence() == Fencing.STOP && node.instance() != null) {
         var stop = StopInstancesRequest.builder().instanceIds(node.instance()).dryRun(true).build();
-        var trial = new Trial<>("for " + node.name(), stop, Ec2Client::stopInstances);
-        needed.add(new Needed(null, node.name(), trial));
+        var dryRun = new DryRun<>("for " + node.name(), stop, Ec2Client::stopInstances);
+        needed.add(new Needed(null, node.name(), dryRun));
       }
     }
     return needed;
@@ -217,21 +217,21 @@ public final class DryRuns {
       String of = "of " + record.nameOf(address);
       if (address instanceof Address.ElasticIp eip) {
         var request = ElasticIps.association(eip, eni).dryRun(true).build();
-        var trial = new Trial<>(of + " to " + node, request, Ec2Client::associateAddress);
-        needed.add(new Needed(eip.name(), node, trial));
+        var dryRun = new DryRun<>(of + " to " + node, request, Ec2Client::associateAddress);
+        needed.add(new Needed(eip.name(), node, dryRun));
       } else if (address instanceof Address.Route route
           && node.equals(assignment.owner())
           && assignment.fallback() == null) {
         // The permission depends only on the table. Emulators of EC2 ignore DryRun for routes, so
-        // the trial names the target that the route already has.
+        // the dry run names the target that the route already has.
         for (String table :
             route.tables().stream()
                 .filter(id -> isInDoubt(record, route, tables.get(id)))
                 .toList()) {
           var request =
               new RouteEntry(table, route.destination()).replace(eni).dryRun(true).build();
-          var trial = new Trial<>(of + " in " + table, request, Ec2Client::replaceRoute);
-          needed.add(new Needed(route.name(), null, trial));
+          var dryRun = new DryRun<>(of + " in " + table, request, Ec2Client::replaceRoute);
+          needed.add(new Needed(route.name(), null, dryRun));
         }
       }
     }
@@ -245,13 +245,13 @@ public final class DryRuns {
    * @param table null: EC2 does not show it
    */
   private boolean isInDoubt(ClusterRecord record, Address.Route route, @Nullable RouteTable table) {
-    return !record.sightings().permittedRoutes().contains(route.name())
+    return !record.observations().permittedRoutes().contains(route.name())
         || table == null
         || !Ec2Calls.isTagged(table.tags(), installation);
   }
 
-  private <R extends Ec2Request> ChangeResult send(Trial<R> trial) {
-    return calls.once(trial.request, trial.call);
+  private <R extends Ec2Request> ChangeResult send(DryRun<R> dryRun) {
+    return calls.once(dryRun.request, dryRun.call);
   }
 
   private Stream<Permission> extra(ClusterSpec spec, Address address) {
@@ -279,7 +279,7 @@ public final class DryRuns {
                 .dryRun(true)
                 .build())
         .map(request ->
-            dryRun(new Trial<>(eip.displayName(), request, Ec2Client::disassociateAddress)))
+            dryRun(new DryRun<>(eip.displayName(), request, Ec2Client::disassociateAddress)))
         .map(tried ->
             tried.decision() == Decision.REFUSED
                 ? new Permission(tried.call(), tried.on(), Decision.RELEASE_REFUSED, tried.detail())
@@ -296,24 +296,24 @@ public final class DryRuns {
                 call, ip.displayName(), Decision.NOT_TRIED, "EC2 has no dry run for this call"));
   }
 
-  private static List<Trial<?>> reads(ClusterSpec spec) {
-    List<Trial<?>> trials = new ArrayList<>();
+  private static List<DryRun<?>> reads(ClusterSpec spec) {
+    List<DryRun<?>> dryRuns = new ArrayList<>();
     if (spec.addresses().findAny().isPresent()) {
       var request = DescribeNetworkInterfacesRequest.builder().dryRun(true).build();
-      trials.add(new Trial<>("all", request, Ec2Client::describeNetworkInterfaces));
+      dryRuns.add(new DryRun<>("all", request, Ec2Client::describeNetworkInterfaces));
     }
     if (spec.addresses().anyMatch(Address.ElasticIp.class::isInstance)) {
       var request = DescribeAddressesRequest.builder().dryRun(true).build();
-      trials.add(new Trial<>("all", request, Ec2Client::describeAddresses));
+      dryRuns.add(new DryRun<>("all", request, Ec2Client::describeAddresses));
     }
     if (spec.addresses().anyMatch(Address.Route.class::isInstance)) {
       var request = DescribeRouteTablesRequest.builder().dryRun(true).build();
-      trials.add(new Trial<>("all", request, Ec2Client::describeRouteTables));
+      dryRuns.add(new DryRun<>("all", request, Ec2Client::describeRouteTables));
     }
-    return trials;
+    return dryRuns;
   }
 
-  private static List<Trial<?>> moves(ClusterSpec spec, Address address) {
+  private static List<DryRun<?>> moves(ClusterSpec spec, Address address) {
     return switch (address) {
       case Address.ElasticIp eip -> associations(spec, eip);
       case Address.Route route -> routeChanges(spec, route);
@@ -324,47 +324,48 @@ public final class DryRuns {
   }
 
   /** Tries every node's interface, because each has its own tags. */
-  private static List<Trial<?>> associations(ClusterSpec spec, Address.ElasticIp eip) {
-    List<Trial<?>> trials = new ArrayList<>();
+  private static List<DryRun<?>> associations(ClusterSpec spec, Address.ElasticIp eip) {
+    List<DryRun<?>> dryRuns = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
       String eni = node.networkInterface();
       if (eni != null) {
-        trials.add(
-            new Trial<>(
+        dryRuns.add(
+            new DryRun<>(
                 eip.displayName() + " and " + eni + " of " + node.name(),
                 ElasticIps.association(eip, eni).dryRun(true).build(),
                 Ec2Client::associateAddress));
       }
     }
-    return trials;
+    return dryRuns;
   }
 
   /** The permission depends only on the table, so any interface works. */
-  private static List<Trial<?>> routeChanges(ClusterSpec spec, Address.Route route) {
+  private static List<DryRun<?>> routeChanges(ClusterSpec spec, Address.Route route) {
     Optional<String> anyInterface =
         spec.nodes().stream()
             .map(NodeSpec::networkInterface)
             .flatMap(Stream::ofNullable)
             .findFirst();
-    List<Trial<?>> trials = new ArrayList<>();
+    List<DryRun<?>> dryRuns = new ArrayList<>();
     for (String table : route.tables()) {
       String on = route.displayName() + " in " + table;
       RouteEntry entry = new RouteEntry(table, route.destination());
-      trials.add(new Trial<>(on, entry.delete().dryRun(true).build(), Ec2Client::deleteRoute));
+      dryRuns.add(new DryRun<>(on, entry.delete().dryRun(true).build(), Ec2Client::deleteRoute));
       anyInterface.ifPresent(eni -> {
-        trials.add(new Trial<>(on, entry.create(eni).dryRun(true).build(), Ec2Client::createRoute));
-        trials.add(
-            new Trial<>(on, entry.replace(eni).dryRun(true).build(), Ec2Client::replaceRoute));
+        dryRuns.add(
+            new DryRun<>(on, entry.create(eni).dryRun(true).build(), Ec2Client::createRoute));
+        dryRuns.add(
+            new DryRun<>(on, entry.replace(eni).dryRun(true).build(), Ec2Client::replaceRoute));
       });
     }
-    return trials;
+    return dryRuns;
   }
 
-  private <R extends Ec2Request> Permission dryRun(Trial<R> trial) {
-    String action = Ec2Calls.action(trial.request);
-    ChangeResult result = send(trial);
+  private <R extends Ec2Request> Permission dryRun(DryRun<R> dryRun) {
+    String action = Ec2Calls.action(dryRun.request);
+    ChangeResult result = send(dryRun);
     if (result.isRefusedWith("DryRunOperation")) {
-      return new Permission(action, trial.on, Decision.PERMITTED, "");
+      return new Permission(action, dryRun.on, Decision.PERMITTED, "");
     }
     String detail =
         result instanceof ChangeResult.Done
@@ -372,6 +373,6 @@ public final class DryRuns {
             : result.detail();
     Decision decision =
         result.isRefusedWith("UnauthorizedOperation") ? Decision.REFUSED : Decision.UNCLEAR;
-    return new Permission(action, trial.on, decision, detail);
+    return new Permission(action, dryRun.on, decision, detail);
   }
 }

@@ -79,7 +79,7 @@ class DryRunsTest {
     return new ClusterSpec(
         plain.cluster(),
         plain.beat(),
-        plain.isolation(),
+        plain.selfFencing(),
         fence,
         plain.limits(),
         plain.symmetric(),

@@ -2,7 +2,7 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LatestApply;
-import dev.handoff.controller.record.Trials;
+import dev.handoff.controller.record.UnprovenServices;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
@@ -58,7 +58,7 @@ final class AlertText {
     LatestApply apply = record.alerting().latestApply();
     if (entry.details() instanceof ClusterEvent.WarningRaised raised
         && raised.warning().kind() == WarningKind.NEVER_PASSED) {
-      text.section("It came with this change", origin(raised.warning(), record.trials()));
+      text.section("It came with this change", origin(raised.warning(), record.unproven()));
     } else if (apply != null && isFailure(news, entry.details())) {
       text.section("The spec was changed shortly before", change(apply, entry));
     }
@@ -109,13 +109,13 @@ final class AlertText {
     };
   }
 
-  private static List<String> origin(Warning warning, Trials trials) {
-    return trials.of(Objects.requireNonNull(warning.resource())).stream()
-        .map(trial ->
+  private static List<String> origin(Warning warning, UnprovenServices unproven) {
+    return unproven.of(Objects.requireNonNull(warning.resource())).stream()
+        .map(entry ->
             "%s applied a spec at %s"
                 .formatted(
-                    Objects.requireNonNullElse(trial.by(), "Somebody"),
-                    Phrases.moment(trial.since())))
+                    Objects.requireNonNullElse(entry.by(), "Somebody"),
+                    Phrases.moment(entry.since())))
         .toList();
   }
 

@@ -239,7 +239,7 @@ public final class Alerts {
       case ClusterEvent.ResourceFailed h -> FailureAlerts.failed(h);
       case ClusterEvent.ResourceRecovered h -> FailureAlerts.recovered(entry, h);
       case ClusterEvent.MemberChanged h -> PoolAlerts.of(entry, h);
-      case ClusterEvent.NodeSilent h -> ClusterAlerts.silent(entry, h);
+      case ClusterEvent.NodeUnreachable h -> ClusterAlerts.unreachable(entry, h);
       case ClusterEvent.NodeReturned h -> ClusterAlerts.returned(entry, h);
       case ClusterEvent.Held h -> ClusterAlerts.held(h);
       case ClusterEvent.HoldEnded h -> ClusterAlerts.holdEnded(entry, h);
@@ -250,7 +250,8 @@ public final class Alerts {
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,
-          ClusterEvent.NodeLeft _ ->
+          ClusterEvent.PrimaryChanged _,
+          ClusterEvent.NodeShutDown _ ->
           null;
     };
   }

@@ -127,7 +127,7 @@ record Clients(State state, List<String> addresses, String sentence) {
       if (handover == null || handover.from() == null) {
         return State.STARTING;
       }
-      return handover.cause().isUnplanned() ? State.FAILING_OVER : State.MOVING;
+      return handover.cause().isFailure() ? State.FAILING_OVER : State.MOVING;
     }
     if (status.state() == ServiceStatus.State.NOT_SERVED) {
       return State.DOWN;
@@ -142,8 +142,8 @@ record Clients(State state, List<String> addresses, String sentence) {
   }
 
   private static boolean isUnreachable(ClusterRecord record, @Nullable String node) {
-    return record.hold() instanceof Hold.AllSilent
-        || (node != null && record.node(node).presence() == NodeRecord.Presence.SILENT);
+    return record.hold() instanceof Hold.AllUnreachable
+        || (node != null && record.node(node).presence() == NodeRecord.Presence.UNREACHABLE);
   }
 
   /** Returns a group's addresses, or else its name. Routes come last: clients rarely know them. */

@@ -21,23 +21,24 @@ final class ClusterAlerts {
 
   private ClusterAlerts() {}
 
-  /** The alert about a silent node is not repeated after a hold has ended. */
-  static @Nullable AlertContent silent(JournalEntry entry, ClusterEvent.NodeSilent silent) {
+  /** The alert about an unreachable node is not repeated after a hold has ended. */
+  static @Nullable AlertContent unreachable(
+      JournalEntry entry, ClusterEvent.NodeUnreachable unreachable) {
     Incident incident = entry.incident();
     if (incident != null && !(incident.id().equals(entry.id()) && incident.shouldAlert())) {
       return null;
     }
     return AlertContent.of(
             Severity.WARNING,
-            silent.node() + " is unreachable",
+            unreachable.node() + " is unreachable",
             "%s has sent no heartbeat for %s. Check its instance in the cloud console. Handoff moves nothing to this node until it is back."
-                .formatted(silent.node(), span(silent.silentFor())),
+                .formatted(unreachable.node(), span(unreachable.unreachableFor())),
             STATUS,
-            new SuggestedCommand("history --node " + silent.node(), "shows its latest events"))
-        .withGroupAndNode(null, silent.node());
+            new SuggestedCommand("history --node " + unreachable.node(), "shows its latest events"))
+        .withGroupAndNode(null, unreachable.node());
   }
 
-  /** The return of a node is alerted only if its silence was. */
+  /** The return of a node is alerted only if it was alerted as unreachable. */
   static @Nullable AlertContent returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
     Incident incident = entry.incident();
     if (incident == null || !incident.shouldAlert()) {
@@ -74,7 +75,7 @@ final class ClusterAlerts {
 
   private static String meaning(Hold hold) {
     return switch (hold) {
-      case Hold.AllSilent _ ->
+      case Hold.AllUnreachable _ ->
           """
           Check the instances in the cloud console first, and start them if they are stopped. If
           they run, their heartbeats do not get through, so check their network and their
@@ -127,7 +128,7 @@ final class ClusterAlerts {
 
   private static String summarize(Hold hold) {
     return switch (hold) {
-      case Hold.AllSilent _ -> "every node is unreachable";
+      case Hold.AllUnreachable _ -> "every node is unreachable";
       case Hold.MoveLimitReached h ->
           "flap damping holds it after %d %s"
               .formatted(h.moves(), h.moves() == 1 ? "move" : "moves");
@@ -142,7 +143,7 @@ final class ClusterAlerts {
   private static SuggestedCommand[] commands(@Nullable String group, Hold hold) {
     String named = group == null ? "GROUP" : group;
     return switch (hold) {
-      case Hold.AllSilent _ ->
+      case Hold.AllUnreachable _ ->
           new SuggestedCommand[] {
             new SuggestedCommand("doctor", "checks whether heartbeats can arrive at all"),
             new SuggestedCommand("status --watch", "shows when a node is reachable again")

@@ -3,10 +3,10 @@ package dev.handoff.controller.alert;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.ClusterEvent;
@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Summarizes a cluster's record: served groups, degraded nodes and standby nodes. */
+/** Summarizes a cluster's record: served groups, degraded nodes and backups. */
 final class ClusterSummary {
 
   /** Line limit. {@code handoff status} shows the rest. */
@@ -195,10 +195,10 @@ final class ClusterSummary {
     NodeRecord known = record.node(node.name());
     List<String> what = new ArrayList<>();
     switch (known.presence()) {
-      case SILENT -> what.add("unreachable");
-      case LEFT -> what.add("shut down");
-      case UNSEEN -> what.add("never seen");
-      case PRESENT -> {}
+      case UNREACHABLE -> what.add("unreachable");
+      case SHUT_DOWN -> what.add("shut down");
+      case NEVER_SEEN -> what.add("never seen");
+      case ONLINE -> {}
     }
     if (known.standby()) {
       what.add("on standby until 'handoff online " + node.name() + "'");
@@ -250,7 +250,7 @@ final class ClusterSummary {
     return group.resource(name).orElseThrow();
   }
 
-  private boolean isActiveBan(OperatorConstraint constraint) {
+  private boolean isActiveBan(RuntimeConstraint constraint) {
     boolean against =
         switch (constraint.kind()) {
           case BAN, START_FAILED -> true;
@@ -259,7 +259,7 @@ final class ClusterSummary {
     return against && !constraint.isOver(now);
   }
 
-  private String describeBan(OperatorConstraint constraint) {
+  private String describeBan(RuntimeConstraint constraint) {
     String what = constraint.kind() == Kind.BAN ? " is banned from " : " may not start again on ";
     @Nullable Instant until = constraint.until();
     return constraint.group()
@@ -267,6 +267,6 @@ final class ClusterSummary {
         + constraint.node()
         + (until == null ? "" : " until " + Phrases.moment(until))
         + "; lifted by: "
-        + constraint.lift();
+        + constraint.undo();
   }
 }

@@ -28,12 +28,12 @@ final class GroupAlerts {
   static @Nullable AlertContent begun(ClusterEvent.HandoverBegun begun) {
     boolean needsAlert =
         switch (begun.cause()) {
-          case Cause.NodeLeft _,
-              Cause.NodeIsolated _,
+          case Cause.NodeShutDown _,
+              Cause.NodeSelfFenced _,
               Cause.NodeRebooted _,
               Cause.NodeTerminated _ ->
               true;
-          case Cause.BetterNode better -> better.isUnplanned();
+          case Cause.BetterNode better -> better.isFailure();
           case Cause.ServiceFailed failed -> failed.failCount() < ResourceReport.FATAL;
           default -> false;
         };
@@ -61,7 +61,7 @@ final class GroupAlerts {
     if (changed.cause() instanceof Cause.FallbackEnded && incident == null) {
       return null; // The end of the fallback has its own alert.
     }
-    boolean unplanned = changed.cause().isUnplanned();
+    boolean failover = changed.cause().isFailure();
     String way = way(changed);
     String within =
         changed.cause() instanceof Cause.Drift
@@ -71,7 +71,7 @@ final class GroupAlerts {
     String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
     return AlertContent.of(
-            unplanned ? Severity.WARNING : Severity.INFO,
+            failover ? Severity.WARNING : Severity.INFO,
             way + took + why,
             summary(changed),
             commands(changed))
@@ -112,7 +112,7 @@ final class GroupAlerts {
       case Cause.TakeoverFailed failed when failed.returns() ->
           "%s could not take over, so %s serves again although it is on standby. Do not shut it down. Handoff does not try again until you act."
               .formatted(failed.node(), changed.to());
-      case Cause cause when cause.isUnplanned() ->
+      case Cause cause when cause.isFailure() ->
           "The recovery has finished. Its cause may still need a fix.";
       default -> "";
     };
@@ -128,13 +128,13 @@ final class GroupAlerts {
         && requester.by() != null) {
       why.add("requested by " + requester.by());
     }
-    if (changed.cause() instanceof Cause.Operator(_, Instant until, String lift, _)
-        && lift != null) {
+    if (changed.cause() instanceof Cause.Operator(_, Instant until, String undo, _)
+        && undo != null) {
       why.add(
           "in force: "
               + (until == null ? "until it is lifted" : "until " + Phrases.moment(until))
               + "; lifted by: "
-              + lift);
+              + undo);
     }
     return why;
   }
@@ -147,7 +147,7 @@ final class GroupAlerts {
     if (incident != null && incident.since().isBefore(failed)) {
       timeline.add(incident.since(), "incident began");
     }
-    if (changed.cause().isUnplanned() && changed.detect().isPositive()) {
+    if (changed.cause().isFailure() && changed.detect().isPositive()) {
       timeline.add(failed, "last known healthy");
     }
     timeline.add(decided, "decided");
@@ -249,10 +249,10 @@ final class GroupAlerts {
     return switch (cause) {
       case Cause.ServiceFailed failed -> cause.describe() + " on " + failed.node();
       case Cause.NodeRebooted rebooted -> rebooted.node() + " rebooted";
-      case Cause.NodeIsolated isolated ->
-          isolated.node()
+      case Cause.NodeSelfFenced selfFenced ->
+          selfFenced.node()
               + " gets no replies from the store in time, so self-fencing has stopped its services";
-      case Cause.NodeLeft left -> left.node() + " announced its shutdown";
+      case Cause.NodeShutDown left -> left.node() + " announced its shutdown";
       case Cause.Drift _ -> "something other than this cluster moved the address";
       default -> cause.describe();
     };

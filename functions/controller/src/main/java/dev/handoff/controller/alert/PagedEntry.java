@@ -23,7 +23,7 @@ public final class PagedEntry {
       case ClusterEvent.WarningCleared cleared -> Kebab.of(cleared.warning().kind());
       case ClusterEvent.Held held -> Kebab.of(held.hold().getClass());
       case ClusterEvent.HoldEnded ended -> Kebab.of(ended.hold().getClass());
-      case ClusterEvent.NodeReturned _ -> Kebab.of(ClusterEvent.NodeSilent.class);
+      case ClusterEvent.NodeReturned _ -> Kebab.of(ClusterEvent.NodeUnreachable.class);
       case ClusterEvent.FallbackEnded _ -> Kebab.of(ClusterEvent.FallbackBegun.class);
       case ClusterEvent.OwnerChanged changed when changed.cause() instanceof Cause.Drift ->
           Kebab.of(ClusterEvent.DriftFound.class);

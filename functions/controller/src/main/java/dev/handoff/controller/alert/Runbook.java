@@ -10,7 +10,7 @@ final class Runbook {
       1. If the mail names a service that has failed on the new owner, repair it there. Otherwise run 'handoff doctor', and then the command that it prints. If the cloud's API is down, wait until it is back.
       2. If only the dry run has failed, Handoff asks again each minute. If the group has returned, allow another attempt:
           handoff cleanup GROUP
-      # all-silent
+      # all-unreachable
       1. Look at the instances in the cloud console, and start those that are stopped.
       2. If they run, log in to one and run 'sudo handoff-beacon wait'. It prints why the heartbeat does not arrive.
       3. Run 'handoff doctor' to check the nodes' permissions and the store, which is where they write their heartbeats.
@@ -126,7 +126,7 @@ final class Runbook {
       1. Ask whether the work on the node is done.
       2. Then end the standby:
           handoff online NODE
-      # node-silent
+      # node-unreachable
       1. Look at the instance in the cloud console, and start it if it is stopped.
       2. If it runs, log in and run 'sudo handoff-beacon wait'. It prints why the heartbeat does not arrive. A machine can also be unreachable because its disk hangs or has failed, or because its conntrack table is full; 'dmesg' shows both.
       3. If the machine is lost for good, replace it ('handoff manual replace-node', under 'If the node is dead').

@@ -5,10 +5,10 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.PendingChanges;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.Address;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * Makes a new spec take effect where the record or the beats still describe the former one. New
  * addresses go to their owner, failures end with the definition that caused them, and a rule waits
- * for its new probe.
+ * to inspect it anew.
  */
 public final class ChangedDefinitions {
   private ChangedDefinitions() {}
@@ -66,10 +66,10 @@ public final class ChangedDefinitions {
   }
 
   private static boolean isOutdatedRefusal(
-      OperatorConstraint mark, ClusterRecord before, ClusterRecord next) {
+      RuntimeConstraint mark, ClusterRecord before, ClusterRecord next) {
     Function<ClusterRecord, Object> addresses =
         r -> r.spec().group(mark.group()).map(GroupSpec::addresses);
-    return mark.kind() == OperatorConstraint.Kind.ADDRESS_REFUSED
+    return mark.kind() == RuntimeConstraint.Kind.ADDRESS_REFUSED
         && !(addresses.apply(before).equals(addresses.apply(next))
             && hasSameInterface(before, next, mark.node()));
   }
@@ -165,7 +165,7 @@ public final class ChangedDefinitions {
         .withConstraints(
             record.constraints().stream()
                 .filter(c ->
-                    c.kind() != OperatorConstraint.Kind.START_FAILED || !groups.contains(c.group()))
+                    c.kind() != RuntimeConstraint.Kind.START_FAILED || !groups.contains(c.group()))
                 .toList())
         .withPending(new PendingChanges(List.of(), record.pending().probes()));
   }

@@ -5,8 +5,8 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Digest;
 import dev.handoff.controller.record.PlanVersions;
-import dev.handoff.controller.record.Trials;
-import dev.handoff.controller.record.Trials.Trial;
+import dev.handoff.controller.record.UnprovenServices;
+import dev.handoff.controller.record.UnprovenServices.Entry;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Unproven;
 import dev.handoff.events.json.Json;
@@ -28,7 +28,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Begins and ends the {@link Trials} of the monitors and services that a spec brings. */
+/**
+ * Keeps the {@link UnprovenServices}: the monitors and services that a spec brings, until they
+ * pass.
+ */
 public final class NewDefinitions {
   /** How many digests of dropped definitions the record keeps. */
   private static final int REMEMBERED = 32;
@@ -36,17 +39,17 @@ public final class NewDefinitions {
   private NewDefinitions() {}
 
   /**
-   * Returns the trials once a spec is applied.
+   * Returns what is unproven once a spec is applied.
    *
    * @param before the record until now; null: the spec creates it
    * @param by the caller, if known
    */
-  public static Trials afterApply(
+  public static UnprovenServices afterApply(
       @Nullable ClusterRecord before, ClusterSpec spec, Instant now, @Nullable String by) {
-    Trials earlier = before == null ? Trials.NONE : before.trials();
+    UnprovenServices earlier = before == null ? UnprovenServices.NONE : before.unproven();
     Set<String> passed = before == null ? new LinkedHashSet<>() : passed(before);
     List<String> replacing = before == null ? List.of() : replacingGroups(before, spec);
-    Map<String, Trial> open = new LinkedHashMap<>();
+    Map<String, Entry> open = new LinkedHashMap<>();
     for (GroupSpec group : spec.groups()) {
       boolean ranNowhere = before == null || before.group(group.name()).isNew();
       for (Service service : group.services()) {
@@ -58,7 +61,8 @@ public final class NewDefinitions {
                 && !passed.contains(digest(service));
         boolean replaces =
             spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacing::contains);
-        // A volume is replaced by one that fails. The former one is gone, so a trial would protect
+        // A volume is replaced by one that fails. The former one is gone, so excusing it would
+        // protect
         // nothing. It would only let the database start without a volume, and page nobody.
         if (isNew
             && replaces
@@ -69,19 +73,19 @@ public final class NewDefinitions {
         Unproven what = new Unproven(name, unprovenMonitors(service, passed), added);
         if (added || !what.monitors().isEmpty()) {
           // The alert names the apply that brought the definition, however many have followed it.
-          Optional<Trial> same = earlier.of(name).filter(_ -> former.equals(Optional.of(service)));
-          open.putIfAbsent(name, same.orElse(new Trial(what, now, by, ranNowhere)));
+          Optional<Entry> same = earlier.of(name).filter(_ -> former.equals(Optional.of(service)));
+          open.putIfAbsent(name, same.orElse(new Entry(what, now, by, ranNowhere)));
         }
       }
     }
     // Only the passes of dropped definitions are stored. One that the spec still has is known to
-    // have passed because it has no trial.
+    // have passed because it has no entry.
     for (Service service : services(spec).toList()) {
       passed.remove(digest(service));
       IntStream.range(0, service.monitors().size())
           .forEach(i -> digests(service, i).forEach(passed::remove));
     }
-    return new Trials(
+    return new UnprovenServices(
         List.copyOf(open.values()), passed.stream().limit(REMEMBERED).toList(), List.of());
   }
 
@@ -96,23 +100,23 @@ public final class NewDefinitions {
                 before.spec().group(group.name()).stream()
                     .flatMap(former -> former.services().stream())
                     .filter(former -> !(former.kind() instanceof Kind.InterfaceAddress))
-                    .filter(former -> !before.trials().isAdded(former.name()))
+                    .filter(former -> !before.unproven().isAdded(former.name()))
                     .anyMatch(former ->
                         !(group.resource(former.name()).orElse(null) instanceof Service kept)
                             || restarts(former, kept)))
             .map(GroupSpec::name);
-    return Stream.concat(before.trials().replacing().stream(), replacing).distinct().toList();
+    return Stream.concat(before.unproven().replacing().stream(), replacing).distinct().toList();
   }
 
   private static boolean restarts(Service former, Service next) {
     return former.kind().changeTo(next.kind()) == Kind.Change.RESTART;
   }
 
-  /** Returns the record without the trials that a node has passed. */
+  /** Returns the record in which all that has passed on a node is proven. */
   public static ClusterRecord update(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
-    List<Trial> open = new ArrayList<>();
-    for (Trial trial : record.trials().open()) {
-      String service = trial.what().service();
+    List<Entry> open = new ArrayList<>();
+    for (Entry entry : record.unproven().open()) {
+      String service = entry.what().service();
       List<ResourceReport> reports =
           verdicts.values().stream()
               .flatMap(verdict -> verdict.heard().stream())
@@ -121,11 +125,11 @@ public final class NewDefinitions {
               .flatMap(beat -> beat.resource(service).stream())
               .toList();
       if (reports.stream().noneMatch(ResourceReport::passes)) {
-        boolean ranNowhere = trial.ranNowhere() && !hasRun(record, service, reports);
-        open.add(new Trial(trial.what(), trial.since(), trial.by(), ranNowhere));
+        boolean ranNowhere = entry.ranNowhere() && !hasRun(record, service, reports);
+        open.add(new Entry(entry.what(), entry.since(), entry.by(), ranNowhere));
       }
     }
-    return record.withTrials(record.trials().withOpen(open));
+    return record.withUnproven(record.unproven().withOpen(open));
   }
 
   /** Whether a service was found running before its group's first start, or that start is over. */
@@ -155,15 +159,15 @@ public final class NewDefinitions {
     Set<String> passed = new LinkedHashSet<>();
     for (Service service : services(record.spec()).toList()) {
       List<Integer> unproven =
-          record.trials().of(service.name()).map(t -> t.what().monitors()).orElse(List.of());
-      if (!record.trials().isAdded(service.name())) {
+          record.unproven().of(service.name()).map(t -> t.what().monitors()).orElse(List.of());
+      if (!record.unproven().isAdded(service.name())) {
         passed.add(digest(service));
       }
       IntStream.range(0, service.monitors().size())
           .filter(i -> !unproven.contains(i))
           .forEach(i -> passed.addAll(digests(service, i)));
     }
-    passed.addAll(record.trials().passed());
+    passed.addAll(record.unproven().passed());
     return passed;
   }
 

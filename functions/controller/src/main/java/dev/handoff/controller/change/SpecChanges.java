@@ -31,13 +31,12 @@ public final class SpecChanges {
         compare("pool ", before.pools(), after.pools(), PoolSpec::name, (_, _) -> List.of()));
     changes.addAll(
         compare("group ", before.groups(), after.groups(), GroupSpec::name, SpecChanges::ofGroup));
-    changes.addAll(
-        compare("probe ", before.probes(), after.probes(), Probe::name, (_, _) -> List.of()));
+    changes.addAll(compare("", before.probes(), after.probes(), Probe::title, (_, _) -> List.of()));
     new Keys<>(before, after)
         .add("constraints", ClusterSpec::constraints)
         .add("beat", spec -> spec.withLink(null).beat())
         .add("link", spec -> spec.beat().link())
-        .add("isolation", ClusterSpec::isolation)
+        .add("self-fencing", ClusterSpec::selfFencing)
         .add("fence", ClusterSpec::fence)
         .add("limits", ClusterSpec::limits)
         .add("topic", ClusterSpec::topic)
@@ -96,7 +95,7 @@ public final class SpecChanges {
         .add("stop-timeout", Service::stopTimeout)
         .add("runs", Service::runs)
         .add("port", Service::port)
-        .add("standby-check", Service::standbyCheck)
+        .add("backup-check", Service::backupCheck)
         .changed;
   }
 

@@ -11,6 +11,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import java.util.ArrayList;
@@ -68,11 +69,15 @@ public final class SpecEffects {
           .filter(name -> between.group(name).isEmpty() && next.spec().group(name).isPresent())
           .forEach(name -> lines.add(name + " starts anew then, and may get another node"));
     }
-    for (String probe : next.pending().probes()) {
-      lines.add(
-          "rules about "
-              + probe
-              + " apply once the nodes have measured it, and may move a group then");
+    for (Probe probe : next.spec().probes()) {
+      if (next.pending().probes().contains(probe.name())) {
+        lines.add(
+            probe instanceof Probe.Primary primary
+                ? primary.group()
+                    + " follows its primary once the nodes have run the check, and may move then"
+                : "rules about %s apply once the nodes have measured it, and may move a group then"
+                    .formatted(probe.name()));
+      }
     }
     if (before.maintenance() && !lines.isEmpty()) {
       lines.addFirst("maintenance is on, so this happens only when it ends:");
@@ -81,7 +86,7 @@ public final class SpecEffects {
 
   /**
    * Returns the group with each service that is exclusive so far still exclusive. For example, a
-   * service is to run everywhere from now on. The standbys have yet to start it, so they would look
+   * service is to run everywhere from now on. The backups have yet to start it, so they would look
    * unfit, and the preview would miss a move that follows seconds later.
    */
   private GroupSpec asItRunsNow(GroupSpec group) {

@@ -4,8 +4,8 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FormerPlans;
 import dev.handoff.controller.record.LatestApply;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.PoolMember;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.FirstStep;
@@ -44,7 +44,7 @@ public final class SpecSteps {
     ClusterRecord first = take(FirstStep.of(record.spec(), spec), by);
     return first
         .withWanted(spec.withoutMembers())
-        .withTrials(first.trials().withReplacing(NewDefinitions.replacingGroups(record, spec)));
+        .withUnproven(first.unproven().withReplacing(NewDefinitions.replacingGroups(record, spec)));
   }
 
   /** Returns the record after the second step; empty: there is none, or it is not due yet. */
@@ -69,18 +69,18 @@ public final class SpecSteps {
         record
             .withSpec(spec, record.specNumber() + 1)
             .withEntered(entered(spec))
-            .withSightings(record.sightings().withPermittedRoutes(List.of()))
+            .withObservations(record.observations().withPermittedRoutes(List.of()))
             .withWanted(null)
-            .withEachGroup(group -> PendingProbes.afterApply(record, group))
+            .withEachGroup(group -> PendingInspections.afterApply(record, group))
             .withFirstStartSince(now)
             .withNodes(unconfirmed(spec))
             .withMembers(members(spec))
-            .withTrials(NewDefinitions.afterApply(record, spec, now, by))
+            .withUnproven(NewDefinitions.afterApply(record, spec, now, by))
             .withConstraints(
                 record.constraints().stream()
                     .filter(c -> spec.group(c.group()).isPresent())
                     .filter(c -> spec.node(c.node()).isPresent())
-                    .filter(c -> c.kind() != OperatorConstraint.Kind.KEPT)
+                    .filter(c -> c.kind() != RuntimeConstraint.Kind.KEPT)
                     .toList());
     return ChangedDefinitions.afterApply(record, DropBeforeAdd.withLostHolders(record, next), now);
   }

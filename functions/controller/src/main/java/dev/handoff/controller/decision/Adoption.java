@@ -73,7 +73,7 @@ record Adoption(
         assignment
             .withNextEpoch(owner.node(), owner.boot(), new Phase.Moving(first, null, true))
             .withInactive(choice.node() == null ? List.of() : choice.inactive())
-            .withAwaitingProbes(notRunning(owner));
+            .withAwaitingInspection(notRunning(owner));
     return new Step.Advance(
         next,
         new ClusterEvent.HandoverBegun(
@@ -83,7 +83,7 @@ record Adoption(
   /** Returns why it is not known yet which node serves, one line each. */
   private List<String> doubts(List<Beat> able) {
     List<String> lines = new ArrayList<>();
-    // The spec is applied first, and the beacons are then installed one by one, the standby's
+    // The spec is applied first, and the beacons are then installed one by one, the backup's
     // first.
     verdicts.forEach((node, verdict) -> {
       boolean unheard = !verdict.canTakeGroups() && !record.node(node).isKnownToBeGone();

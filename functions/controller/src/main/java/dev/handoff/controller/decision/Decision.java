@@ -65,7 +65,7 @@ public record Decision(
         .toList();
   }
 
-  /** Returns the planned moves about which this evaluation has to ask the cloud. */
+  /** Returns the switchovers about which this evaluation has to ask the cloud. */
   public List<Snapshot.Target> dryRuns() {
     return steps.entrySet().stream()
         .flatMap(step ->
@@ -115,8 +115,8 @@ public record Decision(
               case LivenessVerdict.Suspect(_, Duration recheckDelay) -> Stream.of(recheckDelay);
               case LivenessVerdict.Unreadable(_, Duration recheckDelay) -> Stream.of(recheckDelay);
               case LivenessVerdict.Alive _,
-                  LivenessVerdict.Silent _,
-                  LivenessVerdict.Left _,
+                  LivenessVerdict.Unreachable _,
+                  LivenessVerdict.ShutDown _,
                   LivenessVerdict.NeverHeard _ ->
                   Stream.<Duration>of();
             })

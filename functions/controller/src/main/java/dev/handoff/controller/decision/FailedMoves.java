@@ -5,9 +5,9 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the groups whose planned move has failed. Placement then chooses the former owner (see
- * {@link KeptGroups}), and an ordinary handover brings back whatever has left it.
+ * Marks the groups whose switchover has failed. Placement then chooses the former owner (see {@link
+ * KeptGroups}), and an ordinary handover brings back whatever has left it.
  */
 public final class FailedMoves {
 
@@ -31,9 +31,7 @@ public final class FailedMoves {
 
   private FailedMoves() {}
 
-  /**
-   * Returns the record with what the cloud has answered to the planned moves and their dry runs.
-   */
+  /** Returns the record with what the cloud has answered to the switchovers and their dry runs. */
   public static ClusterRecord noted(Snapshot snapshot, ClusterRecord record) {
     ClusterRecord next = record;
     for (Map.Entry<Snapshot.Target, List<Moved>> run : snapshot.dryRuns().entrySet()) {
@@ -43,7 +41,7 @@ public final class FailedMoves {
         continue; // A spec was applied meanwhile.
       }
       if (run.getValue().stream().anyMatch(Moved.Refused.class::isInstance)) {
-        next = with(next, new OperatorConstraint(group, to, Kind.ADDRESS_REFUSED, null));
+        next = with(next, new RuntimeConstraint(group, to, Kind.ADDRESS_REFUSED, null));
       }
       if (!run.getValue().stream().allMatch(Moved.Accepted.class::isInstance)) {
         next = withdrawn(next, group, to);
@@ -55,14 +53,14 @@ public final class FailedMoves {
         String from = moving.handover().from();
         next = withdrawn(next, group.name(), Objects.requireNonNull(now.destination()));
         if (from != null && record.spec().node(from).isPresent()) {
-          next = with(next, new OperatorConstraint(group.name(), from, Kind.KEPT, null));
+          next = with(next, new RuntimeConstraint(group.name(), from, Kind.KEPT, null));
         }
       }
     }
     return next;
   }
 
-  /** Whether this is a planned move, and the cloud has refused it or has let its time pass. */
+  /** Whether this is a switchover, and the cloud has refused it or has let its time pass. */
   private static boolean hasFailed(
       Snapshot snapshot, GroupSpec group, Assignment assignment, Phase.Moving moving) {
     Instant due = moving.handover().due();
@@ -89,7 +87,7 @@ public final class FailedMoves {
     String owner = Objects.requireNonNull(record.group(group).owner());
     return owner.equals(KeptGroups.nodes(record).get(group))
         ? record
-        : with(record, new OperatorConstraint(group, owner, Kind.KEPT, now.plus(NEXT_DRY_RUN)));
+        : with(record, new RuntimeConstraint(group, owner, Kind.KEPT, now.plus(NEXT_DRY_RUN)));
   }
 
   /** Returns the record without the mark of a group that has left its node after all. */
@@ -115,12 +113,12 @@ public final class FailedMoves {
         c -> tied.contains(c.group()) && c.kind() == (c.isOn(node) ? Kind.MOVE : Kind.AWAY));
   }
 
-  private static ClusterRecord with(ClusterRecord record, OperatorConstraint mark) {
+  private static ClusterRecord with(ClusterRecord record, RuntimeConstraint mark) {
     return record.withConstraints(
         Stream.concat(record.constraints().stream(), Stream.of(mark)).distinct().toList());
   }
 
-  private static ClusterRecord without(ClusterRecord record, Predicate<OperatorConstraint> gone) {
+  private static ClusterRecord without(ClusterRecord record, Predicate<RuntimeConstraint> gone) {
     return record.withConstraints(record.constraints().stream().filter(gone.negate()).toList());
   }
 }

@@ -67,7 +67,7 @@ public final class Fallbacks {
   public static Decision whileHeld(
       Snapshot snapshot, ClusterRecord held, Map<String, LivenessVerdict> verdicts) {
     Decision nothing = new Decision(held, verdicts, Map.of());
-    return held.hold() instanceof Hold.AllSilent && !held.maintenance()
+    return held.hold() instanceof Hold.AllUnreachable && !held.maintenance()
         ? after(snapshot, nothing, Map.of())
         : nothing;
   }
@@ -208,7 +208,7 @@ public final class Fallbacks {
         && unstable(owner).findAny().isEmpty()
         // A monitor that has never passed does not show that the owner forwards anything.
         && group.services().stream()
-            .noneMatch(s -> group.requires(s.name()) && record.trials().of(s.name()).isPresent());
+            .noneMatch(s -> group.requires(s.name()) && record.unproven().of(s.name()).isPresent());
   }
 
   private boolean mayLeaveGateways(Instant healthySince) {

@@ -1,6 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.change.PendingProbes;
+import dev.handoff.controller.change.PendingInspections;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -44,7 +44,7 @@ final class FirstStart {
       PlacementDecision choice) {
     Instant now = snapshot.now();
     Assignment assignment = record.group(group.name());
-    List<String> missing = missingProbes(record, group, verdicts);
+    List<String> missing = missingInspections(record, group, verdicts);
     Duration wait = remainingWait(record, verdicts, now);
     if (wait.isPositive()) {
       return Optional.of(new Step.RequeueAfter(assignment, wait));
@@ -93,21 +93,22 @@ final class FirstStart {
           isStillProving(record, alive.beat())
               || isStillMeasuring(record, alive.beat())
               || isStillStarting(record, alive.beat());
-      case LivenessVerdict.Suspect _, LivenessVerdict.Silent _, LivenessVerdict.Left _ -> false;
+      case LivenessVerdict.Suspect _, LivenessVerdict.Unreachable _, LivenessVerdict.ShutDown _ ->
+          false;
     };
   }
 
   /** Returns a line for each node whose report is awaited. This wait has no time limit. */
-  static List<String> missingProbes(
+  static List<String> missingInspections(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     List<String> lines = new ArrayList<>();
     verdicts.forEach((node, verdict) -> {
       Beat beat = verdict.heard().orElse(null);
-      boolean outdated = beat != null && mayFollowAFormerRecord(record, group, beat);
+      boolean outdated = beat != null && mayObeyAFormerRecord(record, group, beat);
       for (Service service : group.controlledServices()) {
         boolean runs = beat != null && beat.neverPassed(service.name()).isPresent();
         if (outdated
-            || (!runs && PendingProbes.isDue(record.node(node), verdict, service.name()))) {
+            || (!runs && PendingInspections.isDue(record.node(node), verdict, service.name()))) {
           lines.add(
               "%s has not reported yet whether %s runs there".formatted(node, service.name()));
           return;
@@ -125,15 +126,15 @@ final class FirstStart {
    * Returns whether a node whose beat shows nothing running may have just read a start order of the
    * former record.
    */
-  private static boolean mayFollowAFormerRecord(ClusterRecord record, GroupSpec group, Beat beat) {
+  private static boolean mayObeyAFormerRecord(ClusterRecord record, GroupSpec group, Beat beat) {
     Holder holder = record.group(group.name()).holders().get(beat.node());
     boolean hadOrders = !beat.incarnation().isEmpty() || (holder != null && holder.boot() != null);
-    return hadOrders && !record.isFollowedBy(beat);
+    return hadOrders && !record.isObeyedBy(beat);
   }
 
   private static boolean isStillProving(ClusterRecord record, Beat beat) {
     return beat.resources().stream()
-        .anyMatch(report -> report.proving() && !record.trials().isAdded(report.resource()));
+        .anyMatch(report -> report.proving() && !record.unproven().isAdded(report.resource()));
   }
 
   private static boolean isStillMeasuring(ClusterRecord record, Beat beat) {

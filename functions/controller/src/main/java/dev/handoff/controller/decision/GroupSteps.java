@@ -1,6 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.change.PendingProbes;
+import dev.handoff.controller.change.PendingInspections;
 import dev.handoff.controller.handover.HandoverContext;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -10,8 +10,8 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.PlanVersions;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
@@ -40,13 +40,13 @@ public final class GroupSteps {
       ClusterRecord placed,
       Map<String, LivenessVerdict> verdicts,
       Map<String, PlacementDecision> wanted) {
-    PlannedMoves planned = PlannedMoves.of(snapshot, placed, verdicts, wanted);
+    Switchovers switchovers = Switchovers.of(snapshot, placed, verdicts, wanted);
     ClusterRecord record =
-        RunningCopies.withFormerOwners(planned.record(), snapshot.evidence().readings());
-    Map<String, PlacementDecision> choices = planned.choices();
+        RunningCopies.withFormerOwners(switchovers.record(), snapshot.evidence().readings());
+    Map<String, PlacementDecision> choices = switchovers.choices();
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
-    List<OperatorConstraint> constraints = new ArrayList<>(record.constraints());
+    List<RuntimeConstraint> constraints = new ArrayList<>(record.constraints());
     ClusterRecord withEvents = record;
     for (GroupSpec group : Sequencing.inStartOrder(record.spec())) {
       PlacementDecision choice = choices.get(group.name());
@@ -58,7 +58,7 @@ public final class GroupSteps {
             Sequencing.constrain(
                 group.name(), choices, snapshot.record(), record.withGroups(groups), verdicts);
       }
-      Step step = planned.waits().get(group.name());
+      Step step = switchovers.waits().get(group.name());
       if (step == null) {
         step =
             RefusedNodes.note(
@@ -73,7 +73,7 @@ public final class GroupSteps {
         withEvents = withEvents.withEvent(snapshot.now(), event);
       }
       if (step instanceof Step.GiveUp giveUp) {
-        constraints.add(OperatorConstraint.startFailed(group, giveUp.node(), snapshot.now()));
+        constraints.add(RuntimeConstraint.startFailed(group, giveUp.node(), snapshot.now()));
       }
     }
     ClusterRecord next = withEvents.withGroups(groups);
@@ -83,7 +83,7 @@ public final class GroupSteps {
     for (Map.Entry<String, Step> step : steps.entrySet()) {
       GroupSpec group = record.spec().group(step.getKey()).orElseThrow();
       for (ClusterEvent event : step.getValue().events()) {
-        next = Standings.after(event, group, record.group(group.name()), next, snapshot.now());
+        next = FitnessUpdate.after(event, group, record.group(group.name()), next, snapshot.now());
         next = FailedMoves.after(event, next);
       }
     }
@@ -118,7 +118,7 @@ public final class GroupSteps {
       }
     }
     // An adopted group lacks a service. Its start obeys the order of groups, like any other start.
-    boolean probing = !assignment.awaitingProbes().isEmpty() && choice.awaits() == null;
+    boolean inspecting = !assignment.awaitingInspection().isEmpty() && choice.awaits() == null;
     HandoverContext context =
         new HandoverContext(
             record,
@@ -132,7 +132,7 @@ public final class GroupSteps {
             snapshot.ownMoves().get(group.name()),
             snapshot.fences(),
             snapshot.lateBound(),
-            Objects.requireNonNullElse(record.sightings().addressesCheckedAt(), snapshot.now()),
+            Objects.requireNonNullElse(record.observations().addressesCheckedAt(), snapshot.now()),
             snapshot.now());
     Optional<Step> unproven =
         group.isManaged() && Objects.equals(choice.node(), assignment.owner())
@@ -141,7 +141,8 @@ public final class GroupSteps {
     Step next =
         unproven.orElseGet(() ->
             Handovers.advance(
-                context, probing ? PendingProbes.update(record, group, verdicts) : assignment));
+                context,
+                inspecting ? PendingInspections.update(record, group, verdicts) : assignment));
     // The node is banned already, and something else keeps the group there.
     boolean again =
         next instanceof Step.GiveUp up
@@ -151,10 +152,10 @@ public final class GroupSteps {
       return new Step.WaitForNode(next.next());
     }
     if (!(next instanceof Step.NoChange(Assignment waiting))
-        || waiting.awaitingProbes().isEmpty()) {
+        || waiting.awaitingInspection().isEmpty()) {
       return next;
     }
-    return PendingProbes.isReportExpected(waiting, verdicts)
+    return PendingInspections.isReportExpected(waiting, verdicts)
             || !waiting.holders().equals(assignment.holders())
         ? new Step.RequeueAfter(waiting, record.spec().beat().interval())
         : next;

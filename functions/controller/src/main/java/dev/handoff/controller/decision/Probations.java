@@ -8,11 +8,11 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.selection.TargetSelection;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -124,8 +124,8 @@ public record Probations(
 
   private Optional<Failure> failure(Probation probation, String owner) {
     LivenessVerdict verdict = verdicts.get(owner);
-    if (verdict instanceof LivenessVerdict.Silent silent) {
-      return failed(now.minus(silent.silentFor()), owner + " became unreachable");
+    if (verdict instanceof LivenessVerdict.Unreachable unreachable) {
+      return failed(now.minus(unreachable.unreachableFor()), owner + " became unreachable");
     }
     if (verdict == null || verdict.isOffline() || verdict.isShuttingDown()) {
       // The last beat of a shutdown comes only when the services have stopped.
@@ -190,16 +190,16 @@ public record Probations(
   private ClusterRecord returning(ClusterRecord marked, Probation probation) {
     String from = probation.from();
     ClusterRecord kept =
-        adding(marked, Stream.of(new OperatorConstraint(group.name(), from, Kind.KEPT, null)));
+        adding(marked, Stream.of(new RuntimeConstraint(group.name(), from, Kind.KEPT, null)));
     return !isBanned(from) && serverIn(kept).filter(from::equals).isPresent()
         ? noting(kept, probation.withUntil(null).withOver(true))
         : ended(probation);
   }
 
-  private OperatorConstraint mark(GroupSpec of, String node, Kind kind) {
+  private RuntimeConstraint mark(GroupSpec of, String node, Kind kind) {
     return kind == Kind.START_FAILED
-        ? OperatorConstraint.startFailed(of, node, now)
-        : new OperatorConstraint(of.name(), node, kind, null);
+        ? RuntimeConstraint.startFailed(of, node, now)
+        : new RuntimeConstraint(of.name(), node, kind, null);
   }
 
   /** Returns the node on which placement would let the group serve; empty: there is none. */
@@ -246,15 +246,15 @@ public record Probations(
   }
 
   private @Nullable Instant unreachedSince(String node) {
-    return record.node(node).standing(group.name()).unreachedSince();
+    return record.node(node).fitness(group.name()).unreachedSince();
   }
 
   private ClusterRecord ended(Probation probation) {
     return noting(record, probation.failure() == null ? null : probation.withOver(true));
   }
 
-  private static ClusterRecord adding(ClusterRecord to, Stream<OperatorConstraint> marks) {
-    List<OperatorConstraint> added =
+  private static ClusterRecord adding(ClusterRecord to, Stream<RuntimeConstraint> marks) {
+    List<RuntimeConstraint> added =
         marks
             .filter(mark ->
                 to.constraints().stream()

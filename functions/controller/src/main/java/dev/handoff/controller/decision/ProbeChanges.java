@@ -58,10 +58,16 @@ public final class ProbeChanges {
     String value = beat.attributes().get(probe);
     Map<String, String> values = new TreeMap<>(node.probes());
     String before = value == null ? values.remove(probe) : values.put(probe, value);
+    ClusterEvent event = new ClusterEvent.ProbeChanged(beat.node(), probe, before, value);
+    for (Probe each : record.spec().probes()) {
+      if (each instanceof Probe.Primary primary && primary.name().equals(probe)) {
+        event =
+            new ClusterEvent.PrimaryChanged(
+                primary.group(), beat.node(), Probe.Primary.Answer.of(value));
+      }
+    }
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.put(beat.node(), node.withProbes(values));
-    return record
-        .withNodes(nodes)
-        .withEvent(now, new ClusterEvent.ProbeChanged(beat.node(), probe, before, value));
+    return record.withNodes(nodes).withEvent(now, event);
   }
 }

@@ -1,9 +1,9 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.Cause;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,12 +29,12 @@ final class RefusedNodes {
    * @param constraints is changed. Of several marks, placement ignores the first one first
    * @return the step; if the node is passed over now, one after which placement runs again at once
    */
-  static Step note(String group, Step step, List<OperatorConstraint> constraints, Instant now) {
+  static Step note(String group, Step step, List<RuntimeConstraint> constraints, Instant now) {
     String owner = step.next().destination();
     if (owner == null) {
       return step;
     }
-    var mark = new OperatorConstraint(group, owner, Kind.ADDRESS_REFUSED, null);
+    var mark = new RuntimeConstraint(group, owner, Kind.ADDRESS_REFUSED, null);
     if (!(step.next().phase() instanceof Phase.Moving moving)) {
       if (step.next().phase().ordersStart()) {
         constraints.remove(mark);
@@ -53,7 +53,7 @@ final class RefusedNodes {
       return new Step.Advance(step.next(), step.events());
     }
     if (step instanceof Step.Hold && moving.handover().due() != null) {
-      return new Step.Advance(step.next(), step.events()); // A planned move returns at once.
+      return new Step.Advance(step.next(), step.events()); // A switchover returns at once.
     }
     boolean othersWait =
         constraints.subList(constraints.indexOf(mark) + 1, constraints.size()).stream()

@@ -5,7 +5,7 @@ import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.TargetSelection;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
@@ -45,7 +45,7 @@ record UnprovenStart(
   private Optional<String> failure(Beat beat) {
     return group.exclusiveServices().stream()
         .map(Service::name)
-        .filter(record.trials()::ranNowhere)
+        .filter(record.unproven()::ranNowhere)
         .flatMap(name ->
             beat.neverPassed(name).stream()
                 .map(error -> "the monitor of %s has never passed: %s".formatted(name, error)))
@@ -53,14 +53,14 @@ record UnprovenStart(
   }
 
   private boolean hasUntriedSuccessor(String owner) {
-    var mark = OperatorConstraint.startFailed(group, owner, now);
+    var mark = RuntimeConstraint.startFailed(group, owner, now);
     ClusterRecord without =
         record.withConstraints(
             Stream.concat(record.constraints().stream(), Stream.of(mark)).toList());
     return Optional.ofNullable(TargetSelection.choose(without, verdicts, now).get(group.name()))
         .flatMap(choice -> heard(choice.node()))
         .filter(beat -> new Eligibility(without, group, beat).obstacles().isEmpty())
-        .filter(beat -> record.node(beat.node()).standing(group.name()).setbacks() == 0)
+        .filter(beat -> record.node(beat.node()).fitness(group.name()).setbacks() == 0)
         .isPresent();
   }
 

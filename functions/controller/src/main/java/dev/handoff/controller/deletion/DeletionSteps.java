@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  *   done      last orders stored ── outbox delivered ── record removed
  * </pre>
  *
- * <p>As elsewhere, unmanaged groups are never touched. Stopping does not wait for silent nodes,
- * even if all are silent: there is no new owner to protect.
+ * <p>As elsewhere, unmanaged groups are never touched. Stopping does not wait for unreachable
+ * nodes, even if all are unreachable: there is no new owner to protect.
  */
 public final class DeletionSteps {
 

@@ -2,13 +2,13 @@ package dev.handoff.controller.eligibility;
 
 import dev.handoff.controller.eligibility.Obstacle.Kind;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.BackupCheck;
+import dev.handoff.controller.record.BackupReach;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
@@ -47,18 +47,18 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
     if (beat.beacon().shuttingDown()) {
       found.add(new Obstacle(Kind.INTENDED, "it is shutting down"));
     }
-    if (has(OperatorConstraint.Kind.BAN)) {
+    if (has(RuntimeConstraint.Kind.BAN)) {
       found.add(new Obstacle(Kind.INTENDED, "it is banned"));
     }
     group.services().forEach(service -> failure(service).ifPresent(found::add));
-    if (has(OperatorConstraint.Kind.START_FAILED)) {
+    if (has(RuntimeConstraint.Kind.START_FAILED)) {
       found.add(new Obstacle(Kind.FAILED, group.name() + " did not start there"));
     }
     String problem = beat.beacon().planRefusal();
     if (problem != null && !group.services().isEmpty() && !needsNoStartOrder()) {
       found.add(new Obstacle(Kind.NO_PLAN, "it refuses the spec: " + problem));
     }
-    if (isStoppedByIsolation()) {
+    if (isStoppedBySelfFencing()) {
       found.add(
           new Obstacle(
               Kind.NOT_READY,
@@ -102,11 +102,11 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * never passed on the node as a backup.
    */
   public Optional<String> awaitedPass() {
-    BackupCheck check = record.node(node()).standing(group.name()).asBackup();
+    BackupReach check = record.node(node()).fitness(group.name()).asBackup();
     if (check == null || check.passes()) {
       return Optional.empty();
     }
-    BackupCheck.Failure failure = check.failure();
+    BackupReach.Failure failure = check.failure();
     return Optional.of(
         "%s has yet to pass the outside-check".formatted(node())
             + (failure == null ? "" : "; %s finds: %s".formatted(failure.by(), failure.detail())));
@@ -134,7 +134,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * run must not keep an operator from moving the group.
    */
   private boolean isNeeded(String service) {
-    return group.requires(service) && !record.trials().isAdded(service);
+    return group.requires(service) && !record.unproven().isAdded(service);
   }
 
   /** Whether a location of minus infinity names the node. It need not have the services then. */
@@ -151,7 +151,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         || record.node(node).standby()
         || record.constraints().stream()
             .anyMatch(c ->
-                c.kind() == OperatorConstraint.Kind.BAN
+                c.kind() == RuntimeConstraint.Kind.BAN
                     && c.group().equals(group.name())
                     && c.isOn(node));
   }
@@ -178,7 +178,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
       // The node has yet to learn that its failing check has passed elsewhere, and so counts.
       case UNKNOWN ->
           beat.neverPassed(service.name()).isEmpty()
-              || record.trials().of(service.name()).isPresent()
+              || record.unproven().of(service.name()).isPresent()
               || !PlanVersions.isCurrent(record, beat.planVersion());
       case FAILED -> isFailureIgnored(service);
       case STOPPED, STARTING, STOPPING -> false;
@@ -201,8 +201,8 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
    * Returns whether self-fencing keeps the group down on this node. A node that has just got a new
    * start order may serve before its contact has proved steady.
    */
-  private boolean isStoppedByIsolation() {
-    return record.node(node()).staysIsolated()
+  private boolean isStoppedBySelfFencing() {
+    return record.node(node()).staysSelfFenced()
         && !group.controlledServices().isEmpty()
         && beat.group(group.name())
             .filter(g -> g.progress() == Progress.ACTIVE || g.progress() == Progress.STARTING)
@@ -226,13 +226,13 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
 
   private Optional<Obstacle> notReady(Service service) {
     String name = service.name();
-    // A server that runs needs no start to take over, whatever its standby-check says.
+    // A server that runs needs no start to take over, whatever its backup-check says.
     String obstacle =
         beat.resource(name)
             .filter(r -> r.state() != State.RUNNING)
             .map(ResourceReport::obstacle)
             .orElse(null);
-    if (record.trials().isAdded(name)) {
+    if (record.unproven().isAdded(name)) {
       return Optional.empty(); // The group has done without it so far.
     }
     if (obstacle != null && group.requires(name)) {
@@ -267,17 +267,17 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
 
   /**
    * Returns whether the beacon would restart a failed service of the group. A beacon that restarts
-   * without the plan has no start order, and leaves a crashed service down. An isolated one only
+   * without the plan has no start order, and leaves a crashed service down. A self-fenced one only
    * waits for its order to be confirmed.
    */
   private boolean restartsWhatFails() {
-    return beat.beacon().isIsolated()
+    return beat.beacon().isSelfFenced()
         || beat.group(group.name())
-            .filter(g -> g.progress() != Progress.STANDBY && g.progress() != Progress.STOPPING)
+            .filter(g -> g.progress() != Progress.BACKUP && g.progress() != Progress.STOPPING)
             .isPresent();
   }
 
-  private boolean has(OperatorConstraint.Kind kind) {
+  private boolean has(RuntimeConstraint.Kind kind) {
     return record.constraints().stream()
         .anyMatch(c -> c.kind() == kind && c.group().equals(group.name()) && c.isOn(node()));
   }

@@ -231,7 +231,7 @@ final class CloudCalls {
     }
   }
 
-  /** Makes the dry runs of planned moves, with one call of the port for each node. */
+  /** Makes the dry runs of switchovers, with one call of the port for each node. */
   void dryRun(ClusterRecord record, List<Snapshot.Target> targets) {
     ClusterSpec spec = record.spec();
     for (NodeSpec node : spec.nodes()) {

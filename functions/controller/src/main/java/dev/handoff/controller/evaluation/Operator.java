@@ -179,7 +179,7 @@ public final class Operator {
       List<String> behind =
           ports.channel().read(record.spec()).entrySet().stream()
               .filter(node ->
-                  record.node(node.getKey()).presence() == Presence.PRESENT
+                  record.node(node.getKey()).presence() == Presence.ONLINE
                       && mayManage(node.getValue()))
               .map(Map.Entry::getKey)
               .sorted()
@@ -264,7 +264,7 @@ public final class Operator {
         && owner.equals(after.record().group(group).owner())
         && after.record().constraints().stream()
             .noneMatch(c -> c.group().equals(group) && c.kind().isMove())) {
-      String why = String.join("; ", after.troubles().stream().distinct().toList());
+      String why = String.join("; ", after.errors().stream().distinct().toList());
       return new Reply.Refused(
           "the move was called off, and %s still serves %s: %s"
               .formatted(owner, group, why.isEmpty() ? "'handoff history' shows why" : why));
@@ -281,20 +281,19 @@ public final class Operator {
     if (!(outcome instanceof Outcome.Evaluated after)) {
       return reply(outcome, message);
     }
-    String troubles =
-        after.troubles().stream().distinct().map(t -> "; " + t).collect(Collectors.joining());
+    String errors =
+        after.errors().stream().distinct().map(t -> "; " + t).collect(Collectors.joining());
     return KeptGroups.failureOf(after.record(), command)
-        .<Reply>map(why -> new Reply.Refused(why + troubles))
+        .<Reply>map(why -> new Reply.Refused(why + errors))
         .orElseGet(() -> reply(outcome, message));
   }
 
   private static Reply reply(Outcome outcome, String message) {
     return switch (outcome) {
       case Outcome.Destroyed destroyed -> new Reply.Done(destroyed.describe());
-      case Outcome.Evaluated evaluated when evaluated.troubles().isEmpty() ->
-          new Reply.Done(message);
+      case Outcome.Evaluated evaluated when evaluated.errors().isEmpty() -> new Reply.Done(message);
       case Outcome.Evaluated evaluated ->
-          new Reply.Done(message + "; still open: " + String.join("; ", evaluated.troubles()));
+          new Reply.Done(message + "; still open: " + String.join("; ", evaluated.errors()));
       case Outcome.Overtaken _, Outcome.NoCluster _, Outcome.RecordMissing _ ->
           new Reply.Done(message);
       case Outcome.TooLarge tooLarge -> new Reply.Done(message + "; on hold: " + tooLarge.detail());

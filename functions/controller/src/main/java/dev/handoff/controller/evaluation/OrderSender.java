@@ -114,7 +114,7 @@ final class OrderSender {
     }
     ClusterSpec seen = NodeOrders.seenBy(record, node.name(), boot);
     Plan content = plans.plan(seen, node, peer -> ports.channel().key(seen, peer));
-    List<Unproven> unproven = record.trials().unproven();
+    List<Unproven> unproven = record.unproven().definitions();
     String digest =
         unproven.isEmpty() ? content.version() : Digest.of(content.version() + unproven);
     Plan plan =

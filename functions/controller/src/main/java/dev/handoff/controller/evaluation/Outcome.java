@@ -15,14 +15,14 @@ public sealed interface Outcome {
    *
    * @param record the current record
    * @param decision the last decision
-   * @param troubles errors for the log; the next evaluation retries these operations
+   * @param errors errors for the log; the next evaluation retries these operations
    * @param serving judges whether each group is served, by what the last round read
    */
   record Evaluated(
-      ClusterRecord record, @Nullable Decision decision, List<String> troubles, Serving serving)
+      ClusterRecord record, @Nullable Decision decision, List<String> errors, Serving serving)
       implements Outcome {
     public Evaluated {
-      troubles = List.copyOf(troubles);
+      errors = List.copyOf(errors);
     }
   }
 
@@ -47,7 +47,7 @@ public sealed interface Outcome {
 
   /**
    * Nodes ask for a cluster that has no record, and was not destroyed. No alert can be sent,
-   * because the record has named the topic. So this counts as a trouble, which an alarm watches.
+   * because the record has named the topic. So this counts as an error, which an alarm watches.
    */
   record RecordMissing(String cluster) implements Outcome {
     /** Returns the message for the log. */

@@ -115,7 +115,7 @@ final class PoolUpkeep {
         lacks.put(
             node.name(),
             new Readiness.Lack(
-                "its hook cannot be completed: " + detail, Readiness.Lack.Kind.UNPROVEN));
+                "its hook cannot be completed: " + detail, Readiness.Lack.Kind.JUST_UP));
       }
     }
   }

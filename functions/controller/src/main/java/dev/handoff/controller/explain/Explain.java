@@ -7,8 +7,8 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
@@ -91,7 +91,7 @@ public final class Explain {
     }
     why.add(where());
     preview
-        .awaitedProof(group.name())
+        .awaitedAtGate(group.name())
         .ifPresent(wait -> why.add("It serves, so it moves only later: " + wait + "."));
     if (record.deletion() != null) {
       why.add(
@@ -214,7 +214,7 @@ public final class Explain {
   }
 
   /** Describes an operator constraint, its expiry, and how to clear it. */
-  private String describeConstraint(OperatorConstraint constraint) {
+  private String describeConstraint(RuntimeConstraint constraint) {
     String node = constraint.node();
     boolean inForce = preview.record().constraints().contains(constraint);
     String text =
@@ -242,9 +242,9 @@ public final class Explain {
                   ? node + " still serves it: " + KeptGroups.describe(record, constraint)
                   : "The cloud did not complete its move, and it has not returned to " + node;
         };
-    return constraint.kind() == OperatorConstraint.Kind.KEPT
+    return constraint.kind() == RuntimeConstraint.Kind.KEPT
         ? text + "."
-        : text + "; that " + TimeText.ends(now, constraint.until(), constraint.lift()) + ".";
+        : text + "; that " + TimeText.ends(now, constraint.until(), constraint.undo()) + ".";
   }
 
   private List<String> elsewhere() {

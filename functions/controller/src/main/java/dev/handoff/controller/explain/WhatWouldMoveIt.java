@@ -1,6 +1,6 @@
 package dev.handoff.controller.explain;
 
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.GroupSpec;
@@ -161,10 +161,10 @@ final class WhatWouldMoveIt {
   /** Describes when manual moves, bans and failed starts expire. */
   private List<String> expiries(Instant now) {
     List<String> lines = new ArrayList<>();
-    for (OperatorConstraint constraint : preview.record().constraints()) {
+    for (RuntimeConstraint constraint : preview.record().constraints()) {
       if (constraint.group().equals(group.name()) && constraint.until() != null) {
         lines.add(
-            (constraint.kind() == OperatorConstraint.Kind.START_FAILED
+            (constraint.kind() == RuntimeConstraint.Kind.START_FAILED
                     ? "%s, when the failed start on %s expires"
                     : "%s, when the manual move or ban for %s expires")
                 .formatted(

@@ -4,10 +4,10 @@ import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.Probation;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.Constraint;
@@ -57,7 +57,7 @@ final class AddressesFirst {
     }
     return switch (new ReportedState(owner.beat(), c.group()).progress()) {
       case ACTIVE, UNMANAGED, STARTING, RETRYING -> true;
-      case STANDBY, STOPPING, STOP_FAILED, FAILED -> false;
+      case BACKUP, STOPPING, STOP_FAILED, FAILED -> false;
     };
   }
 
@@ -109,7 +109,7 @@ final class AddressesFirst {
 
   private static Step handOver(HandoverContext c, Assignment now, Handover ahead) {
     Cause present = c.placement().cause();
-    return HandoverStart.begin(c, now, present.isUnplanned() ? present : ahead.cause(), ahead);
+    return HandoverStart.begin(c, now, present.isFailure() ? present : ahead.cause(), ahead);
   }
 
   /** Some addresses may have moved, or may still move, so all are brought back to the owner. */
@@ -119,10 +119,10 @@ final class AddressesFirst {
         c.record()
             .constraints()
             .contains(
-                new OperatorConstraint(
+                new RuntimeConstraint(
                     c.group().name(),
                     Objects.requireNonNull(now.owner()),
-                    OperatorConstraint.Kind.KEPT,
+                    RuntimeConstraint.Kind.KEPT,
                     null));
     String late =
         KeptGroups.failedProbations(c.record(), c.group().name())

@@ -54,7 +54,7 @@ public record HandoverContext(
     Instant now) {
 
   /**
-   * The least time that the cloud gets for a planned move. A busy API server needs 2 s to answer,
+   * The least time that the cloud gets for a switchover. A busy API server needs 2 s to answer,
    * although none of its calls lands late. The late bound alone would give up too early.
    */
   private static final Duration MIN_MOVE_TIME = Duration.ofSeconds(10);
@@ -91,7 +91,7 @@ public record HandoverContext(
   }
 
   /**
-   * Returns when holders that get their standby order now must have reported that they are done. A
+   * Returns when holders that get their backup order now must have reported that they are done. A
    * holder with a former plan may read its orders less often, and may have more to stop.
    */
   Instant stopDeadline(Assignment assignment) {
@@ -105,7 +105,7 @@ public record HandoverContext(
     return now.plus(longest);
   }
 
-  /** Returns when the addresses of a planned move must have arrived, if it makes its calls next. */
+  /** Returns when the addresses of a switchover must have arrived, if it makes its calls next. */
   Instant moveDeadline(Assignment assignment) {
     Instant late = assignment.callsMayLandUntil();
     Instant first = late != null && late.isAfter(now) ? now.plus(lateBound) : now;

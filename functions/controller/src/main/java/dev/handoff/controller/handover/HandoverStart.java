@@ -9,14 +9,14 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.IsolationState;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.SelfFencingState;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,13 +61,13 @@ final class HandoverStart {
     }
     String first = c.placement().follows();
     if (first != null && (now.phase().ordersStart() || now.phase() instanceof Phase.Moving)) {
-      return Optional.of(new Cause.Follows(first));
+      return Optional.of(new Cause.OrderedAfter(first));
     }
     // Only a report under a new epoch shows that the added resources have started.
     boolean grows = !c.placement().inactive().containsAll(now.inactive());
     return (partial && grows)
             || wouldStartBesideHolder(c, now, grows)
-            || isBackFromIsolation(c, now)
+            || isBackFromSelfFencing(c, now)
         ? eligible
         : Optional.empty();
   }
@@ -78,14 +78,14 @@ final class HandoverStart {
    * so it would wait a whole {@code beat.timeout} for a decision that may be on its way. A new
    * epoch is that decision, and lets it start at once.
    */
-  private static boolean isBackFromIsolation(HandoverContext c, Assignment now) {
+  private static boolean isBackFromSelfFencing(HandoverContext c, Assignment now) {
     return now.phase() instanceof Phase.Settled
         && !c.group().controlledServices().isEmpty()
         && c.verdict(now.owner())
             .heard()
-            .filter(beat -> beat.beacon().isolation() == IsolationState.RECOVERING)
+            .filter(beat -> beat.beacon().selfFencing() == SelfFencingState.RECOVERING)
             .flatMap(beat -> beat.group(c.group().name()))
-            .filter(group -> group.epoch() == now.epoch() && group.progress() == Progress.STANDBY)
+            .filter(group -> group.epoch() == now.epoch() && group.progress() == Progress.BACKUP)
             .isPresent();
   }
 
@@ -95,14 +95,14 @@ final class HandoverStart {
    * soon as it is back, only to be started again.
    */
   private static boolean mayServeUnheard(HandoverContext c, Assignment now) {
-    boolean isSilent =
+    boolean isUnreachable =
         now.isNew()
             ? now.holders().keySet().stream()
-                .anyMatch(n -> c.verdict(n) instanceof LivenessVerdict.Silent)
-            : c.placement().cause() instanceof Cause.NodeSilent && now.phase().ordersStart();
-    return isSilent
+                .anyMatch(n -> c.verdict(n) instanceof LivenessVerdict.Unreachable)
+            : c.placement().cause() instanceof Cause.NodeUnreachable && now.phase().ordersStart();
+    return isUnreachable
         && c.record().deletion() == null
-        && c.cluster().isolation().action() == Isolation.Action.IGNORE
+        && c.cluster().selfFencing().action() == SelfFencing.Action.IGNORE
         && c.cluster().fence() == Fencing.NONE;
   }
 
@@ -120,7 +120,7 @@ final class HandoverStart {
         || c.report(now.owner()).stream()
             .filter(r -> r.progress() != Progress.ACTIVE && acts.test(r.beat().node()))
             .flatMap(report -> report.reports(c.group().controlledServices()))
-            .filter(s -> !now.awaitingProbes().contains(s.resource()))
+            .filter(s -> !now.awaitingInspection().contains(s.resource()))
             .anyMatch(s -> s.state() != State.RUNNING && !now.inactive().contains(s.resource()));
   }
 
@@ -139,16 +139,16 @@ final class HandoverStart {
     // A chain of groups returns to the node that it was to leave. This one has to wait for the one
     // before it, so it stops after all. As a restart, it does so after the groups that need it.
     Cause cause =
-        runsThere && first != null && !(reason instanceof Cause.Follows)
-            ? new Cause.Follows(first)
+        runsThere && first != null && !(reason instanceof Cause.OrderedAfter)
+            ? new Cause.OrderedAfter(first)
             : reason;
     String former =
         switch (now.phase()) {
           case Phase.Releasing(Handover earlier, _)
-              when !(earlier.cause() instanceof Cause.Follows) ->
+              when !(earlier.cause() instanceof Cause.OrderedAfter) ->
               earlier.from();
           case Phase.Waiting(Handover earlier, _)
-              when !(earlier.cause() instanceof Cause.Follows) ->
+              when !(earlier.cause() instanceof Cause.OrderedAfter) ->
               earlier.from();
           default -> now.owner();
         };
@@ -180,7 +180,7 @@ final class HandoverStart {
         now.withNextEpoch(
                 to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, now, handover))
             .withMoves(moves)
-            .withAwaitingProbes(awaitingProbes(c, now))
+            .withAwaitingInspection(awaitingInspection(c, now))
             .withInactive(to == null ? List.of() : c.placement().inactive());
     List<ClusterEvent> begun =
         announced && next.epoch() == now.epoch() + 1
@@ -190,12 +190,12 @@ final class HandoverStart {
                     c.group().name(), handover.from(), to, next.epoch(), cause));
     // More of a partially active group may run; or the owner was rebooted in maintenance, and its
     // services were started by hand; or the group returns to a node that has not begun to stop it.
-    // A standby order would stop what runs, even before the groups that need it.
+    // A backup order would stop what runs, even before the groups that need it.
     boolean keepsOrder =
         to != null
             && isOnlyHolder(now, to)
             && now.ordersStart(to, Objects.requireNonNull(next.ownerBoot()));
-    if ((runsThere || keepsOrder) && first == null && !(cause instanceof Cause.Follows)) {
+    if ((runsThere || keepsOrder) && first == null && !(cause instanceof Cause.OrderedAfter)) {
       return new Step.Advance(next.withPhase(new Phase.Moving(handover, null, true)), begun);
     }
     if (Sequencing.concernsOthers(c.cluster(), c.group().name(), handover)) {
@@ -204,13 +204,11 @@ final class HandoverStart {
     return Handovers.release(c, Holders.withoutClear(c, next), handover).after(begun);
   }
 
-  /**
-   * Returns a handover that begins now. Only a planned one gives up if the cloud takes too long.
-   */
+  /** Returns a handover that begins now. Only a switchover gives up if the cloud takes too long. */
   static Handover handover(HandoverContext c, Assignment now, @Nullable String from, Cause cause) {
     Duration detect = detectionTime(c, now).plus(timeToNotice(c, cause));
     Handover fresh = new Handover(from, cause, c.now(), detect);
-    return c.placement().planned() ? fresh.withDeadline(c.moveDeadline(now)) : fresh;
+    return c.placement().switchover() ? fresh.withDeadline(c.moveDeadline(now)) : fresh;
   }
 
   private static boolean isOnlyHolder(Assignment now, String node) {
@@ -226,9 +224,9 @@ final class HandoverStart {
 
   /**
    * Returns the services that the next owner may not start yet. An owner's plan may still omit a
-   * new service. A former owner must probe it like any node.
+   * new service. A former owner must inspect it like any node.
    */
-  private static List<String> awaitingProbes(HandoverContext c, Assignment now) {
+  private static List<String> awaitingInspection(HandoverContext c, Assignment now) {
     Optional<Beat> former =
         c.verdict(now.owner())
             .heard()
@@ -239,7 +237,7 @@ final class HandoverStart {
         name -> former.filter(b -> b.resource(name).isEmpty()).isPresent();
     return c.group().controlledServices().stream()
         .map(Service::name)
-        .filter(unreported.or(now.awaitingProbes()::contains))
+        .filter(unreported.or(now.awaitingInspection()::contains))
         .toList();
   }
 
@@ -272,10 +270,10 @@ final class HandoverStart {
                   .lastBeat()
                   .flatMap(beat -> beat.resource(failed.resource()))
                   .map(ResourceReport::failingFor);
-          case Cause.NodeLeft left ->
+          case Cause.NodeShutDown left ->
               c.verdict(left.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
           case Cause.NotReached(String node) ->
-              Optional.ofNullable(c.record().node(node).standing(c.group().name()).unreachedSince())
+              Optional.ofNullable(c.record().node(node).fitness(c.group().name()).unreachedSince())
                   .filter(c.now()::isAfter)
                   .map(since -> Duration.between(since, c.now()));
           case Cause.NewPrimary _ ->
@@ -293,7 +291,7 @@ final class HandoverStart {
   /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */
   private static Duration detectionTime(HandoverContext c, Assignment now) {
     return switch (c.verdict(now.owner())) {
-      case LivenessVerdict.Silent silent -> silent.silentFor();
+      case LivenessVerdict.Unreachable unreachable -> unreachable.unreachableFor();
       case LivenessVerdict.Suspect _ -> Duration.ZERO;
       case LivenessVerdict other ->
           other

@@ -87,7 +87,7 @@ public final class Handovers {
     };
   }
 
-  /** A reachable holder's time to stop runs only once its standby order is stored. */
+  /** A reachable holder's time to stop runs only once its backup order is stored. */
   private static Assignment withTimeToStop(HandoverContext c, Assignment now) {
     if (now.phase() instanceof Phase.Releasing(Handover handover, _)) {
       for (String node : now.otherHolders()) {
@@ -120,7 +120,7 @@ public final class Handovers {
           new ClusterEvent.GroupStopped(c.group().name(), now.epoch(), handover.cause(), reasons));
     }
     String first = c.placement().awaits();
-    boolean restarts = handover.cause() instanceof Cause.Follows;
+    boolean restarts = handover.cause() instanceof Cause.OrderedAfter;
     // The cloud went down just after its dry run, and the addresses have never left. If the group
     // waited for the cloud to confirm that, it would be down for as long as the cloud is.
     boolean overlap = c.group().overlap() || handover.cause() instanceof Cause.MoveFailed;
@@ -155,7 +155,8 @@ public final class Handovers {
       if (AddressCheck.awaitsRead(c, now.withPhase(phase))) {
         return new Step.NoChange(now.withPhase(phase));
       }
-      // All nodes are silent, and this function's clock is behind, so their last beats look fresh.
+      // All nodes are unreachable, and this function's clock is behind, so their last beats look
+      // fresh.
       if (!c.hasNewBeat()) {
         return new Step.RequeueAfter(now.withPhase(phase), c.cluster().beat().interval());
       }
@@ -216,7 +217,7 @@ public final class Handovers {
     return !c.now().isBefore(asked.plus(FENCE_TIMEOUT));
   }
 
-  /** Each round sends the standby orders again, and the next round reads whether they arrived. */
+  /** Each round sends the backup orders again, and the next round reads whether they arrived. */
   private static Step awaitRevocation(Assignment now) {
     return new Step.RequeueAfter(now, Duration.ofSeconds(1));
   }
@@ -358,7 +359,7 @@ public final class Handovers {
    * group needs no handover, so nothing else would ask for the fence.
    */
   private static Optional<Step> fenceForNewService(HandoverContext c, Assignment now) {
-    if (now.awaitingProbes().isEmpty() || c.cluster().fence() == Fencing.NONE) {
+    if (now.awaitingInspection().isEmpty() || c.cluster().fence() == Fencing.NONE) {
       return Optional.empty();
     }
     // Once a person has been paged, it is enough that each later evaluation asks again.

@@ -26,9 +26,9 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.ResourceOptions;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Instant;
 import java.util.List;
@@ -44,13 +44,13 @@ import java.util.stream.Stream;
  *
  * <p>A node <em>becomes</em> a holder in the commit that orders it to start ({@link Assignment}),
  * or when a reading shows something that the record does not know ({@link #observed}). Each
- * handover has a higher epoch, and orders all nodes but the owner to stand by under it.
+ * handover has a higher epoch, and orders all nodes but the owner to be backups under it.
  *
  * <p>A node <em>ceases</em> to be a holder, and only this class removes one, when both are true:
  *
  * <ol>
  *   <li>It runs nothing of the group. It has reported that under a later epoch than that of its
- *       start order, or it has been cut off for so long that isolation has stopped it.
+ *       start order, or it has been cut off for so long that self-fencing has stopped it.
  *   <li>It will not start again: the store shows that its start order is replaced.
  * </ol>
  *
@@ -58,8 +58,8 @@ import java.util.stream.Stream;
  *
  * <p>Terms. A node's <em>plan</em> is its part of the spec, which it may read late. A service is
  * <em>exclusive</em> if only the owner may run it, and <em>controlled</em> if it is managed too. A
- * node's <em>lease</em> is the time for which isolation lets it serve without hearing from anyone.
- * Over the optional <em>link</em> between the nodes, peers extend that lease; a peer
+ * node's <em>lease</em> is the time for which self-fencing lets it serve without hearing from
+ * anyone. Over the optional <em>link</em> between the nodes, peers extend that lease; a peer
  * <em>releases</em> a node by reporting that the last extension has run out.
  */
 public final class Holders {
@@ -98,7 +98,7 @@ public final class Holders {
     readings.forEach((node, reading) -> {
       // The record was lost. Its successor cannot know which orders the node has carried out.
       Orders orders = reading.orders();
-      boolean isUnknown = assignment.isNew() || record.node(node).presence() == Presence.UNSEEN;
+      boolean isUnknown = assignment.isNew() || record.node(node).presence() == Presence.NEVER_SEEN;
       if (isUnknown
           && orders != null
           && !orders.areLast()
@@ -113,7 +113,7 @@ public final class Holders {
                 || (assignment.isNew() && mayRunItUnderAnotherName(record, group, beat));
         if (runs && (assignment.isNew() || !record.node(node).hasSeen(beat))) {
           holders.putIfAbsent(node, Holder.inferred(former));
-        } else if (assignment.isNew() && record.isFollowedBy(beat) && record.hasIssued(orders)) {
+        } else if (assignment.isNew() && record.isObeyedBy(beat) && record.hasIssued(orders)) {
           holders.remove(node); // It runs nothing, and no node has been ordered to start.
         }
       }
@@ -156,7 +156,7 @@ public final class Holders {
     Clearance state = byEvidence(c, node, holder);
     if (state == STOPPING && staysCutOff(c, node)) {
       // The report is late, and has replaced a newer beat. With the reply to that one, the node has
-      // read its old order and started. So the report must be younger than the standby order.
+      // read its old order and started. So the report must be younger than the backup order.
       if (!hasHadItsOrderForATimeout(c, assignment, node)) {
         return STOPPING;
       }
@@ -165,8 +165,9 @@ public final class Holders {
     if (state == STOPPING && mayTakeMoreTime(c, assignment, node, holder)) {
       return STOPPING;
     }
-    // With neither isolation nor fencing, the spec prefers running twice to waiting for a person.
-    boolean mayRunTwice = !promisesIsolation(c.cluster()) && c.cluster().fence() == Fencing.NONE;
+    // With neither self-fencing nor fencing, the spec prefers running twice to waiting for a
+    // person.
+    boolean mayRunTwice = !promisesSelfFencing(c.cluster()) && c.cluster().fence() == Fencing.NONE;
     if (state != STOPPED && !mayRunTwice) {
       return UNCLEAN;
     }
@@ -201,7 +202,7 @@ public final class Holders {
    * it has stored another beat, and it reads its orders after that.
    */
   private static boolean staysCutOff(HandoverContext c, String node) {
-    return c.record().node(node).staysIsolated()
+    return c.record().node(node).staysSelfFenced()
         && c.report(node)
             .filter(r -> r.beat().saysCutOff() && r.hasStopped())
             .filter(r -> !mayRunItUnderAnotherName(c.record(), c.group(), r.beat()))
@@ -209,7 +210,7 @@ public final class Holders {
   }
 
   /**
-   * Returns whether the node's standby order was stored at least a beat timeout ago. No beat is on
+   * Returns whether the node's backup order was stored at least a beat timeout ago. No beat is on
    * its way for longer. The deadline has begun when the order was stored.
    */
   private static boolean hasHadItsOrderForATimeout(
@@ -235,13 +236,13 @@ public final class Holders {
 
   /**
    * Whether the store shows that the holder's start order is gone. A lost node that returns obeys
-   * what is stored. If the write of its standby order had failed, it would start beside the owner.
+   * what is stored. If the write of its backup order had failed, it would start beside the owner.
    */
   private static boolean isRevoked(HandoverContext c, String node, Holder holder) {
     Order order = c.orders().get(node);
     return order == null
         ? !(c.verdict(node) instanceof LivenessVerdict.Unreadable)
-        : order.role() == Role.STANDBY && order.epoch() > holder.epoch();
+        : order.role() == Role.BACKUP && order.epoch() > holder.epoch();
   }
 
   /**
@@ -276,14 +277,15 @@ public final class Holders {
           byReport(c, last.orElseThrow(), holder);
       // Any process on a peer can report a healthy node as lost. The addresses may move on its
       // word, but the power stays on until the node has had time to refute it with a beat.
-      case LivenessVerdict.Silent silent when c.cluster().fence() != Fencing.NONE ->
-          silent.isOnlyAccused() ? STOPPED : UNCLEAN;
-      // Isolation was turned on while this node was cut off, or it refuses that plan. It may have
+      case LivenessVerdict.Unreachable unreachable when c.cluster().fence() != Fencing.NONE ->
+          unreachable.isOnlyAccused() ? STOPPED : UNCLEAN;
+      // Self-fencing was turned on while this node was cut off, or it refuses that plan. It may
+      // have
       // carried out a start order after its last beat, and nothing stops it.
-      case LivenessVerdict.Silent _
-          when holder.boot() != null && missesIsolation(c.record(), node) ->
+      case LivenessVerdict.Unreachable _
+          when holder.boot() != null && missesSelfFencing(c.record(), node) ->
           STOPPING;
-      case LivenessVerdict.Silent _, LivenessVerdict.Left _ -> {
+      case LivenessVerdict.Unreachable _, LivenessVerdict.ShutDown _ -> {
         boolean leftRunning =
             last.filter(report ->
                     report.runsGroup()
@@ -300,7 +302,7 @@ public final class Holders {
 
   /** Returns whether a reachable holder runs the group. */
   private static Clearance byReport(HandoverContext c, ReportedState report, Holder holder) {
-    // "Standby" under the holder's own epoch proves nothing: the node may be about to read its
+    // "Backup" under the holder's own epoch proves nothing: the node may be about to read its
     // start order. The report counts once that order can no longer act: the node has applied a
     // later one, or a reboot has voided it.
     boolean rebooted = holder.boot() != null && !holder.boot().equals(report.beat().boot());
@@ -324,8 +326,8 @@ public final class Holders {
 
   /**
    * Whether the services that an offline node last reported up are still up. A beacon that has shut
-   * down stops nothing more. Isolation stops only what the node manages, and only if the node's own
-   * plan has it. Without isolation in the spec, a lost node is taken to be off.
+   * down stops nothing more. Self-fencing stops only what the node manages, and only if the node's
+   * own plan has it. Without self-fencing in the spec, a lost node is taken to be off.
    */
   public static boolean keepsRunning(
       ClusterRecord record, GroupSpec group, String node, LivenessVerdict offline) {
@@ -334,18 +336,18 @@ public final class Holders {
         offline.lastBeat().stream()
             .flatMap(beat -> beat.group(group.name()).map(List::of).orElse(beat.groups()).stream())
             .noneMatch(report -> report.progress() == Progress.UNMANAGED);
-    return offline instanceof LivenessVerdict.Left
-        || missesIsolation(record, node)
-        || (!managed && promisesIsolation(record.spec()));
+    return offline instanceof LivenessVerdict.ShutDown
+        || missesSelfFencing(record, node)
+        || (!managed && promisesSelfFencing(record.spec()));
   }
 
-  private static boolean promisesIsolation(ClusterSpec spec) {
-    return spec.isolation().action() != Isolation.Action.IGNORE;
+  private static boolean promisesSelfFencing(ClusterSpec spec) {
+    return spec.selfFencing().action() != SelfFencing.Action.IGNORE;
   }
 
-  /** Whether the spec has isolation, but the node may follow a plan without it. */
-  private static boolean missesIsolation(ClusterRecord record, String node) {
-    return promisesIsolation(record.spec()) && !record.plansOf(node).isolates();
+  /** Whether the spec has self-fencing, but the node may follow a plan without it. */
+  private static boolean missesSelfFencing(ClusterRecord record, String node) {
+    return promisesSelfFencing(record.spec()) && !record.plansOf(node).selfFences();
   }
 
   /** The state of one group, as one beat reports it. */
@@ -356,9 +358,9 @@ public final class Holders {
       return beat.group(group.name()).map(GroupReport::epoch).orElse(0L);
     }
 
-    /** Returns the node's progress with that order. A node without the group stands by. */
+    /** Returns the node's progress with that order. A node without the group is a backup. */
     public Progress progress() {
-      return beat.group(group.name()).map(GroupReport::progress).orElse(Progress.STANDBY);
+      return beat.group(group.name()).map(GroupReport::progress).orElse(Progress.BACKUP);
     }
 
     /** Whether the beat shows that a service runs, or may run although it has failed. */
@@ -369,7 +371,7 @@ public final class Holders {
       return switch (service.state()) {
         case RUNNING, STARTING, STOPPING -> true;
         // A failed service may have left processes, until the node has stopped the whole group.
-        case FAILED -> progress() == Progress.FAILED ? blocked : progress() != Progress.STANDBY;
+        case FAILED -> progress() == Progress.FAILED ? blocked : progress() != Progress.BACKUP;
         case UNKNOWN -> blocked || progress() == Progress.UNMANAGED;
         case STOPPED -> false;
       };
@@ -394,7 +396,7 @@ public final class Holders {
       boolean onlyUnmanaged =
           reports(group.controlledServices()).allMatch(s -> s.state() == State.STOPPED)
               && reports(group.exclusiveServices()).anyMatch(this::isUp);
-      return (progress() == Progress.STANDBY || onlyUnmanaged) && !runsGroup();
+      return (progress() == Progress.BACKUP || onlyUnmanaged) && !runsGroup();
     }
 
     /** Whether the node has given the group up, and stays so with these failures forgiven. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param reasons why no node may run the whole group, one line for each node
  * @param awaits a group that has to run before this one starts, and does not; null: none
  * @param follows a group that restarts or moves now, so that this one must restart; null: none
- * @param planned whether this takes the group from an owner that serves, and to which it returns if
- *     the addresses do not move
+ * @param switchover whether this takes the group from an owner that serves, and to which it returns
+ *     if the addresses do not move
  */
 @RecordBuilder
 public record PlacementDecision(
@@ -25,7 +25,7 @@ public record PlacementDecision(
     List<String> reasons,
     @Nullable String awaits,
     @Nullable String follows,
-    boolean planned)
+    boolean switchover)
     implements PlacementDecisionBuilder.With {
   /** Creates the placement of a group that no other one affects. */
   public PlacementDecision(

@@ -144,7 +144,7 @@ public final class Sequencing {
     // A node without a start order is stopping anyway, and a new service can wait on its own.
     if (!edge.restarts()
         && then.phase().ordersStart()
-        && then.awaitingProbes().isEmpty()
+        && then.awaitingInspection().isEmpty()
         && reports(verdicts, then.owner(), edge.then())
             .anyMatch(Holders.ReportedState::runsGroup)) {
       return false;
@@ -163,7 +163,7 @@ public final class Sequencing {
     boolean runs =
         arrived
             && Collections.disjoint(edge.needed(), first.inactive())
-            && Collections.disjoint(edge.needed(), first.awaitingProbes())
+            && Collections.disjoint(edge.needed(), first.awaitingInspection())
             && (edge.first().exclusiveServices().isEmpty()
                 || reports(verdicts, first.owner(), edge.first())
                     .anyMatch(
@@ -173,8 +173,8 @@ public final class Sequencing {
 
   /**
    * Returns whether a report shows one of the needed services as stopped, or not at all. For
-   * example, an adopted owner reports "active" without the services that await a probe. That beat
-   * is still the newest when the wait ends.
+   * example, an adopted owner reports "active" without the services that await an inspection. That
+   * beat is still the newest when the wait ends.
    */
   private static boolean showsStopped(Holders.ReportedState report, List<String> needed) {
     return report.group().controlledServices().stream()
@@ -268,6 +268,6 @@ public final class Sequencing {
     Assignment assignment = record.group(group);
     return assignment.phase() instanceof Phase.Releasing
         && assignment.otherHolders().stream()
-            .anyMatch(node -> record.node(node).presence() == Presence.PRESENT);
+            .anyMatch(node -> record.node(node).presence() == Presence.ONLINE);
   }
 }

@@ -64,7 +64,7 @@ public record Handover(
     /** Returns the durations of a completed handover. */
     public static Timing of(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
       Duration own =
-          changed.cause().isUnplanned() ? changed.detect().plus(changed.serve()) : changed.serve();
+          changed.cause().isFailure() ? changed.detect().plus(changed.serve()) : changed.serve();
       Incident incident = entry.incident();
       Duration whole =
           incident == null ? Duration.ZERO : Duration.between(incident.since(), entry.at());
@@ -76,11 +76,9 @@ public record Handover(
     }
   }
 
-  /**
-   * Returns whether the group was forced off a node. First starts and planned moves do not count.
-   */
+  /** Returns whether the group was forced off a node. First starts and switchovers do not count. */
   public boolean isFailover() {
-    return from != null && cause.isUnplanned();
+    return from != null && cause.isFailure();
   }
 
   /** Returns a one-line summary. */

@@ -48,14 +48,14 @@ public record Evidence(
 
   /**
    * Returns the beat with zero in place of each epoch that this record has not issued. For example,
-   * a node still follows the cluster's former record, and reports standby under epoch 7. That must
+   * a node still follows the cluster's former record, and reports backup under epoch 7. That must
    * not pass for the acknowledgement of this record's epoch 2.
    */
   private static Beat withIssuedEpochs(ClusterRecord record, Beat beat) {
     List<GroupReport> reports =
         beat.groups().stream()
             .map(report ->
-                record.isFollowedBy(beat) && report.epoch() <= record.group(report.group()).epoch()
+                record.isObeyedBy(beat) && report.epoch() <= record.group(report.group()).epoch()
                     ? report
                     : new GroupReport(report.group(), 0, report.progress()))
             .toList();

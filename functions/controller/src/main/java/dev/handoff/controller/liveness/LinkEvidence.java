@@ -1,7 +1,7 @@
 package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.eligibility.Eligibility;
-import dev.handoff.controller.liveness.LivenessVerdict.Silent.Doubt;
+import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Doubt;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -17,8 +17,8 @@ import dev.handoff.events.Role;
 import dev.handoff.events.link.BeatId;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.link.LinkReport.State;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.SelfFencing;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -66,25 +66,27 @@ final class LinkEvidence {
       // Fast detection: the beat timeout is not over yet, but the peers know that the node is gone.
       LinkSpec link = record.spec().beat().link();
       if (link != null && !verdict.isOffline() && isLostByAll(beat, own)) {
-        verdict = new LivenessVerdict.Silent(beat, link.timeout().multipliedBy(2));
+        verdict = new LivenessVerdict.Unreachable(beat, link.timeout().multipliedBy(2));
       }
     }
-    if (!(verdict instanceof LivenessVerdict.Silent silent)) {
+    if (!(verdict instanceof LivenessVerdict.Unreachable unreachable)) {
       return verdict;
     }
-    // Release: promises postpone isolation, so a silence in the store does not show that the node
+    // Release: promises postpone self-fencing, so a silence in the store does not show that the
+    // node
     // has stopped. Its last beat need not show the link: that beat may be malformed, or may have
     // landed after a later one.
     boolean linked = own != null || record.timingOf(node).link() != null;
-    boolean isolates = record.spec().isolation().action() != Isolation.Action.IGNORE;
+    boolean selfFences = record.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
     Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
-    if (linked && isolates && !isReleased(node, own, silent)) {
+    if (linked && selfFences && !isReleased(node, own, unreachable)) {
       doubts.add(Doubt.LEASE_MAY_LAST);
     }
     if (beat != null && !Liveness.isOverdue(evidence, beat)) {
       doubts.add(Doubt.ONLY_ACCUSED);
     }
-    return new LivenessVerdict.Silent(beat, silent.instead(), silent.silentFor(), doubts);
+    return new LivenessVerdict.Unreachable(
+        beat, unreachable.instead(), unreachable.unreachableFor(), doubts);
   }
 
   /**
@@ -128,7 +130,7 @@ final class LinkEvidence {
     NodeReading reading = evidence.readings().get(beat.node());
     Orders orders = reading == null ? null : reading.orders();
     // A node that was declared lost stays lost: its peers may have released it meanwhile.
-    return record.node(beat.node()).presence() == NodeRecord.Presence.PRESENT
+    return record.node(beat.node()).presence() == NodeRecord.Presence.ONLINE
         && orders != null
         && orders.boot().equals(beat.boot())
         && owned.stream().allMatch(group -> hasItsStartOrder(beat, group))
@@ -159,7 +161,7 @@ final class LinkEvidence {
   }
 
   private static boolean hasCarriedOut(Beat beat, Order order) {
-    Progress done = order.role() == Role.ACTIVE ? Progress.ACTIVE : Progress.STANDBY;
+    Progress done = order.role() == Role.ACTIVE ? Progress.ACTIVE : Progress.BACKUP;
     return beat.groups().contains(new GroupReport(order.group(), order.epoch(), done))
         && order.stopped().stream()
             .flatMap(name -> beat.resource(name).stream())
@@ -193,11 +195,12 @@ final class LinkEvidence {
    * beat, and stays true however old it is. A node that joined later does not count: the lost node
    * does not need its promise.
    */
-  private boolean isReleased(String node, @Nullable LinkReport own, LivenessVerdict.Silent silent) {
-    Beat beat = silent.beat();
+  private boolean isReleased(
+      String node, @Nullable LinkReport own, LivenessVerdict.Unreachable unreachable) {
+    Beat beat = unreachable.beat();
     BeatId last =
         beat == null
-            ? LastBeat.ofMalformed(silent.instead(), evidence.now()).id()
+            ? LastBeat.ofMalformed(unreachable.instead(), evidence.now()).id()
             : new BeatId(beat.boot(), beat.sequence());
     var released = new LinkReport.Peer(node, State.RELEASED, last);
     // A node that lists no peer uses no promise. Then any node can measure the timeout.

@@ -21,20 +21,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes are alive. A node is silent only if two things agree: its silence was
+ * Decides which nodes are alive. A node is unreachable only if two things agree: its silence was
  * measured on a monotonic clock, and the controller finds the same beat unchanged. Either a watcher
  * has measured it, which is a peer that reads the node's beats, or this evaluation measures it
  * between two reads.
  *
- * <p>A wall clock alone never makes a node silent. It only decides whether a watcher's report is
- * accepted at once, or after a second read.
+ * <p>A wall clock alone never makes a node unreachable. It only decides whether a watcher's report
+ * is accepted at once, or after a second read.
  *
  * <p>Each node is judged by {@linkplain ClusterRecord#timingOf the slowest timing that it may
  * follow}. If a spec shortens the timeout from 60 s to 16 s, a node that has not read it still
  * beats rarely, and still takes up to 60 s to stop its services when it is cut off.
  *
- * <p>Not promised: that a silent node has stopped serving. That is what isolation and fencing are
- * for.
+ * <p>Not promised: that an unreachable node has stopped serving. That is what self-fencing and
+ * fencing are for.
  */
 public final class Liveness {
 
@@ -77,7 +77,7 @@ public final class Liveness {
           judgeMalformed(evidence, node, GONE);
       case NodeReading.NotHeard _ -> new LivenessVerdict.NeverHeard();
       case NodeReading.Heard heard when heard.beat().leaving() ->
-          new LivenessVerdict.Left(heard.beat());
+          new LivenessVerdict.ShutDown(heard.beat());
       case NodeReading.Heard heard -> judgeBeat(evidence, heard.beat());
     };
   }
@@ -95,8 +95,10 @@ public final class Liveness {
     NodeRecord known = evidence.record().node(node);
     LastBeat last = known.lastBeat();
     // An earlier evaluation has seen this text stay for a timeout. That need not be measured again.
-    if (known.presence() == Presence.SILENT && last != null && last.isMalformed(malformed.text())) {
-      return new LivenessVerdict.Silent(
+    if (known.presence() == Presence.UNREACHABLE
+        && last != null
+        && last.isMalformed(malformed.text())) {
+      return new LivenessVerdict.Unreachable(
           null, malformed.text(), since(last.since(), evidence.now()));
     }
     if (inGraceWindow(evidence, spec)) {
@@ -106,7 +108,7 @@ public final class Liveness {
     if (asMalformed(evidence.firstRead().get(node)) instanceof NodeReading.Malformed before
         && evidence.sinceFirstRead().compareTo(recheckDelay) >= 0) {
       if (before.text().equals(malformed.text())) {
-        return new LivenessVerdict.Silent(null, malformed.text(), spec.timeout());
+        return new LivenessVerdict.Unreachable(null, malformed.text(), spec.timeout());
       }
       if (malformed.late() != null) {
         // Two more intervals let the beats of a live boot span the whole time.
@@ -122,8 +124,8 @@ public final class Liveness {
   /** Whether the node has been seen, and has not announced a shutdown since. */
   private static boolean isExpectedToBeat(NodeRecord known) {
     return switch (known.presence()) {
-      case PRESENT, SILENT -> true;
-      case UNSEEN, LEFT -> false;
+      case ONLINE, UNREACHABLE -> true;
+      case NEVER_SEEN, SHUT_DOWN -> false;
     };
   }
 
@@ -138,8 +140,8 @@ public final class Liveness {
 
     // The node was declared lost with this very beat. Only a new beat brings it back.
     Duration unmoved = unchangedFor(known.lastBeat(), beat, now);
-    if (known.presence() == Presence.SILENT && !unmoved.isNegative()) {
-      return new LivenessVerdict.Silent(beat, unmoved);
+    if (known.presence() == Presence.UNREACHABLE && !unmoved.isNegative()) {
+      return new LivenessVerdict.Unreachable(beat, unmoved);
     }
     Optional<Duration> peerReport = peerReport(evidence, beat, spec.timeout());
     Duration delay = beat.quietDelay(spec);
@@ -155,7 +157,7 @@ public final class Liveness {
     // outage of the store, so it gets the second read.
     boolean looksOld = age(evidence, beat, now).compareTo(spec.timeout()) >= 0;
     if (peerReport.isPresent() && looksOld && !isHeardByWatcher(evidence, beat)) {
-      return new LivenessVerdict.Silent(beat, peerReport.get());
+      return new LivenessVerdict.Unreachable(beat, peerReport.get());
     }
     // Without a report, the record's wall clock has raised the doubt, and all is still to measure.
     Duration recheckDelay =
@@ -163,7 +165,7 @@ public final class Liveness {
             ? timeToRefute(evidence, beat, spec)
             : confirmationTime(spec).plus(delay);
     return unchangedBetweenReads(evidence, beat, recheckDelay)
-        ? new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()))
+        ? new LivenessVerdict.Unreachable(beat, peerReport.orElse(spec.timeout()))
         : new LivenessVerdict.Suspect(beat, recheckDelay);
   }
 
@@ -177,7 +179,7 @@ public final class Liveness {
     return known != null
         && known.isOf(beat.boot(), beat.sequence())
         && (known.since().isAfter(evidence.now().plus(spec.interval()))
-            || evidence.record().hold() instanceof Hold.AllSilent);
+            || evidence.record().hold() instanceof Hold.AllUnreachable);
   }
 
   /**
@@ -263,8 +265,8 @@ public final class Liveness {
       if (!peer.getKey().equals(accused.node())
           && peer.getValue() instanceof NodeReading.Heard(Beat beat, _)) {
         for (MissedBeat missed : beat.missed()) {
-          if (isAbout(missed, accused) && missed.silentFor().compareTo(longest) > 0) {
-            longest = missed.silentFor();
+          if (isAbout(missed, accused) && missed.unreachableFor().compareTo(longest) > 0) {
+            longest = missed.unreachableFor();
           }
         }
       }
@@ -280,7 +282,7 @@ public final class Liveness {
 
   /**
    * Returns the time between two reads if no watcher has measured. It is a whole timeout: the last
-   * beat's age relies on wall clocks, and a node that isolates itself needs that time.
+   * beat's age relies on wall clocks, and a node that fences itself needs that time.
    */
   private static Duration confirmationTime(BeatSpec spec) {
     return spec.timeout().compareTo(MAX_CONFIRMATION_TIME) < 0

@@ -33,30 +33,31 @@ public sealed interface LivenessVerdict {
    *
    * @param beat the last beat; null: the stored text is malformed and does not change
    * @param instead the malformed text; empty if nothing or a valid beat is stored
-   * @param silentFor the duration of the silence, as far as it is known
+   * @param unreachableFor the duration of the silence, as far as it is known
    * @param doubts what limits the conclusions from the silence; see {@link LinkEvidence}
    */
-  record Silent(@Nullable Beat beat, String instead, Duration silentFor, Set<Doubt> doubts)
+  record Unreachable(
+      @Nullable Beat beat, String instead, Duration unreachableFor, Set<Doubt> doubts)
       implements LivenessVerdict {
 
-    /** A reason not to treat a silent node as surely stopped. */
+    /** A reason not to treat an unreachable node as surely stopped. */
     public enum Doubt {
-      /** Its isolation may not have stopped its services yet. */
+      /** Its self-fencing may not have stopped its services yet. */
       LEASE_MAY_LAST,
       /** Its next beat is not overdue yet, so the verdict rests on its peers' reports alone. */
       ONLY_ACCUSED
     }
 
-    public Silent {
+    public Unreachable {
       doubts = Set.copyOf(doubts);
     }
 
-    public Silent(@Nullable Beat beat, String instead, Duration silentFor) {
-      this(beat, instead, silentFor, Set.of());
+    public Unreachable(@Nullable Beat beat, String instead, Duration unreachableFor) {
+      this(beat, instead, unreachableFor, Set.of());
     }
 
-    public Silent(Beat beat, Duration silentFor) {
-      this(beat, "", silentFor);
+    public Unreachable(Beat beat, Duration unreachableFor) {
+      this(beat, "", unreachableFor);
     }
 
     @Override
@@ -71,7 +72,7 @@ public sealed interface LivenessVerdict {
   }
 
   /** The node has announced its shutdown, and has stopped its services. */
-  record Left(Beat beat) implements LivenessVerdict {}
+  record ShutDown(Beat beat) implements LivenessVerdict {}
 
   /** The node has never sent a beat. */
   record NeverHeard() implements LivenessVerdict {}
@@ -94,15 +95,15 @@ public sealed interface LivenessVerdict {
     return switch (this) {
       case Alive alive -> Optional.of(alive.beat());
       case Suspect suspect -> Optional.of(suspect.beat());
-      case Silent _, Left _, NeverHeard _, Unreadable _ -> Optional.empty();
+      case Unreachable _, ShutDown _, NeverHeard _, Unreadable _ -> Optional.empty();
     };
   }
 
   /** Returns the newest beat, also of a node that is offline. */
   default Optional<Beat> lastBeat() {
     return switch (this) {
-      case Silent silent -> Optional.ofNullable(silent.beat());
-      case Left left -> Optional.of(left.beat());
+      case Unreachable unreachable -> Optional.ofNullable(unreachable.beat());
+      case ShutDown left -> Optional.of(left.beat());
       case Alive _, Suspect _, NeverHeard _, Unreadable _ -> heard();
     };
   }
@@ -114,7 +115,7 @@ public sealed interface LivenessVerdict {
 
   /** Whether the node's groups may be taken over without its confirmation. */
   default boolean isOffline() {
-    return this instanceof Silent || this instanceof Left;
+    return this instanceof Unreachable || this instanceof ShutDown;
   }
 
   /** Whether the node is lost, but may still run its groups until a peer has released it. */

@@ -3,14 +3,14 @@ package dev.handoff.controller.liveness;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.Incidents;
-import dev.handoff.controller.record.Isolated;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.PoolMember;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.SelfFenced;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.MemberChanged;
@@ -40,7 +40,7 @@ public final class NodeStatusUpdate {
 
   private final ClusterRecord record;
   private final Instant now;
-  private final List<OperatorConstraint> constraints;
+  private final List<RuntimeConstraint> constraints;
   private final List<ClusterEvent> events = new ArrayList<>();
 
   private NodeStatusUpdate(ClusterRecord record, Instant now) {
@@ -72,7 +72,7 @@ public final class NodeStatusUpdate {
    */
   private static boolean isExpected(ClusterRecord record, ClusterEvent event) {
     return switch (event) {
-      case ClusterEvent.NodeSilent h -> record.isInTransit(h.node());
+      case ClusterEvent.NodeUnreachable h -> record.isInTransit(h.node());
       case ClusterEvent.ResourceFailed h -> record.isInTransit(h.node());
       case ClusterEvent.ResourceRecovered h -> record.isInTransit(h.node());
       default -> false;
@@ -127,27 +127,30 @@ public final class NodeStatusUpdate {
   }
 
   private static boolean isUnseen(ClusterRecord record) {
-    return record.nodes().values().stream().allMatch(node -> node.presence() == Presence.UNSEEN);
+    return record.nodes().values().stream()
+        .allMatch(node -> node.presence() == Presence.NEVER_SEEN);
   }
 
   private NodeRecord node(String name, NodeRecord known, LivenessVerdict verdict) {
     return switch (verdict) {
-      case LivenessVerdict.Alive alive -> heard(known, alive.beat(), Presence.PRESENT);
-      case LivenessVerdict.Suspect suspect -> heard(known, suspect.beat(), Presence.PRESENT);
-      case LivenessVerdict.Left left -> {
-        if (known.presence() == Presence.PRESENT) {
-          events.add(new ClusterEvent.NodeLeft(left.beat().node()));
+      case LivenessVerdict.Alive alive -> heard(known, alive.beat(), Presence.ONLINE);
+      case LivenessVerdict.Suspect suspect -> heard(known, suspect.beat(), Presence.ONLINE);
+      case LivenessVerdict.ShutDown left -> {
+        if (known.presence() == Presence.ONLINE) {
+          events.add(new ClusterEvent.NodeShutDown(left.beat().node()));
         }
-        yield heard(known, left.beat(), Presence.LEFT);
+        yield heard(known, left.beat(), Presence.SHUT_DOWN);
       }
-      case LivenessVerdict.Silent silent -> {
-        if (known.presence() != Presence.SILENT) {
-          events.add(new ClusterEvent.NodeSilent(name, silent.silentFor()));
+      case LivenessVerdict.Unreachable unreachable -> {
+        if (known.presence() != Presence.UNREACHABLE) {
+          events.add(new ClusterEvent.NodeUnreachable(name, unreachable.unreachableFor()));
         }
-        Beat last = silent.beat();
+        Beat last = unreachable.beat();
         yield last == null
-            ? known.withPresence(Presence.SILENT).withLastBeat(malformed(known, silent.instead()))
-            : heard(known, last, Presence.SILENT);
+            ? known
+                .withPresence(Presence.UNREACHABLE)
+                .withLastBeat(malformed(known, unreachable.instead()))
+            : heard(known, last, Presence.UNREACHABLE);
       }
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> known;
     };
@@ -165,9 +168,8 @@ public final class NodeStatusUpdate {
       constraints.removeIf(
           constraint -> constraint.kind().isFailure() && constraint.isOn(beat.node()));
     }
-    boolean back =
-        newBoot || known.presence() != Presence.PRESENT || endsOpenIncident(before, beat);
-    if (presence == Presence.PRESENT && back) {
+    boolean back = newBoot || known.presence() != Presence.ONLINE || endsOpenIncident(before, beat);
+    if (presence == Presence.ONLINE && back) {
       events.add(new ClusterEvent.NodeReturned(beat.node()));
     }
     LastBeat newest =
@@ -175,16 +177,16 @@ public final class NodeStatusUpdate {
             ? before
             : new LastBeat(beat.boot(), beat.sequence(), now);
     Map<String, Failures> failures = newBoot ? Map.of() : known.failures();
-    Isolated isolated =
-        Isolated.after(newBoot ? null : known.isolated(), beat, record.timingOf(beat.node()));
+    SelfFenced selfFenced =
+        SelfFenced.after(newBoot ? null : known.selfFenced(), beat, record.timingOf(beat.node()));
     NodeRecord next =
         known
             .withPresence(presence)
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
-            .withIsolated(isolated)
+            .withSelfFenced(selfFenced)
             .withDoubtedBeat(known.isInDoubt(beat) ? known.doubtedBeat() : null);
-    next = newBoot ? next.withStandingsOfNewBoot() : next;
+    next = newBoot ? next.withFitnessOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {
       next = next.withFormerPlans(null); // The node has confirmed the spec.

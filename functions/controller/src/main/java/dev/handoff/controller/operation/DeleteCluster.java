@@ -5,8 +5,8 @@ import dev.handoff.controller.operation.OperationResult.Refused;
 import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
@@ -60,12 +60,12 @@ final class DeleteCluster {
 
   /** Moves every managed group to the node, overriding earlier manual moves and bans. */
   private static ClusterRecord moveAllTo(ClusterRecord record, String node) {
-    List<OperatorConstraint> constraints = new ArrayList<>();
+    List<RuntimeConstraint> constraints = new ArrayList<>();
     record.constraints().stream().filter(b -> b.kind().isFailure()).forEach(constraints::add);
     record.spec().groups().stream()
         .filter(GroupSpec::managed)
         .forEach(
-            group -> constraints.add(new OperatorConstraint(group.name(), node, Kind.MOVE, null)));
+            group -> constraints.add(new RuntimeConstraint(group.name(), node, Kind.MOVE, null)));
     return record.withConstraints(constraints);
   }
 
@@ -104,7 +104,7 @@ final class DeleteCluster {
       return record;
     }
     boolean moved = record.deletion().policy() instanceof DeletionPolicy.MoveTo;
-    List<OperatorConstraint> left =
+    List<RuntimeConstraint> left =
         record.constraints().stream()
             .filter(constraint -> !moved || constraint.kind().isFailure())
             .toList();

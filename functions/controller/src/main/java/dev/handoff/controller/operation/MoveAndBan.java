@@ -4,9 +4,9 @@ import dev.handoff.controller.operation.OperationResult.Refused;
 import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Requester;
@@ -57,18 +57,18 @@ final class MoveAndBan {
   private OperationResult to(String group, String node, @Nullable Lifetime lifetime) {
     Assignment now = request.record().group(group);
     boolean there = node.equals(now.owner()) && now.phase() instanceof Phase.Settled;
-    OperatorConstraint requested =
-        new OperatorConstraint(
+    RuntimeConstraint requested =
+        new RuntimeConstraint(
             group,
             node,
             there ? Kind.PREFER : Kind.MOVE,
             until(lifetime),
             there ? null : requester());
-    Optional<OperatorConstraint> same = repeated(requested, lifetime);
+    Optional<RuntimeConstraint> same = repeated(requested, lifetime);
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to be on " + node + " already, " + ends(same.get()));
     }
-    List<OperatorConstraint> constraints =
+    List<RuntimeConstraint> constraints =
         request.without(group, constraint -> isMove(constraint) || isBanOn(constraint, node));
     boolean lifts = request.record().constraints().stream().anyMatch(b -> isOf(b, group, node));
     constraints.add(requested);
@@ -96,13 +96,13 @@ final class MoveAndBan {
     if (owner == null) {
       return new Refused(group + " runs nowhere; name the node that it should move to");
     }
-    OperatorConstraint requested =
-        new OperatorConstraint(group, owner, Kind.AWAY, until(lifetime), requester());
-    Optional<OperatorConstraint> same = repeated(requested, lifetime);
+    RuntimeConstraint requested =
+        new RuntimeConstraint(group, owner, Kind.AWAY, until(lifetime), requester());
+    Optional<RuntimeConstraint> same = repeated(requested, lifetime);
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to leave " + owner + " already, " + ends(same.get()));
     }
-    List<OperatorConstraint> constraints = request.without(group, MoveAndBan::isMove);
+    List<RuntimeConstraint> constraints = request.without(group, MoveAndBan::isMove);
     constraints.add(requested);
     ClusterRecord next = request.resetMoveLimit(group).withConstraints(constraints);
     PlacementPreview after = request.preview().with(next);
@@ -159,11 +159,11 @@ final class MoveAndBan {
   }
 
   /** Describes where the group goes when the move expires, if it does not stay. */
-  private String afterwards(ClusterRecord next, OperatorConstraint requested) {
+  private String afterwards(ClusterRecord next, RuntimeConstraint requested) {
     if (requested.until() == null || !request.preview().isKnown()) {
       return "";
     }
-    List<OperatorConstraint> left =
+    List<RuntimeConstraint> left =
         next.constraints().stream().filter(constraint -> !constraint.equals(requested)).toList();
     ClusterRecord over = arrived(next, requested.group(), requested.node()).withConstraints(left);
     return request
@@ -210,13 +210,13 @@ final class MoveAndBan {
     if (!request.knows(node)) {
       return request.unknownNode(node);
     }
-    OperatorConstraint requested =
-        new OperatorConstraint(name, node, Kind.BAN, until(ban.lifetime()), requester());
-    Optional<OperatorConstraint> same = repeated(requested, ban.lifetime());
+    RuntimeConstraint requested =
+        new RuntimeConstraint(name, node, Kind.BAN, until(ban.lifetime()), requester());
+    Optional<RuntimeConstraint> same = repeated(requested, ban.lifetime());
     if (same.isPresent()) {
       return new Unchanged(name + " is banned from " + node + " already, " + ends(same.get()));
     }
-    List<OperatorConstraint> constraints =
+    List<RuntimeConstraint> constraints =
         request.without(name, b -> isBanOn(b, node) || (isMove(b) && b.isOn(node)));
     constraints.add(requested);
     return request.granted(
@@ -234,7 +234,7 @@ final class MoveAndBan {
     if (node != null && !request.knows(node)) {
       return request.unknownNode(node);
     }
-    List<OperatorConstraint> left =
+    List<RuntimeConstraint> left =
         request.without(
             name,
             constraint ->
@@ -256,21 +256,21 @@ final class MoveAndBan {
             && Boolean.TRUE.equals(move.drill()));
   }
 
-  private static boolean isMove(OperatorConstraint constraint) {
+  private static boolean isMove(RuntimeConstraint constraint) {
     return constraint.kind().isMove();
   }
 
-  private static boolean isBanOn(OperatorConstraint constraint, String node) {
+  private static boolean isBanOn(RuntimeConstraint constraint, String node) {
     return constraint.kind() == Kind.BAN && constraint.isOn(node);
   }
 
-  private static boolean isOf(OperatorConstraint constraint, String group, String node) {
+  private static boolean isOf(RuntimeConstraint constraint, String group, String node) {
     return constraint.group().equals(group) && isBanOn(constraint, node);
   }
 
   /** Finds an equal constraint that is in force and lasts as long as the requested one. */
-  private Optional<OperatorConstraint> repeated(
-      OperatorConstraint requested, @Nullable Lifetime asked) {
+  private Optional<RuntimeConstraint> repeated(
+      RuntimeConstraint requested, @Nullable Lifetime asked) {
     return request.record().constraints().stream()
         .filter(constraint ->
             constraint.group().equals(requested.group()) && constraint.isOn(requested.node()))
@@ -301,18 +301,18 @@ final class MoveAndBan {
     return limit == null ? null : request.now().plus(limit);
   }
 
-  private String ends(OperatorConstraint requested) {
-    return ends(requested, requested.lift());
+  private String ends(RuntimeConstraint requested) {
+    return ends(requested, requested.undo());
   }
 
   /** Describes when a constraint expires, and how to clear it. */
-  private String ends(OperatorConstraint requested, String lift) {
+  private String ends(RuntimeConstraint requested, String undo) {
     Instant until = requested.until();
     if (until == null) {
-      return "until '" + lift + "'";
+      return "until '" + undo + "'";
     }
     Duration left = Duration.between(request.now(), until).truncatedTo(ChronoUnit.SECONDS);
     return "until %s (%s; '%s' lifts it earlier)"
-        .formatted(until.truncatedTo(ChronoUnit.SECONDS), Durations.format(left), lift);
+        .formatted(until.truncatedTo(ChronoUnit.SECONDS), Durations.format(left), undo);
   }
 }

@@ -16,8 +16,8 @@ import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
@@ -105,7 +105,7 @@ public final class Operations {
             nextEntry,
             outbox)
         .withIncarnation(Long.toString(id, Character.MAX_RADIX))
-        .withTrials(NewDefinitions.afterApply(null, wanted, now, by))
+        .withUnproven(NewDefinitions.afterApply(null, wanted, now, by))
         .withEvent(now, ClusterEvent.SpecApplied.creation(by));
   }
 
@@ -186,7 +186,7 @@ public final class Operations {
       if (record.isBehind()
           && spec.node(node.getKey()).isEmpty()
           && orders != null
-          && orders.orders().stream().anyMatch(order -> order.role() != Role.STANDBY)) {
+          && orders.orders().stream().anyMatch(order -> order.role() != Role.BACKUP)) {
         return new Refused(
             "%s may run a group; apply a spec that has this node, and remove it afterwards"
                 .formatted(node.getKey()));
@@ -228,7 +228,7 @@ public final class Operations {
       }
       for (String holder : group.getValue().otherHolders()) {
         // An operator who removes an offline holder confirms that it runs nothing.
-        if (drops(spec, holder) && record.node(holder).presence() == Presence.PRESENT) {
+        if (drops(spec, holder) && record.node(holder).presence() == Presence.ONLINE) {
           return new Refused(
               "%s has not stopped %s yet; apply again when it has"
                   .formatted(holder, group.getKey()));
@@ -274,7 +274,7 @@ public final class Operations {
   private boolean drops(ClusterSpec spec, String node) {
     Optional<String> before = record.spec().node(node).map(NodeSpec::instance);
     Optional<String> after = spec.node(node).map(NodeSpec::instance);
-    boolean alive = record.hold() == null && record.node(node).presence() == Presence.PRESENT;
+    boolean alive = record.hold() == null && record.node(node).presence() == Presence.ONLINE;
     return spec.node(node).isEmpty()
         || (alive && before.isPresent() && after.isPresent() && !before.equals(after));
   }
@@ -311,9 +311,9 @@ public final class Operations {
         node == null || node.equals(name)
             ? known
                 .withFailures(forgiven(known.failures(), resources))
-                .withStanding(group.name(), known.standing(group.name()).withCleanup())
+                .withFitness(group.name(), known.fitness(group.name()).withCleanup())
             : known);
-    List<OperatorConstraint> left = new ArrayList<>(before.constraints());
+    List<RuntimeConstraint> left = new ArrayList<>(before.constraints());
     left.removeIf(c ->
         c.group().equals(group.name()) && c.kind().isFailure() && (node == null || c.isOn(node)));
     return request.resetMoveLimit(before, group.name()).withNodes(nodes).withConstraints(left);

@@ -7,7 +7,7 @@ import dev.handoff.controller.operation.OperationResult.Refused;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -100,7 +100,7 @@ final class Request {
       Optional<String> node = after.node(name);
       if (group.managed() && !node.equals(before) && !after.isSpared(name)) {
         text.append("; ").append(consequence(next, after, name));
-        after.awaitedProof(name).ifPresent(wait -> text.append(" later: ").append(wait));
+        after.awaitedAtGate(name).ifPresent(wait -> text.append(" later: ").append(wait));
       }
     }
     return text.toString();
@@ -134,7 +134,7 @@ final class Request {
         : touched;
   }
 
-  List<OperatorConstraint> without(String group, Predicate<OperatorConstraint> dropped) {
+  List<RuntimeConstraint> without(String group, Predicate<RuntimeConstraint> dropped) {
     return new ArrayList<>(
         record().constraints().stream()
             .filter(constraint -> !(constraint.group().equals(group) && dropped.test(constraint)))

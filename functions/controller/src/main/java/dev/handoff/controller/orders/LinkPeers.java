@@ -36,9 +36,9 @@ public final class LinkPeers {
       Presence presence = record.node(name).presence();
       boolean boots =
           node.isMember()
-              && presence == Presence.UNSEEN
+              && presence == Presence.NEVER_SEEN
               && readings.get(name) instanceof NodeReading.NotHeard;
-      if (presence == Presence.LEFT || boots) {
+      if (presence == Presence.SHUT_DOWN || boots) {
         continue;
       }
       LinkPeer before = find(record, name);
@@ -66,7 +66,7 @@ public final class LinkPeers {
   private static @Nullable BeatId lost(ClusterRecord record, LinkPeer before) {
     NodeRecord known = record.node(before.node());
     LastBeat last = known.lastBeat();
-    if (known.presence() == Presence.SILENT && last != null) {
+    if (known.presence() == Presence.UNREACHABLE && last != null) {
       return last.id();
     }
     boolean stillLost =

@@ -50,7 +50,9 @@ public final class NodeOrders {
     }
     if (now.ordersStart(node, boot)) {
       List<String> stopped =
-          Stream.concat(now.inactive().stream(), now.awaitingProbes().stream()).distinct().toList();
+          Stream.concat(now.inactive().stream(), now.awaitingInspection().stream())
+              .distinct()
+              .toList();
       return new Order(group.name(), now.epoch(), Role.ACTIVE, forgiven, stopped);
     }
     // The web server has yet to stop, and needs its database until then. The former epoch says that
@@ -64,7 +66,7 @@ public final class NodeOrders {
         : new Order(
             group.name(),
             now.epoch(),
-            Role.STANDBY,
+            Role.BACKUP,
             forgiven,
             List.of(),
             now.owner() == null,
@@ -74,12 +76,12 @@ public final class NodeOrders {
   /**
    * Returns the spec from which a node's plan is made. In maintenance it manages no group, nor the
    * programs of a first start that waits. For an owner it omits the services that await other
-   * nodes' probes.
+   * nodes' inspections.
    */
   public static ClusterSpec seenBy(ClusterRecord record, String node, String boot) {
     ClusterSpec spec = record.maintenance() ? record.spec().withoutManagement() : record.spec();
     if (record.groups().values().stream()
-        .allMatch(now -> now.awaitingProbes().isEmpty() && now.copies() == null)) {
+        .allMatch(now -> now.awaitingInspection().isEmpty() && now.copies() == null)) {
       return spec;
     }
     return spec.withEachGroup(group -> {
@@ -89,7 +91,7 @@ public final class NodeOrders {
       if (now.copies() != null) {
         return group.withoutManagementOf(now.copies().programs());
       }
-      return now.ordersStart(node, boot) ? group.without(now.awaitingProbes()) : group;
+      return now.ordersStart(node, boot) ? group.without(now.awaitingInspection()) : group;
     });
   }
 

@@ -30,7 +30,7 @@ public final class Plans {
             spec.cluster(),
             node.name(),
             spec.beat(),
-            spec.isolation(),
+            spec.selfFencing(),
             spec.groups(),
             spec.probes(),
             spec.options(),

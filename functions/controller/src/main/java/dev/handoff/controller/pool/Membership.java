@@ -124,7 +124,7 @@ public final class Membership {
     boolean terminated = isTerminated(node, member);
     member = member.withRepeatUntil(repeatUntil(node, member));
     if (lack != null) {
-      boolean up = lack.kind() == Readiness.Lack.Kind.UNPROVEN;
+      boolean up = lack.kind() == Readiness.Lack.Kind.JUST_UP;
       member = member.withUpSince(up ? Objects.requireNonNullElse(member.upSince(), now) : null);
     }
     if (hook == Hook.LAUNCH && member.awaitsLaunchHook()) {
@@ -158,7 +158,7 @@ public final class Membership {
     return switch (lack.kind()) {
       case LASTING -> true;
       case PASSING -> !now.isBefore(member.since().plus(READY_WITHIN));
-      case UNPROVEN -> !now.isBefore(member.since().plus(READY_WITHIN).plusSeconds(120));
+      case JUST_UP -> !now.isBefore(member.since().plus(READY_WITHIN).plusSeconds(120));
     };
   }
 

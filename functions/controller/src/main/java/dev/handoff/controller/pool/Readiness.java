@@ -45,7 +45,7 @@ public final class Readiness {
     /** From the mildest to the worst. */
     public enum Kind {
       /** The member is up now. That ends the wait once it has lasted for a minute. */
-      UNPROVEN,
+      JUST_UP,
       /** The obstacle may go away, as when a service is still starting. */
       PASSING,
       /** Waiting will not help. */
@@ -104,7 +104,7 @@ public final class Readiness {
         .map(Lack::detail)
         .or(() -> doubt(beat))
         .filter(_ -> !hasBeenUpForAMinute(node))
-        .map(detail -> new Lack(detail, Kind.UNPROVEN));
+        .map(detail -> new Lack(detail, Kind.JUST_UP));
   }
 
   /**

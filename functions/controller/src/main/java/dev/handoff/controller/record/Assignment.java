@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param moves when the automatic moves of the last window began, oldest first
  * @param hold why the controller does not act on this group; null: it does
  * @param inactive resources that the owner is not to run; empty: it runs the whole group
- * @param awaitingProbes new services that may run on another node; the owner's plan omits them
+ * @param awaitingInspection new services that may run on another node; the owner's plan omits them
  * @param holders the nodes that may run the group, by name. The constructor adds the owner in every
  *     phase that orders it to start, so a holder is always committed before its order is sent
  * @param fallback null: no route of the group belongs to a NAT gateway
@@ -44,7 +44,7 @@ public record Assignment(
     List<Instant> moves,
     @Nullable Hold hold,
     List<String> inactive,
-    List<String> awaitingProbes,
+    List<String> awaitingInspection,
     Map<String, Holder> holders,
     @Nullable Fallback fallback,
     @Nullable Probation probation,
@@ -57,7 +57,7 @@ public record Assignment(
   public Assignment {
     moves = List.copyOf(moves);
     inactive = List.copyOf(inactive);
-    awaitingProbes = List.copyOf(awaitingProbes);
+    awaitingInspection = List.copyOf(awaitingInspection);
     if (owner != null && phase.ordersStart()) {
       Holder ordered = new Holder(epoch, ownerBoot, !inactive.isEmpty());
       if (!ordered.equals(holders.get(owner))) {
@@ -94,7 +94,7 @@ public record Assignment(
         moves,
         null,
         List.of(),
-        awaitingProbes,
+        awaitingInspection,
         holders,
         fallback == null ? null : fallback.withHealthySince(null),
         probation,
@@ -174,7 +174,7 @@ public record Assignment(
   public List<String> otherHolders() {
     List<String> others = new ArrayList<>(holders.keySet());
     if (!(phase instanceof Phase.Releasing releasing
-        && releasing.handover().cause() instanceof Cause.Follows)) {
+        && releasing.handover().cause() instanceof Cause.OrderedAfter)) {
       others.remove(owner);
     }
     return others;

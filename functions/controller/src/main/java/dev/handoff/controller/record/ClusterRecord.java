@@ -47,12 +47,12 @@ import org.jspecify.annotations.Nullable;
  * @param maintenance while true nothing is moved
  * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
  * @param hold why the whole cluster is on hold, if it is
- * @param graceSince when the last hold ended: no node counts as silent before a whole timeout has
- *     passed since
+ * @param graceSince when the last hold ended: no node counts as unreachable before a whole timeout
+ *     has passed since
  * @param firstStartSince when new groups began to wait for nodes that have not reported yet
  * @param agreed the new groups whose first start may stop {@link Copies}, sorted by name
  * @param pending the changes of the spec that the nodes have not shown yet
- * @param trials which definitions have not passed on any node yet
+ * @param unproven which definitions have not passed on any node yet
  * @param wanted the spec that was applied, while {@code spec} is only its first step, which drops
  *     services; otherwise null
  * @param deletion the request to delete the cluster; null: none
@@ -68,7 +68,7 @@ public record ClusterRecord(
     Map<String, Assignment> groups,
     Map<String, PoolMember> members,
     List<LinkPeer> peers,
-    List<OperatorConstraint> constraints,
+    List<RuntimeConstraint> constraints,
     boolean maintenance,
     @Nullable Instant maintenanceUntil,
     @Nullable Hold hold,
@@ -76,11 +76,11 @@ public record ClusterRecord(
     @Nullable Instant firstStartSince,
     List<String> agreed,
     PendingChanges pending,
-    Trials trials,
+    UnprovenServices unproven,
     @Nullable ClusterSpec wanted,
     @Nullable Deletion deletion,
     Alerting alerting,
-    Sightings sightings)
+    ObservationCache observations)
     implements ClusterRecordBuilder.With {
 
   /** Creates the record of a cluster that is not being deleted. */
@@ -88,7 +88,7 @@ public record ClusterRecord(
       ClusterSpec spec,
       Map<String, NodeRecord> nodes,
       Map<String, Assignment> groups,
-      List<OperatorConstraint> constraints,
+      List<RuntimeConstraint> constraints,
       boolean maintenance,
       @Nullable Hold hold,
       @Nullable Instant graceSince,
@@ -112,11 +112,11 @@ public record ClusterRecord(
         graceSince,
         List.of(),
         PendingChanges.NONE,
-        Trials.NONE,
+        UnprovenServices.NONE,
         null,
         null,
         new Alerting(nextEntry, outbox, null, List.of(), List.of(), null),
-        Sightings.NONE);
+        ObservationCache.NONE);
   }
 
   public ClusterRecord {
@@ -146,8 +146,8 @@ public record ClusterRecord(
     return orders != null && orders.stamp().incarnation().equals(incarnation);
   }
 
-  /** Whether the node that sent a beat follows orders of this record. */
-  public boolean isFollowedBy(Beat beat) {
+  /** Whether the node that sent a beat obeys orders of this record. */
+  public boolean isObeyedBy(Beat beat) {
     return beat.incarnation().equals(incarnation);
   }
 
@@ -167,7 +167,7 @@ public record ClusterRecord(
   }
 
   public NodeRecord node(String name) {
-    return nodes.getOrDefault(name, NodeRecord.UNSEEN);
+    return nodes.getOrDefault(name, NodeRecord.NEVER_SEEN);
   }
 
   public Assignment group(String name) {
@@ -279,7 +279,7 @@ public record ClusterRecord(
   }
 
   public ClusterRecord withAddressesCheckedAt(@Nullable Instant at) {
-    return withSightings(sightings.withAddressesCheckedAt(at));
+    return withObservations(observations.withAddressesCheckedAt(at));
   }
 
   public ClusterRecord withOutboxClaimedAt(@Nullable Instant at) {
@@ -288,7 +288,7 @@ public record ClusterRecord(
 
   /** Returns an address as people know it: its IP address or route, or else its id. */
   public String nameOf(Address address) {
-    return sightings.publicIps().getOrDefault(address.displayName(), address.displayName());
+    return observations.publicIps().getOrDefault(address.displayName(), address.displayName());
   }
 
   /**
@@ -297,13 +297,13 @@ public record ClusterRecord(
    * @param shown what the cloud has shown, by id
    */
   public ClusterRecord withPublicIps(Map<String, String> shown) {
-    if (sightings.publicIps().entrySet().containsAll(shown.entrySet())) {
+    if (observations.publicIps().entrySet().containsAll(shown.entrySet())) {
       return this;
     }
-    Map<String, String> known = new TreeMap<>(sightings.publicIps());
+    Map<String, String> known = new TreeMap<>(observations.publicIps());
     known.putAll(shown);
     known.keySet().retainAll(spec.addresses().map(Address::displayName).toList());
-    return withSightings(sightings.withPublicIps(known));
+    return withObservations(observations.withPublicIps(known));
   }
 
   /** Returns a copy with the result of a round of dry runs. A route is tried only at an owner. */
@@ -317,20 +317,20 @@ public record ClusterRecord(
             .map(Address::name)
             .filter(route -> next.stream().noneMatch(call -> route.equals(call.address())))
             .toList();
-    return withSightings(sightings.withDeniedCalls(next).withPermittedRoutes(permitted));
+    return withObservations(observations.withDeniedCalls(next).withPermittedRoutes(permitted));
   }
 
   /** Returns the denied calls that a failover of a group from its owner to this node needs. */
   public List<DeniedCall> deniedCalls(GroupSpec group, String target) {
     String owner = group(group.name()).owner();
-    return sightings.deniedCalls().stream()
+    return observations.deniedCalls().stream()
         .filter(call -> call.isNeeded(group, owner, target))
         .toList();
   }
 
   /** Notes the version of the function, so that status can compare the beacons with it. */
   public ClusterRecord withControllerVersion(@Nullable String version) {
-    return withSightings(sightings.withControllerVersion(version));
+    return withObservations(observations.withControllerVersion(version));
   }
 
   /** Returns a copy with a new journal entry, to be committed with the change that it reports. */
@@ -401,7 +401,7 @@ public record ClusterRecord(
     return group(group).isNew()
         && (spec.nodes().isEmpty()
             || spec.nodes().stream()
-                .anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.UNSEEN));
+                .anyMatch(n -> node(n.name()).presence() == NodeRecord.Presence.NEVER_SEEN));
   }
 
   /** Whether an urgent condition holds, and an evaluation must page if that lasts. */
@@ -454,7 +454,7 @@ public record ClusterRecord(
     Map<String, NodeRecord> alike = new TreeMap<>();
     nodes.forEach((name, node) -> alike.put(name, node.withLastBeat(other.node(name).lastBeat())));
     return withNodes(alike)
-        .withAddressesCheckedAt(other.sightings.addressesCheckedAt())
+        .withAddressesCheckedAt(other.observations.addressesCheckedAt())
         .equals(other);
   }
 }

@@ -3,7 +3,7 @@ package dev.handoff.controller.record;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +22,7 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   /** Something that a former plan may make the node do. */
   public enum Risk {
     /** It keeps its groups running when it is cut off. */
-    NO_ISOLATION,
+    NO_SELF_FENCING,
     /**
      * It follows a plan that this record has not issued, or may run a service under a former name.
      */
@@ -36,7 +36,7 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
       new FormerPlans(
           new BeatSpec(Duration.ZERO, Duration.ZERO),
           Duration.ZERO,
-          List.of(Risk.NO_ISOLATION, Risk.UNKNOWN_PLAN));
+          List.of(Risk.NO_SELF_FENCING, Risk.UNKNOWN_PLAN));
 
   public FormerPlans {
     risks = risks.stream().distinct().sorted().toList();
@@ -46,9 +46,9 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   public static FormerPlans of(ClusterSpec spec) {
     Duration stopTime =
         spec.groups().stream().map(GroupSpec::stopTime).reduce(Duration.ZERO, FormerPlans::longer);
-    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
     return new FormerPlans(
-        spec.beat(), stopTime, isolates ? List.of() : List.of(Risk.NO_ISOLATION));
+        spec.beat(), stopTime, selfFences ? List.of() : List.of(Risk.NO_SELF_FENCING));
   }
 
   /** Returns the worst case of both. */
@@ -58,8 +58,8 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
   }
 
   /** Returns whether every plan makes the node stop its groups when it is cut off. */
-  public boolean isolates() {
-    return !risks.contains(Risk.NO_ISOLATION);
+  public boolean selfFences() {
+    return !risks.contains(Risk.NO_SELF_FENCING);
   }
 
   /** Returns whether the node may follow a plan that this record has not issued. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns events to incidents, such as a group's failover from start to end, or a node's silence
+ * Assigns events to incidents, such as a group's failover from start to end, or a node's absence
  * until its return. Incidents are stored in the record, so that one evaluation can resolve what
  * another has opened.
  */
@@ -127,7 +127,7 @@ public final class Incidents {
   }
 
   private static boolean countsAsFailure(ClusterEvent event) {
-    return !(event instanceof ClusterEvent.HandoverBegun begun) || begun.cause().isUnplanned();
+    return !(event instanceof ClusterEvent.HandoverBegun begun) || begun.cause().isFailure();
   }
 
   private static Optional<Part> part(ClusterRecord record, ClusterEvent event) {
@@ -148,7 +148,7 @@ public final class Incidents {
       case ClusterEvent.Held h -> part(about(h.group()), Role.BEGINS);
       case ClusterEvent.HoldEnded h ->
           part(about(h.group()), isStillDown(record, h.group()) ? Role.GOES_ON : Role.ENDS);
-      case ClusterEvent.NodeSilent h -> part(ofNode(h.node()), Role.BEGINS);
+      case ClusterEvent.NodeUnreachable h -> part(ofNode(h.node()), Role.BEGINS);
       case ClusterEvent.MemberChanged h ->
           h.change() == ClusterEvent.MemberChanged.Change.REMOVED
               ? part(ofNode(h.node()), Role.ENDS)
@@ -165,7 +165,8 @@ public final class Incidents {
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.ProbeChanged _,
-          ClusterEvent.NodeLeft _ ->
+          ClusterEvent.PrimaryChanged _,
+          ClusterEvent.NodeShutDown _ ->
           Optional.empty();
     };
   }
@@ -189,9 +190,9 @@ public final class Incidents {
 
   /**
    * Lets a group's open incident begin anew at a handover, if the group was served until then. For
-   * example, a group is parked, or its addresses go ahead of a planned move. It serves all the
-   * while, and then its owner dies. The incident goes on, but the duration of the failover begins
-   * only now.
+   * example, a group is parked, or its addresses go ahead of a switchover. It serves all the while,
+   * and then its owner dies. The incident goes on, but the duration of the failover begins only
+   * now.
    */
   private static void restartIfServed(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {
@@ -208,7 +209,7 @@ public final class Incidents {
   private static boolean hasServedSoFar(Assignment group) {
     Phase.Handover handover = group.phase().handoverUnderWay();
     return group.phase() instanceof Phase.Settled
-        || (group.isMovingAhead() && handover != null && !handover.cause().isUnplanned());
+        || (group.isMovingAhead() && handover != null && !handover.cause().isFailure());
   }
 
   /**
@@ -265,7 +266,7 @@ public final class Incidents {
             : null;
     String known =
         group == null ? null : record.spec().groupOf(group).map(GroupSpec::name).orElse(null);
-    for (OperatorConstraint constraint : record.constraints()) {
+    for (RuntimeConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
       boolean isShort = until != null && !until.isAfter(entry.at().plus(EXPIRY_LEAD_TIME));
       String about = ofConstraint(constraint.group(), constraint.node(), until);

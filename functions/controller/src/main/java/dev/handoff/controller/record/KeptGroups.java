@@ -1,6 +1,6 @@
 package dev.handoff.controller.record;
 
-import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import java.util.List;
@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The groups that stay on a node because a planned move away from it has failed. Placement takes
- * such a group to be on that node, and overlooks standby, bans and drains there. Failures and the
- * spec count as ever, so the group still fails over.
+ * The groups that stay on a node because a switchover away from it has failed. Placement takes such
+ * a group to be on that node, and overlooks standby, bans and drains there. Failures and the spec
+ * count as ever, so the group still fails over.
  */
 public final class KeptGroups {
 
@@ -22,7 +22,7 @@ public final class KeptGroups {
   /** Returns the node of each kept group, and of each group that has to run beside one. */
   public static Map<String, String> nodes(ClusterRecord record) {
     Map<String, String> nodes = new TreeMap<>();
-    for (OperatorConstraint mark : record.constraints()) {
+    for (RuntimeConstraint mark : record.constraints()) {
       if (mark.kind() == Kind.KEPT) {
         record.spec().colocatedWith(Set.of(mark.group())).forEach(g -> nodes.put(g, mark.node()));
       }
@@ -37,7 +37,7 @@ public final class KeptGroups {
     if (command instanceof OperatorCommand.Standby(String node) && awaitsReturn(record, node)) {
       return record;
     }
-    List<OperatorConstraint> left =
+    List<RuntimeConstraint> left =
         record.constraints().stream().filter(mark -> !concerns(record, command, mark)).toList();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     groups.replaceAll((name, now) -> {
@@ -45,7 +45,7 @@ public final class KeptGroups {
       return probation != null
               && probation.over()
               && concerns(
-                  record, command, new OperatorConstraint(name, probation.from(), Kind.KEPT, null))
+                  record, command, new RuntimeConstraint(name, probation.from(), Kind.KEPT, null))
           ? now.withProbation(null)
           : now;
     });
@@ -78,7 +78,7 @@ public final class KeptGroups {
         .map(mark -> failure(record, mark));
   }
 
-  private static String failure(ClusterRecord record, OperatorConstraint mark) {
+  private static String failure(ClusterRecord record, RuntimeConstraint mark) {
     if (isOnItsNode(record, mark)) {
       return "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(record, mark));
     }
@@ -89,7 +89,7 @@ public final class KeptGroups {
         .formatted(why, mark.node());
   }
 
-  private static Optional<String> failedTakeover(ClusterRecord record, OperatorConstraint mark) {
+  private static Optional<String> failedTakeover(ClusterRecord record, RuntimeConstraint mark) {
     return failedProbations(record, mark.group()).findFirst().map(Probation::failure);
   }
 
@@ -97,7 +97,7 @@ public final class KeptGroups {
    * Returns whether the node of a mark has the order to run its group. The group may still be on
    * its way back, or unable to return because that node has failed or the spec forbids it.
    */
-  public static boolean isOnItsNode(ClusterRecord record, OperatorConstraint mark) {
+  public static boolean isOnItsNode(ClusterRecord record, RuntimeConstraint mark) {
     Assignment now = record.group(mark.group());
     return mark.node().equals(now.owner()) && now.phase().ordersStart();
   }
@@ -110,20 +110,20 @@ public final class KeptGroups {
   }
 
   /** Says why the group of a mark stays, and what follows. */
-  public static String describe(ClusterRecord record, OperatorConstraint mark) {
+  public static String describe(ClusterRecord record, RuntimeConstraint mark) {
     Optional<String> failure = failedTakeover(record, mark).filter(_ -> mark.until() == null);
     if (failure.isPresent()) {
       return "the group has returned because %s. Do not shut %s down. Fix that, and then run '%s', which moves the group again"
-          .formatted(failure.get(), mark.node(), mark.lift());
+          .formatted(failure.get(), mark.node(), mark.undo());
     }
     return mark.until() == null
         ? "the cloud did not complete its move, and Handoff does not try again until you run '%s'; then repeat a 'handoff move'"
-            .formatted(mark.lift())
+            .formatted(mark.undo())
         : "the cloud refused the dry run of its move or did not answer, so nothing was stopped; Handoff asks again each minute";
   }
 
   private static boolean concerns(
-      ClusterRecord record, OperatorCommand command, OperatorConstraint mark) {
+      ClusterRecord record, OperatorCommand command, RuntimeConstraint mark) {
     return mark.kind() == Kind.KEPT
         && switch (command) {
           case OperatorCommand.Move move -> isTied(record, move.group(), mark.group());

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     #MAX_ENDED_BOOTS}. An ended boot never returns
  * @param probes the last journaled values of probes, by name
  * @param formerPlans null: the node has confirmed the current spec
- * @param isolated null: its last beat reports no isolation
- * @param standings what this boot has shown for each group, by the name of the group
+ * @param selfFenced null: its last beat reports no self-fencing
+ * @param fitnessByGroup what this boot has shown for each group, by the name of the group
  * @param doubtedBeat its last beat, if that is from before a hold of the cluster, or was old when a
  *     peer came back from a reboot; otherwise null
  */
@@ -43,26 +43,27 @@ public record NodeRecord(
     List<String> endedBoots,
     Map<String, String> probes,
     @Nullable FormerPlans formerPlans,
-    @Nullable Isolated isolated,
-    Map<String, Standing> standings,
+    @Nullable SelfFenced selfFenced,
+    Map<String, Fitness> fitnessByGroup,
     @Nullable BeatId doubtedBeat)
     implements NodeRecordBuilder.With {
 
   /** A beat is assumed to be at most two reboots late. */
   public static final int MAX_ENDED_BOOTS = 2;
 
-  public static final NodeRecord UNSEEN =
-      new NodeRecord(Presence.UNSEEN, false, null, Map.of()).withFormerPlans(FormerPlans.UNKNOWN);
+  public static final NodeRecord NEVER_SEEN =
+      new NodeRecord(Presence.NEVER_SEEN, false, null, Map.of())
+          .withFormerPlans(FormerPlans.UNKNOWN);
 
   public NodeRecord {
     failures = SortedCopy.of(failures);
     endedBoots = List.copyOf(endedBoots);
     probes = SortedCopy.of(probes);
-    if (standings.containsValue(Standing.NONE)) {
-      standings = new TreeMap<>(standings);
-      standings.values().removeIf(Standing.NONE::equals);
+    if (fitnessByGroup.containsValue(Fitness.NONE)) {
+      fitnessByGroup = new TreeMap<>(fitnessByGroup);
+      fitnessByGroup.values().removeIf(Fitness.NONE::equals);
     }
-    standings = SortedCopy.of(standings);
+    fitnessByGroup = SortedCopy.of(fitnessByGroup);
   }
 
   /** Creates the record of a node that has confirmed the spec, and has no known earlier boots. */
@@ -137,33 +138,33 @@ public record NodeRecord(
   }
 
   /**
-   * Returns whether the node's beats arrive, but isolation keeps it from running an exclusive
+   * Returns whether the node's beats arrive, but self-fencing keeps it from running an exclusive
    * service.
    */
-  public boolean staysIsolated() {
-    return isolated != null && isolated.lasts();
+  public boolean staysSelfFenced() {
+    return selfFenced != null && selfFenced.lasts();
   }
 
-  public Standing standing(String group) {
-    return standings.getOrDefault(group, Standing.NONE);
+  public Fitness fitness(String group) {
+    return fitnessByGroup.getOrDefault(group, Fitness.NONE);
   }
 
   /** Returns a copy with only what outlasts a reboot. */
-  public NodeRecord withStandingsOfNewBoot() {
-    Map<String, Standing> all = new TreeMap<>(standings);
-    all.replaceAll((_, standing) -> standing.withNewBoot());
-    return withStandings(all);
+  public NodeRecord withFitnessOfNewBoot() {
+    Map<String, Fitness> all = new TreeMap<>(fitnessByGroup);
+    all.replaceAll((_, fitness) -> fitness.withNewBoot());
+    return withFitnessByGroup(all);
   }
 
-  public NodeRecord withStanding(String group, Standing standing) {
-    Map<String, Standing> all = new TreeMap<>(standings);
-    all.put(group, standing);
-    return withStandings(all);
+  public NodeRecord withFitness(String group, Fitness fitness) {
+    Map<String, Fitness> all = new TreeMap<>(fitnessByGroup);
+    all.put(group, fitness);
+    return withFitnessByGroup(all);
   }
 
   /** Returns a copy in which no failed move of the group delays the next one. */
   public NodeRecord withoutSetbacks(String group) {
-    return withStanding(group, standing(group).withoutSetbacks());
+    return withFitness(group, fitness(group).withoutSetbacks());
   }
 
   /**
@@ -172,17 +173,17 @@ public record NodeRecord(
    */
   public boolean isKnownToBeGone() {
     return switch (presence) {
-      case SILENT, LEFT -> true;
-      case UNSEEN, PRESENT -> false;
+      case UNREACHABLE, SHUT_DOWN -> true;
+      case NEVER_SEEN, ONLINE -> false;
     };
   }
 
   /** The node's state at the last evaluation. */
   public enum Presence {
-    UNSEEN,
-    PRESENT,
-    SILENT,
-    LEFT
+    NEVER_SEEN,
+    ONLINE,
+    UNREACHABLE,
+    SHUT_DOWN
   }
 
   /**

@@ -108,8 +108,8 @@ public sealed interface Phase {
    * @param addressesTo the next owner, while the addresses go ahead to it; null: the owner gets
    *     them
    * @param arrived when the cloud showed the addresses at the owner, if they went ahead of it
-   * @param due when a planned move has failed unless its addresses have arrived; null: the handover
-   *     is not planned, and never gives up
+   * @param due when a switchover has failed unless its addresses have arrived; null: the handover
+   *     is no switchover, and never gives up
    */
   record Handover(
       @Nullable String from,
@@ -136,11 +136,11 @@ public sealed interface Phase {
     }
 
     /**
-     * Returns a planned move whose addresses have to arrive by this time. A node that shuts down
+     * Returns a switchover whose addresses have to arrive by this time. A node that shuts down
      * cannot take them back, so its moves get no such time.
      */
     public Handover withDeadline(Instant time) {
-      return cause instanceof Cause.NodeLeft
+      return cause instanceof Cause.NodeShutDown
           ? this
           : new Handover(from, cause, begun, detect, addressesTo, arrived, time);
     }

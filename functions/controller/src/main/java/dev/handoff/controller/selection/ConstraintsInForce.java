@@ -2,7 +2,7 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Rule;
@@ -18,7 +18,7 @@ import java.util.Map;
 /**
  * Converts the constraints of the spec and of operators for placement.
  *
- * @param kept the node of each group that stays there since a planned move failed
+ * @param kept the node of each group that stays there since a switchover failed
  */
 record ConstraintsInForce(
     ClusterRecord record, Map<String, LivenessVerdict> verdicts, Map<String, String> kept) {
@@ -39,7 +39,7 @@ record ConstraintsInForce(
    * Returns whether placement ignores a constraint, because the group is kept on its node. Only a
    * failure on the node that keeps a group sends that group away.
    */
-  private boolean isOverlooked(OperatorConstraint constraint) {
+  private boolean isOverlooked(RuntimeConstraint constraint) {
     return constraint.node().equals(kept.get(constraint.group()))
         && switch (constraint.kind()) {
           case BAN, AWAY, DRAIN, ADDRESS_REFUSED, KEPT -> true;
@@ -95,7 +95,7 @@ record ConstraintsInForce(
     return all.size() == 1 ? rule : new Rule.All(all);
   }
 
-  private static PlacementConstraint convert(OperatorConstraint constraint) {
+  private static PlacementConstraint convert(RuntimeConstraint constraint) {
     String end = constraint.group() + "-on-" + constraint.node();
     return switch (constraint.kind()) {
       case PREFER, MOVE, KEPT ->
@@ -116,7 +116,7 @@ record ConstraintsInForce(
   }
 
   private static PlacementConstraint banned(
-      String id, OperatorConstraint constraint, Origin origin) {
+      String id, RuntimeConstraint constraint, Origin origin) {
     return new OnNode(
         id,
         constraint.group(),

@@ -3,8 +3,8 @@ package dev.handoff.controller.selection;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
@@ -28,7 +28,7 @@ public final class ExpiryWarnings {
       return record; // Constraints do not matter in a cluster that is being deleted.
     }
     ClusterRecord updated = record;
-    for (OperatorConstraint constraint : record.constraints()) {
+    for (RuntimeConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
       boolean ban = constraint.kind() == Kind.BAN;
       boolean mayWarn = ban || constraint.kind() == Kind.PREFER;
@@ -56,10 +56,10 @@ public final class ExpiryWarnings {
   /** Returns where the group would be without the constraint. */
   private static @Nullable String nodeWithout(
       ClusterRecord record,
-      OperatorConstraint constraint,
+      RuntimeConstraint constraint,
       Map<String, LivenessVerdict> verdicts,
       Instant now) {
-    List<OperatorConstraint> left =
+    List<RuntimeConstraint> left =
         record.constraints().stream().filter(other -> !other.equals(constraint)).toList();
     ClusterRecord over = Moves.inForce(record.withConstraints(left), verdicts, now);
     return Placement.place(PlacementInput.of(over, verdicts, now))

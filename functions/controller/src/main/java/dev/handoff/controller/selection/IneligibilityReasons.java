@@ -116,7 +116,7 @@ public final class IneligibilityReasons {
           new Reason("on standby, because " + failed + " failed there", cleanup(failed, node)));
     }
     Set<Reason> obstacles = new LinkedHashSet<>();
-    Optional<String> unreached = record.node(node).standing(group.unit()).unreachedAsBackup();
+    Optional<String> unreached = record.node(node).fitness(group.unit()).unreachedAsBackup();
     unreached.ifPresent(finding -> obstacles.add(new Reason(finding, null)));
     for (MemberExplanation member : group.members()) {
       for (Term term : score(member, node).terms()) {
@@ -185,8 +185,8 @@ public final class IneligibilityReasons {
   public static Optional<String> absence(@Nullable LivenessVerdict verdict) {
     return switch (verdict) {
       case LivenessVerdict.NeverHeard _ -> Optional.of("has never sent a heartbeat");
-      case LivenessVerdict.Silent _ -> Optional.of("unreachable");
-      case LivenessVerdict.Left _ -> Optional.of("shut down");
+      case LivenessVerdict.Unreachable _ -> Optional.of("unreachable");
+      case LivenessVerdict.ShutDown _ -> Optional.of("shut down");
       case LivenessVerdict heard when heard.isShuttingDown() -> Optional.of("is shutting down");
       case LivenessVerdict.Unreadable unreadable ->
           Optional.of("its heartbeat is unreadable (" + unreadable.detail() + ")");

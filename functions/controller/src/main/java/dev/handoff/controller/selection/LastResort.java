@@ -8,8 +8,8 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
@@ -89,7 +89,7 @@ final class LastResort {
             .map(Service::name)
             .noneMatch(name ->
                 record.node(owner).failures(name).isRecent(now)
-                    || record.trials().ranNowhere(name));
+                    || record.unproven().ranNowhere(name));
   }
 
   /** Returns a record that overlooks the failures of one more group, if more can run then. */
@@ -162,7 +162,7 @@ final class LastResort {
 
   /**
    * Returns whether all services that have failed too often on a node pass there now. A stopped
-   * service passes nothing, whatever its {@code standby-check} says.
+   * service passes nothing, whatever its {@code backup-check} says.
    */
   private static boolean passes(ClusterRecord record, GroupSpec group, String node, Instant now) {
     List<Service> failed = givenUp(record, group, node).toList();
@@ -232,9 +232,9 @@ final class LastResort {
       givenUp(record, group, name).map(Service::name).forEach(left::remove);
       return where.test(name) ? node.withFailures(left) : node;
     });
-    List<OperatorConstraint> constraints = new ArrayList<>(record.constraints());
+    List<RuntimeConstraint> constraints = new ArrayList<>(record.constraints());
     constraints.removeIf(ban ->
-        ban.kind() == OperatorConstraint.Kind.START_FAILED
+        ban.kind() == RuntimeConstraint.Kind.START_FAILED
             && ban.group().equals(group.name())
             && where.test(ban.node()));
     return record.withNodes(nodes).withConstraints(constraints);

@@ -3,10 +3,10 @@ package dev.handoff.controller.selection;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.Notice;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.placement.Placement;
@@ -43,7 +43,7 @@ public final class Moves {
   static ClusterRecord inForce(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord candidate = withUnreachedBackups(withDrains(withoutExpired(record, now)));
-    for (Optional<OperatorConstraint> unsatisfiable = unsatisfiable(candidate, verdicts, now);
+    for (Optional<RuntimeConstraint> unsatisfiable = unsatisfiable(candidate, verdicts, now);
         unsatisfiable.isPresent();
         unsatisfiable = unsatisfiable(candidate, verdicts, now)) {
       candidate = without(candidate, unsatisfiable.get());
@@ -57,14 +57,14 @@ public final class Moves {
    * the owner's.
    */
   private static ClusterRecord withDrains(ClusterRecord record) {
-    List<OperatorConstraint> all = new ArrayList<>();
+    List<RuntimeConstraint> all = new ArrayList<>();
     for (Notice notice : Notice.values()) {
       for (GroupSpec group : record.spec().groups()) {
         String owner = record.group(group.name()).owner();
         record.members().keySet().stream()
             .filter(node -> record.noticeOf(node) == notice && group.isManaged())
             .sorted(Comparator.comparing(node -> !node.equals(owner)))
-            .forEach(node -> all.add(new OperatorConstraint(group.name(), node, Kind.DRAIN, null)));
+            .forEach(node -> all.add(new RuntimeConstraint(group.name(), node, Kind.DRAIN, null)));
       }
     }
     record.constraints().stream().filter(c -> c.kind() != Kind.DRAIN).forEach(all::add);
@@ -80,18 +80,18 @@ public final class Moves {
   }
 
   /** Returns a constraint for each backup that is not reached, unless its group is on the way. */
-  static List<OperatorConstraint> unreachedBackups(ClusterRecord record) {
-    List<OperatorConstraint> found = new ArrayList<>();
+  static List<RuntimeConstraint> unreachedBackups(ClusterRecord record) {
+    List<RuntimeConstraint> found = new ArrayList<>();
     record
         .nodes()
         .forEach((node, known) ->
             known
-                .standings()
-                .forEach((group, standing) -> {
-                  if (standing.unreachedAsBackup().isPresent()
+                .fitnessByGroup()
+                .forEach((group, fitness) -> {
+                  if (fitness.unreachedAsBackup().isPresent()
                       && record.spec().group(group).isPresent()
                       && !node.equals(record.group(group).destination())) {
-                    found.add(new OperatorConstraint(group, node, Kind.NOT_REACHED, null));
+                    found.add(new RuntimeConstraint(group, node, Kind.NOT_REACHED, null));
                   }
                 }));
     return found;
@@ -99,15 +99,15 @@ public final class Moves {
 
   /** Returns the record without expired operator constraints. */
   public static ClusterRecord withoutExpired(ClusterRecord record, Instant now) {
-    List<OperatorConstraint> left =
+    List<RuntimeConstraint> left =
         record.constraints().stream().filter(constraint -> !constraint.isOver(now)).toList();
     return left.size() == record.constraints().size() ? record : record.withConstraints(left);
   }
 
   /** Finds a move that placement would not fulfil with all moves in force. */
-  private static Optional<OperatorConstraint> unsatisfiable(
+  private static Optional<RuntimeConstraint> unsatisfiable(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    List<OperatorConstraint> pending =
+    List<RuntimeConstraint> pending =
         record.constraints().stream()
             .filter(constraint ->
                 constraint.kind() == Kind.AWAY
@@ -134,7 +134,7 @@ public final class Moves {
   }
 
   private static boolean fulfils(
-      ClusterRecord record, UnitPlacement unit, OperatorConstraint constraint) {
+      ClusterRecord record, UnitPlacement unit, RuntimeConstraint constraint) {
     boolean there = unit.node().filter(constraint.node()::equals).isPresent();
     if (constraint.kind() == Kind.ADDRESS_REFUSED || constraint.kind() == Kind.DRAIN) {
       List<String> stopped =
@@ -146,8 +146,8 @@ public final class Moves {
     return unit.complete() && there == (constraint.kind() == Kind.MOVE);
   }
 
-  private static ClusterRecord without(ClusterRecord record, OperatorConstraint unsatisfiable) {
-    List<OperatorConstraint> left = new ArrayList<>(record.constraints());
+  private static ClusterRecord without(ClusterRecord record, RuntimeConstraint unsatisfiable) {
+    List<RuntimeConstraint> left = new ArrayList<>(record.constraints());
     left.remove(unsatisfiable);
     if (unsatisfiable.kind() == Kind.MOVE) {
       left.add(unsatisfiable.withKind(Kind.PREFER));
@@ -164,21 +164,21 @@ public final class Moves {
     return record.spec().colocatedWith(released);
   }
 
-  private static boolean isUnderWay(ClusterRecord record, OperatorConstraint constraint) {
+  private static boolean isUnderWay(ClusterRecord record, RuntimeConstraint constraint) {
     return constraint.kind() == Kind.MOVE
         && !constraint.node().equals(record.group(constraint.group()).owner());
   }
 
   /** Returns the constraints, with each fulfilled move changed to a preference. */
-  public static List<OperatorConstraint> arrived(
-      List<OperatorConstraint> constraints, Map<String, Assignment> groups) {
+  public static List<RuntimeConstraint> arrived(
+      List<RuntimeConstraint> constraints, Map<String, Assignment> groups) {
     return constraints.stream()
         .map(constraint ->
             arrived(constraint, groups.getOrDefault(constraint.group(), Assignment.NONE)))
         .toList();
   }
 
-  private static OperatorConstraint arrived(OperatorConstraint constraint, Assignment assignment) {
+  private static RuntimeConstraint arrived(RuntimeConstraint constraint, Assignment assignment) {
     String owner = assignment.owner();
     if (owner == null || !(assignment.phase() instanceof Phase.Settled)) {
       return constraint;
@@ -188,13 +188,13 @@ public final class Moves {
       case AWAY ->
           constraint.isOn(owner)
               ? constraint
-              : new OperatorConstraint(constraint.group(), owner, Kind.PREFER, constraint.until());
+              : new RuntimeConstraint(constraint.group(), owner, Kind.PREFER, constraint.until());
       case PREFER, BAN, DRAIN, START_FAILED, ADDRESS_REFUSED, NOT_REACHED, KEPT -> constraint;
     };
   }
 
   /** Returns the operator constraint that moves a group to a node, or null. */
-  static @Nullable OperatorConstraint towards(ClusterRecord record, String group, String node) {
+  static @Nullable RuntimeConstraint towards(ClusterRecord record, String group, String node) {
     return record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group) && constraint.isOn(node))
         .filter(constraint -> constraint.kind() == Kind.PREFER || constraint.kind() == Kind.MOVE)

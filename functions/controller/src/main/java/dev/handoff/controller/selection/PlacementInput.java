@@ -50,7 +50,7 @@ public final class PlacementInput {
   /** Groups whose stickiness is ignored because of a manual move. */
   private final Set<String> released;
 
-  /** The node of each group that stays there since a planned move failed. */
+  /** The node of each group that stays there since a switchover failed. */
   private final Map<String, String> kept;
 
   private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
@@ -116,7 +116,9 @@ public final class PlacementInput {
           record.node(node).standby() && !kept.containsValue(node)
               ? Availability.STANDBY
               : Availability.ONLINE;
-      case LivenessVerdict.Silent _, LivenessVerdict.Left _, LivenessVerdict.NeverHeard _ ->
+      case LivenessVerdict.Unreachable _,
+          LivenessVerdict.ShutDown _,
+          LivenessVerdict.NeverHeard _ ->
           Availability.OFFLINE;
       case null -> Availability.OFFLINE;
     };

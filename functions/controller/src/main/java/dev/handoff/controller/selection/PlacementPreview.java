@@ -1,6 +1,6 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.liveness.BackupChecks;
+import dev.handoff.controller.liveness.BackupReachUpdate;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -61,7 +61,7 @@ public final class PlacementPreview {
   private static PlacementPreview updated(
       ClusterRecord stored, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord record = NodeStatusUpdate.apply(stored, verdicts, now);
-    return new PlacementPreview(BackupChecks.update(record, verdicts, now), verdicts, now);
+    return new PlacementPreview(BackupReachUpdate.update(record, verdicts, now), verdicts, now);
   }
 
   /** Returns why placement cannot finish in bounded time; empty if it can. */
@@ -100,8 +100,8 @@ public final class PlacementPreview {
    *
    * @throws java.util.NoSuchElementException if the spec has no such group
    */
-  public Optional<String> awaitedProof(String group) {
-    return new ProvenMoves(wanted.asked(), verdicts, now)
+  public Optional<String> awaitedAtGate(String group) {
+    return new GatedMoves(wanted.asked(), verdicts, now)
         .awaited(wanted, record.spec().group(group).orElseThrow());
   }
 
@@ -121,7 +121,7 @@ public final class PlacementPreview {
   }
 
   private Placed spared() {
-    return new ProvenMoves(wanted.asked(), verdicts, now).sparingOthers(wanted);
+    return new GatedMoves(wanted.asked(), verdicts, now).sparingOthers(wanted);
   }
 
   /** Explains the placement of a group. */
@@ -141,8 +141,7 @@ public final class PlacementPreview {
     if (unreached(group, node).isPresent()) {
       return false;
     }
-    List<Probe> ordinary =
-        record.spec().probes().stream().filter(probe -> !(probe instanceof Probe.Primary)).toList();
+    List<Probe> ordinary = record.spec().namedProbes().toList();
     if (ordinary.size() < record.spec().probes().size()) {
       ClusterRecord elected = wanted.asked().withSpec(wanted.asked().spec().withProbes(ordinary));
       return Primaries.of(record, record.spec().group(group).orElseThrow(), verdicts)
@@ -171,7 +170,7 @@ public final class PlacementPreview {
         record.spec().nodes().stream()
             .anyMatch(other -> !other.name().equals(owner) && isAllowed(group, other.name()));
     return Optional.of(
-        "%1$s takes over if %2$s fails%3$s, and 'handoff cleanup %4$s %1$s' frees it for a planned move"
+        "%1$s takes over if %2$s fails%3$s, and 'handoff cleanup %4$s %1$s' frees it for a switchover"
             .formatted(node, owner, hasRival ? " and no other node can" : "", group));
   }
 
@@ -189,7 +188,7 @@ public final class PlacementPreview {
    * such a node if no other one can run the group.
    */
   public Optional<String> unreached(String group, String node) {
-    return record.node(node).standing(group).unreachedAsBackup();
+    return record.node(node).fitness(group).unreachedAsBackup();
   }
 
   /**

@@ -6,7 +6,7 @@ import dev.handoff.controller.liveness.Primaries;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.GroupSpec;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>{@link MoveLimit}: a group that has used up its moves stays, unless its owner may not run
  *       it even as a last resort, or an operator moves it.
- *   <li>{@link ProvenMoves}: a group that serves stays until its target has given a proof, and
+ *   <li>{@link GatedMoves}: a group that serves stays until its target has passed its gate, and
  *       while its move would stop another group, unless it may not stay.
  *   <li>{@link Moves#inForce}: a manual move, a drain or a refusal by the cloud counts only while
  *       the group can run elsewhere. Standby, bans and drains do not count on the node that keeps a
@@ -51,18 +51,18 @@ public final class TargetSelection {
   public static Map<String, PlacementDecision> choose(
       ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     Placed wanted = Placed.of(asked, verdicts, now);
-    Placed proven = new ProvenMoves(asked, verdicts, now).restrict(wanted);
-    ClusterRecord record = proven.inForce();
-    // The bans by which ProvenMoves steers placement are no operator's, so they explain no move.
+    Placed gated = new GatedMoves(asked, verdicts, now).restrict(wanted);
+    ClusterRecord record = gated.inForce();
+    // The bans by which GatedMoves steers placement are no operator's, so they explain no move.
     ClusterRecord given =
         record.withConstraints(
             record.constraints().stream()
                 .filter(
-                    c -> c.kind() != OperatorConstraint.Kind.BAN || asked.constraints().contains(c))
+                    c -> c.kind() != RuntimeConstraint.Kind.BAN || asked.constraints().contains(c))
                 .toList());
     Map<String, PlacementDecision> choices = new TreeMap<>();
     for (GroupSpec group : record.spec().groups()) {
-      UnitPlacement placed = proven.unit(group);
+      UnitPlacement placed = gated.unit(group);
       String best = placed.node().orElse(null);
       List<String> reasons =
           placed.complete()
@@ -118,11 +118,11 @@ public final class TargetSelection {
     if (best == null) {
       return new Cause.NoEligibleNode();
     }
-    OperatorConstraint asked = Moves.towards(record, group.name(), best);
+    RuntimeConstraint asked = Moves.towards(record, group.name(), best);
     return asked == null
         ? new Cause.BetterNode(best)
         : new Cause.Operator(
-            "move " + group.name() + " " + best, asked.until(), asked.lift(), asked.requester());
+            "move " + group.name() + " " + best, asked.until(), asked.undo(), asked.requester());
   }
 
   private static Optional<Cause> failedTakeover(
@@ -145,10 +145,10 @@ public final class TargetSelection {
   private static Optional<Cause> gone(
       Assignment assignment, String owner, Map<String, LivenessVerdict> verdicts) {
     return switch (verdicts.get(owner)) {
-      case LivenessVerdict.Silent _ -> Optional.of(new Cause.NodeSilent(owner));
+      case LivenessVerdict.Unreachable _ -> Optional.of(new Cause.NodeUnreachable(owner));
       case LivenessVerdict verdict when verdict.isShuttingDown() ->
-          Optional.of(new Cause.NodeLeft(owner));
-      case LivenessVerdict.Left _ -> Optional.of(new Cause.NodeLeft(owner));
+          Optional.of(new Cause.NodeShutDown(owner));
+      case LivenessVerdict.ShutDown _ -> Optional.of(new Cause.NodeShutDown(owner));
       case LivenessVerdict.Alive alive -> rebooted(assignment, owner, alive.beat());
       case LivenessVerdict.Suspect suspect -> rebooted(assignment, owner, suspect.beat());
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> Optional.empty();
@@ -176,8 +176,8 @@ public final class TargetSelection {
     if (record.node(node).standby() && !node.equals(KeptGroups.nodes(record).get(group.name()))) {
       return Optional.of(new Cause.NodeStandby(node));
     }
-    if (record.node(node).staysIsolated() && !group.controlledServices().isEmpty()) {
-      return Optional.of(new Cause.NodeIsolated(node));
+    if (record.node(node).staysSelfFenced() && !group.controlledServices().isEmpty()) {
+      return Optional.of(new Cause.NodeSelfFenced(node));
     }
     return demanded(record, group, node)
         .or(() -> failed(record, group, node))
@@ -209,7 +209,7 @@ public final class TargetSelection {
     return Optional.empty();
   }
 
-  private static Optional<Cause> banned(ClusterRecord record, OperatorConstraint constraint) {
+  private static Optional<Cause> banned(ClusterRecord record, RuntimeConstraint constraint) {
     return switch (constraint.kind()) {
       case PREFER, MOVE, KEPT -> Optional.empty();
       case BAN ->
@@ -217,7 +217,7 @@ public final class TargetSelection {
               new Cause.Operator(
                   "ban " + constraint.group() + " " + constraint.node(),
                   constraint.until(),
-                  constraint.lift(),
+                  constraint.undo(),
                   constraint.requester()));
       // On arrival the move becomes a preference for the new owner. This command clears that too.
       case AWAY ->
@@ -236,7 +236,7 @@ public final class TargetSelection {
     };
   }
 
-  private static boolean isFor(OperatorConstraint constraint, GroupSpec group, String node) {
+  private static boolean isFor(RuntimeConstraint constraint, GroupSpec group, String node) {
     return constraint.group().equals(group.name()) && constraint.node().equals(node);
   }
 }

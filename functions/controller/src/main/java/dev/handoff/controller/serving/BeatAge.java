@@ -23,7 +23,7 @@ record BeatAge(Duration reported, Duration certain, boolean overdue) {
   static BeatAge of(Beat beat, NodeRecord node, BeatSpec spec, Instant now) {
     Duration reported = Duration.between(beat.sent(), now);
     Duration certain = reported;
-    boolean silent = node.hasSeen(beat) && node.presence() == NodeRecord.Presence.SILENT;
+    boolean unreachable = node.hasSeen(beat) && node.presence() == NodeRecord.Presence.UNREACHABLE;
     LastBeat noted = node.lastBeat();
     if (noted != null && noted.boot().equals(beat.boot())) {
       long later = Math.clamp(beat.sequence() - noted.sequence(), 0, MAX_COUNTED_BEATS);
@@ -36,9 +36,9 @@ record BeatAge(Duration reported, Duration certain, boolean overdue) {
       certain = counted.compareTo(reported) < 0 ? counted : reported;
     }
     // With the link a node can be declared lost long before the beat timeout.
-    Duration proven = beat.link() == null ? spec.timeout() : Duration.ZERO;
-    return silent
-        ? new BeatAge(longer(reported, proven), longer(certain, proven), true)
+    Duration measured = beat.link() == null ? spec.timeout() : Duration.ZERO;
+    return unreachable
+        ? new BeatAge(longer(reported, measured), longer(certain, measured), true)
         : new BeatAge(
             reported,
             certain,

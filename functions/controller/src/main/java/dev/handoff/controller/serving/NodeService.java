@@ -9,7 +9,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
@@ -37,7 +37,7 @@ record NodeService(
           : ServiceStatus.unknown(node(), "the beacon of " + node() + " has shut down")
               .withSince(beat.sent());
     }
-    if (beat.saysCutOff() && isolates() && has(Progress.STANDBY) && isOrderedToRun()) {
+    if (beat.saysCutOff() && selfFences() && has(Progress.BACKUP) && isOrderedToRun()) {
       return ServiceStatus.notServed(
           node(),
           node() + " gets no replies from the store in time, so self-fencing has stopped it");
@@ -53,8 +53,9 @@ record NodeService(
     }
     BeatAge age = BeatAge.of(beat, record.node(node()), record.timingOf(node()), now);
     Duration silence = age.reported().minus(beat.quietDelay(record.timingOf(node())));
-    boolean mayBeIsolated = isolates() && silence.compareTo(record.spec().isolation().after()) > 0;
-    return age.overdue() || mayBeIsolated ? unheard(age, reported) : reported;
+    boolean mayBeSelfFenced =
+        selfFences() && silence.compareTo(record.spec().selfFencing().after()) > 0;
+    return age.overdue() || mayBeSelfFenced ? unheard(age, reported) : reported;
   }
 
   private boolean hasFailed(Service service) {
@@ -67,7 +68,7 @@ record NodeService(
     return beat.node();
   }
 
-  /** Peers can postpone the isolation of such a node, so the age of its beat proves no stop. */
+  /** Peers can postpone the self-fencing of such a node, so the age of its beat proves no stop. */
   private boolean isLinked() {
     return beat.link() != null
         && (record.spec().nodes().size() > 1 || !beat.link().peers().isEmpty());
@@ -80,12 +81,12 @@ record NodeService(
   /** A service that was just added to the spec does not count before it may start. */
   private Stream<Service> required() {
     GroupSpec wanted = group.with(RequiredResources.of(group));
-    List<Service> planned = wanted.without(assignment().awaitingProbes()).services();
+    List<Service> planned = wanted.without(assignment().awaitingInspection()).services();
     return (planned.isEmpty() ? wanted.services() : planned).stream();
   }
 
-  private boolean isolates() {
-    return record.spec().isolation().action() != Isolation.Action.IGNORE
+  private boolean selfFences() {
+    return record.spec().selfFencing().action() != SelfFencing.Action.IGNORE
         && !record.maintenance()
         && !has(Progress.STOP_FAILED)
         && !has(Progress.UNMANAGED)
@@ -102,12 +103,12 @@ record NodeService(
     if (reported.isDown() && !isOrderedToRun()) {
       return reported;
     }
-    Isolation isolation = record.spec().isolation();
+    SelfFencing selfFencing = record.spec().selfFencing();
     Instant heard = now.minus(age.reported());
     String silence = "no heartbeat from " + node() + " for " + TimeText.age(age.reported());
-    String rule = "; with isolation: " + Kebab.of(isolation.action());
-    Duration stopped = isolation.stoppedAfter(group.stopTime());
-    if (isolates()
+    String rule = "; with self-fencing: " + Kebab.of(selfFencing.action());
+    Duration stopped = selfFencing.stoppedAfter(group.stopTime());
+    if (selfFences()
         && (isLinked() ? peers.isReleased(node()) : age.certain().compareTo(stopped) >= 0)) {
       return ServiceStatus.notServed(node(), silence + rule + " it has stopped serving")
           .withSince(isLinked() ? null : heard.plus(stopped));
@@ -116,7 +117,7 @@ record NodeService(
         isLinked()
             ? " it serves only while all its peers confirm it over the link"
             : " it stops serving";
-    String outlook = isolates() ? rule + stops : "; it may still serve";
+    String outlook = selfFences() ? rule + stops : "; it may still serve";
     boolean doubtful =
         age.reported().minus(age.certain()).compareTo(record.timingOf(node()).timeout()) >= 0
             && !record.node(node()).hasSeen(beat);

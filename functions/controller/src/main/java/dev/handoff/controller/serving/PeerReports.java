@@ -29,10 +29,12 @@ record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Inst
         .findFirst();
   }
 
-  /** Whether the node is lost, and no promise of a peer can postpone its isolation any longer. */
+  /**
+   * Whether the node is lost, and no promise of a peer can postpone its self-fencing any longer.
+   */
   boolean isReleased(String node) {
     Evidence evidence = new Evidence(record, readings, Map.of(), Duration.ZERO, now);
-    return Liveness.judge(evidence).get(node) instanceof LivenessVerdict.Silent silent
-        && !silent.leaseMayLast();
+    return Liveness.judge(evidence).get(node) instanceof LivenessVerdict.Unreachable unreachable
+        && !unreachable.leaseMayLast();
   }
 }

@@ -5,10 +5,10 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.Standing;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.OutsideReport;
@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * <p>A failure counts once the check has passed on any owner, so it also confirms each handover. It
  * is a finding about one owner, made by another node, and ends when either of them is gone. It
- * moves the group if the check has passed on the present owner, or if a planned move can be taken
+ * moves the group if the check has passed on the present owner, or if a switchover can be taken
  * back.
  */
 public record Reachability(
@@ -53,7 +53,7 @@ public record Reachability(
    */
   public static boolean hasPassed(ClusterRecord record, GroupSpec group, String node) {
     OutsideCheck check = group.outside();
-    return check != null && check.id().equals(record.node(node).standing(group.name()).reachedBy());
+    return check != null && check.id().equals(record.node(node).fitness(group.name()).reachedBy());
   }
 
   /**
@@ -75,11 +75,11 @@ public record Reachability(
 
   /**
    * Returns whether the check has failed for a beat timeout. By then an owner that has died is
-   * known to be silent, and its failover says more.
+   * known to be unreachable, and its failover says more.
    */
   private static boolean hasLasted(
       ClusterRecord record, GroupSpec group, String owner, Instant now) {
-    Instant since = record.node(owner).standing(group.name()).unreachedSince();
+    Instant since = record.node(owner).fitness(group.name()).unreachedSince();
     return since != null && !now.isBefore(since.plus(record.spec().beat().timeout()));
   }
 
@@ -87,11 +87,11 @@ public record Reachability(
     ClusterRecord next = record;
     for (NodeSpec node : record.spec().nodes()) {
       NodeRecord known = record.node(node.name());
-      Standing standing = known.standing(group.name());
+      Fitness fitness = known.fitness(group.name());
       boolean fails = node.name().equals(assignment().owner()) && failure().isPresent();
-      if (fails != (standing.unreachedSince() != null)) {
-        Standing noted = standing.withUnreachedSince(fails ? now : null);
-        next = next.withNode(node.name(), known.withStanding(group.name(), noted));
+      if (fails != (fitness.unreachedSince() != null)) {
+        Fitness noted = fitness.withUnreachedSince(fails ? now : null);
+        next = next.withNode(node.name(), known.withFitness(group.name(), noted));
       }
     }
     return next;
@@ -108,8 +108,8 @@ public record Reachability(
     }
     if (passes()) {
       NodeRecord node = record.node(owner);
-      Standing reached = node.standing(group.name()).withPassOf(check.id());
-      return withoutMark(owner::equals).withNode(owner, node.withStanding(group.name(), reached));
+      Fitness reached = node.fitness(group.name()).withPassOf(check.id());
+      return withoutMark(owner::equals).withNode(owner, node.withFitness(group.name(), reached));
     }
     boolean blamed =
         check.onFail() == OutsideCheck.OnFail.MOVE
@@ -122,27 +122,26 @@ public record Reachability(
     }
     // If the group has left a node for this reason already, the fault is probably not the owner's.
     boolean moves = record.constraints().stream().noneMatch(this::isMark);
-    var mark =
-        new OperatorConstraint(group.name(), owner, OperatorConstraint.Kind.NOT_REACHED, null);
+    var mark = new RuntimeConstraint(group.name(), owner, RuntimeConstraint.Kind.NOT_REACHED, null);
     return moves
         ? record.withConstraints(Stream.concat(withoutMovesTo(owner), Stream.of(mark)).toList())
         : record;
   }
 
   /** An operator's move that has failed is withdrawn, or a cleanup would repeat it. */
-  private Stream<OperatorConstraint> withoutMovesTo(String owner) {
+  private Stream<RuntimeConstraint> withoutMovesTo(String owner) {
     return record.constraints().stream()
         .filter(c -> !(c.kind().isMove() && c.group().equals(group.name()) && c.isOn(owner)));
   }
 
   /**
-   * Returns whether a group may go back to the node from which a planned move brought it. For
-   * example, a planned move has taken the group to a node whose firewall drops clients. It goes
-   * back, unless it was sent away from the former owner for a reason that still holds. A drain is
-   * no obstacle for placement, which would rather use a draining node than none.
+   * Returns whether a group may go back to the node from which a switchover brought it. For
+   * example, a switchover has taken the group to a node whose firewall drops clients. It goes back,
+   * unless it was sent away from the former owner for a reason that still holds. A drain is no
+   * obstacle for placement, which would rather use a draining node than none.
    */
   private boolean mayReturnFrom(String owner) {
-    String former = record.node(owner).standing(group.name()).cameFrom();
+    String former = record.node(owner).fitness(group.name()).cameFrom();
     return former != null
         && hasPassed(record, group, former)
         && record.noticeOf(former) == null
@@ -238,13 +237,13 @@ public record Reachability(
   }
 
   private ClusterRecord withoutMark(Predicate<String> node) {
-    List<OperatorConstraint> left =
+    List<RuntimeConstraint> left =
         record.constraints().stream().filter(c -> !(isMark(c) && node.test(c.node()))).toList();
     return left.size() == record.constraints().size() ? record : record.withConstraints(left);
   }
 
-  private boolean isMark(OperatorConstraint constraint) {
-    return constraint.kind() == OperatorConstraint.Kind.NOT_REACHED
+  private boolean isMark(RuntimeConstraint constraint) {
+    return constraint.kind() == RuntimeConstraint.Kind.NOT_REACHED
         && constraint.group().equals(group.name());
   }
 

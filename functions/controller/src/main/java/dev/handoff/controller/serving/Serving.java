@@ -121,7 +121,7 @@ public final class Serving {
 
   /** Whether a node that the record lists as present has no recent beat. */
   public boolean isOverdue(String node) {
-    return record.node(node).presence() == NodeRecord.Presence.PRESENT
+    return record.node(node).presence() == NodeRecord.Presence.ONLINE
         && (!(readings.get(node) instanceof NodeReading.Heard(Beat beat, _))
             || BeatAge.of(beat, record.node(node), record.timingOf(node), now).overdue());
   }
@@ -203,7 +203,7 @@ public final class Serving {
   private Optional<ServiceStatus> unreached(GroupSpec group) {
     String owner = record.group(group.name()).owner();
     Instant since =
-        owner == null ? null : record.node(owner).standing(group.name()).unreachedSince();
+        owner == null ? null : record.node(owner).fitness(group.name()).unreachedSince();
     return since == null
         ? Optional.empty()
         : new Reachability(record, group, Liveness.judge(evidence()), now)

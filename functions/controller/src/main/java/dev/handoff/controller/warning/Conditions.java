@@ -9,12 +9,12 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.DeniedCall;
+import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.PlanVersions;
-import dev.handoff.controller.record.Standing;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.Beat;
@@ -132,20 +132,20 @@ public final class Conditions {
       if (record.isInTransit(name) || Eligibility.isForbidden(record, group, name)) {
         continue;
       }
-      Standing standing = record.node(name).standing(group.name());
+      Fitness fitness = record.node(name).fitness(group.name());
       var warning =
           new Warning(
               WarningKind.BACKUP_NOT_REACHED,
               group.name(),
               null,
               name,
-              standing.unreachedAsBackup().orElse(""));
+              fitness.unreachedAsBackup().orElse(""));
       // The operator reboots the backup, which does not help. That must not be mailed as a repair.
       boolean awaitsPass =
-          standing.asBackup() != null
-              && !standing.asBackup().passes()
+          fitness.asBackup() != null
+              && !fitness.asBackup().passes()
               && !name.equals(record.group(group.name()).owner());
-      if (standing.unreachedAsBackup().isPresent()) {
+      if (fitness.unreachedAsBackup().isPresent()) {
         found.add(warning);
       } else if (awaitsPass) {
         keepIfRaised(warning);
@@ -233,8 +233,8 @@ public final class Conditions {
         found.add(new Warning(WarningKind.STANDBY, null, null, node.name(), ""));
       }
     }
-    for (OperatorConstraint ban : record.constraints()) {
-      if (ban.kind() == OperatorConstraint.Kind.BAN && ban.until() == null) {
+    for (RuntimeConstraint ban : record.constraints()) {
+      if (ban.kind() == RuntimeConstraint.Kind.BAN && ban.until() == null) {
         found.add(new Warning(WarningKind.BAN, ban.group(), null, ban.node(), ""));
       }
     }
@@ -242,16 +242,16 @@ public final class Conditions {
 
   private void ofAddresses(GroupSpec group, Map<String, Place> places) {
     Assignment now = record.group(group.name());
-    if (!record.sightings().deniedCalls().isEmpty()) {
+    if (!record.observations().deniedCalls().isEmpty()) {
       ofDeniedCalls(group);
     }
-    for (OperatorConstraint mark : record.constraints()) {
-      if (mark.kind() == OperatorConstraint.Kind.ADDRESS_REFUSED
+    for (RuntimeConstraint mark : record.constraints()) {
+      if (mark.kind() == RuntimeConstraint.Kind.ADDRESS_REFUSED
           && mark.group().equals(group.name())
           && !mark.node().equals(now.owner())) {
         found.add(new Warning(WarningKind.MOVE_REFUSED, group.name(), null, mark.node(), ""));
       }
-      if (mark.kind() == OperatorConstraint.Kind.KEPT
+      if (mark.kind() == RuntimeConstraint.Kind.KEPT
           && mark.group().equals(group.name())
           && KeptGroups.isOnItsNode(record, mark)) {
         String why = KeptGroups.describe(record, mark);
@@ -309,7 +309,7 @@ public final class Conditions {
       return;
     }
     // While another node is in doubt, the handover may only be waiting for its next beat.
-    if (verdict instanceof LivenessVerdict.Silent
+    if (verdict instanceof LivenessVerdict.Unreachable
         && group.isManaged()
         && verdicts.values().stream()
             .allMatch(other -> other.canTakeGroups() || other.isOffline())) {
@@ -403,9 +403,9 @@ public final class Conditions {
       if (open.kind() == WarningKind.NEVER_PASSED
           && found.stream().noneMatch(warning -> warning.key().equals(open.key()))
           && record
-              .trials()
+              .unproven()
               .of(Objects.requireNonNull(open.resource()))
-              .filter(trial -> !trial.since().isAfter(active.since()))
+              .filter(entry -> !entry.since().isAfter(active.since()))
               .isPresent()) {
         found.add(open);
       }
@@ -432,7 +432,7 @@ public final class Conditions {
     String detail = Objects.requireNonNullElse(report.detail(), Kebab.of(report.state()));
     boolean down = report.state() == State.FAILED || report.state() == State.STOPPED;
     String failure = beat.neverPassed(service).orElse(null);
-    if (failure != null && record.trials().of(service).isPresent()) {
+    if (failure != null && record.unproven().of(service).isPresent()) {
       // A typo fails on all nodes, and is worth one mail.
       found.add(
           new Warning(
@@ -449,7 +449,7 @@ public final class Conditions {
     } else if (report.unchecked() != null
         && report.obstacle() == null
         && !node.equals(now.owner())) {
-      String why = "its standby-check is skipped: " + report.unchecked();
+      String why = "its backup-check is skipped: " + report.unchecked();
       found.add(new Warning(WarningKind.CHECK_UNAVAILABLE, group.name(), service, node, why));
     } else if (!node.equals(now.owner())) {
       if (report.obstacle() != null

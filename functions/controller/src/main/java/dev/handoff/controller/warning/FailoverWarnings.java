@@ -41,11 +41,11 @@ final class FailoverWarnings {
     return record.spec().groups().stream()
         .filter(group -> group.managed() && !record.spec().stopsAll())
         .filter(group -> RequiredResources.of(group).size() == group.resources().size())
-        .flatMap(group -> Stream.concat(withoutStandby(group).stream(), trapped(group).stream()))
+        .flatMap(group -> Stream.concat(withoutBackup(group).stream(), trapped(group).stream()))
         .toList();
   }
 
-  private Optional<Warning> withoutStandby(GroupSpec group) {
+  private Optional<Warning> withoutBackup(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     // The last node fails too. That must not be mailed as the end of this warning.
     if (!(assignment.phase() instanceof Phase.Settled)

@@ -69,7 +69,7 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
     }
     // The status overlooks a new service, whose start usually follows within seconds.
     if (status.isServed() || isVouchedFor(group, status)) {
-      return assignment.awaitingProbes().stream()
+      return assignment.awaitingInspection().stream()
           .map(service -> service + " has not started, because it may still run on another node")
           .findFirst();
     }

@@ -77,10 +77,10 @@ public final class Warnings {
         tracked.putIfAbsent(key, new ActiveWarning(warning, now, null, List.of())));
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
-    Patience patience =
-        new Patience(record.withWarnings(List.copyOf(tracked.values())), verdicts, now);
+    WarningDelay warningDelay =
+        new WarningDelay(record.withWarnings(List.copyOf(tracked.values())), verdicts, now);
     tracked.replaceAll((_, active) ->
-        active.raised() == null && patience.isAnnounced(active.warning())
+        active.raised() == null && warningDelay.isAnnounced(active.warning())
             ? active.withAnnouncement()
             : active);
     for (ActiveWarning active : tracked.values()) {
@@ -95,7 +95,7 @@ public final class Warnings {
       String node = active.warning().node();
       if (record.hold() != null && active.warning().kind() != WarningKind.GROUP_DOWN) {
         kept.add(active);
-      } else if (warning != null && patience.isOver(active, warning)) {
+      } else if (warning != null && warningDelay.isOver(active, warning)) {
         next =
             next.withEvent(
                 now,
@@ -118,7 +118,7 @@ public final class Warnings {
     return node != null
         && node.heard().isEmpty()
         && active.raised() != null
-        && active.warning().kind().has(Trait.OUTLASTS_SILENCE);
+        && active.warning().kind().has(Trait.STAYS_WHILE_UNREACHABLE);
   }
 
   /** Returns the record with one more drift of an address counted. */

@@ -121,21 +121,22 @@ class FirstStartTest {
   void groupDoesNotStartBeforeEveryNodeReportsItsServices() {
     String line = "b has not reported yet whether httpd runs there";
 
-    assertEquals(List.of(line), missingProbes(alive("b", Map.of())));
-    assertEquals(List.of(line), missingProbes(alive("b", Map.of(), reports(State.UNKNOWN))));
-    assertEquals(List.of(), missingProbes(alive("b", Map.of(), reports(State.STOPPED))));
-    assertEquals(List.of(), missingProbes(alive("b", Map.of(), reports(State.RUNNING))));
+    assertEquals(List.of(line), missingInspections(alive("b", Map.of())));
+    assertEquals(List.of(line), missingInspections(alive("b", Map.of(), reports(State.UNKNOWN))));
+    assertEquals(List.of(), missingInspections(alive("b", Map.of(), reports(State.STOPPED))));
+    assertEquals(List.of(), missingInspections(alive("b", Map.of(), reports(State.RUNNING))));
   }
 
   @Test
   void offlineNodeIsNotAwaited() {
     ClusterRecord gone =
         NodeStatusUpdate.apply(
-            RECORD, Map.of("b", new LivenessVerdict.Silent(null, "{", TIMEOUT)), Samples.NOON);
+            RECORD, Map.of("b", new LivenessVerdict.Unreachable(null, "{", TIMEOUT)), Samples.NOON);
 
-    assertEquals(List.of(), missingProbes(new LivenessVerdict.NeverHeard()));
-    assertEquals(List.of(), missingProbes(new LivenessVerdict.Silent(null, "{", TIMEOUT)));
-    assertEquals(List.of(), missingProbes(gone, new LivenessVerdict.Unreadable("throttled")));
+    assertEquals(List.of(), missingInspections(new LivenessVerdict.NeverHeard()));
+    assertEquals(
+        List.of(), missingInspections(new LivenessVerdict.Unreachable(null, "{", TIMEOUT)));
+    assertEquals(List.of(), missingInspections(gone, new LivenessVerdict.Unreadable("throttled")));
   }
 
   @Test
@@ -143,7 +144,7 @@ class FirstStartTest {
     ClusterRecord seen =
         NodeStatusUpdate.apply(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
 
-    assertEquals(1, missingProbes(seen, new LivenessVerdict.Unreadable("throttled")).size());
+    assertEquals(1, missingInspections(seen, new LivenessVerdict.Unreadable("throttled")).size());
   }
 
   /** Seed 215657: the service had kept running there after a cluster of that name was destroyed. */
@@ -154,7 +155,7 @@ class FirstStartTest {
         Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
 
     assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
-    assertEquals(1, missingProbes(unread).size());
+    assertEquals(1, missingInspections(unread).size());
   }
 
   @Test
@@ -172,12 +173,12 @@ class FirstStartTest {
         FirstStart.remainingWait(applied, Map.of("b", new LivenessVerdict.NeverHeard()), later));
   }
 
-  private static List<String> missingProbes(LivenessVerdict b) {
-    return missingProbes(RECORD, b);
+  private static List<String> missingInspections(LivenessVerdict b) {
+    return missingInspections(RECORD, b);
   }
 
-  private static List<String> missingProbes(ClusterRecord record, LivenessVerdict b) {
-    return FirstStart.missingProbes(
+  private static List<String> missingInspections(ClusterRecord record, LivenessVerdict b) {
+    return FirstStart.missingInspections(
         record,
         record.spec().group("front").orElseThrow(),
         Map.of("a", alive("a", Map.of(), reports(State.STOPPED)), "b", b));

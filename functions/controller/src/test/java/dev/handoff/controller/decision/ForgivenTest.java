@@ -75,7 +75,7 @@ class ForgivenTest {
             List.of());
     Order reported = new Order("front", 3, Role.ACTIVE, Map.of());
     Beat failed = beat("n1", Progress.FAILED, State.FAILED, ResourceReport.FATAL);
-    Beat ready = beat("n2", Progress.STANDBY, State.STOPPED, 0);
+    Beat ready = beat("n2", Progress.BACKUP, State.STOPPED, 0);
     Map<String, NodeReading> readings =
         Map.of(
             "n1",
@@ -109,7 +109,7 @@ class ForgivenTest {
 
   private static NodeRecord node(long forgiven) {
     Failures failures = new Failures(ResourceReport.FATAL, forgiven, Samples.NOON);
-    return new NodeRecord(NodeRecord.Presence.PRESENT, false, null, Map.of("httpd", failures));
+    return new NodeRecord(NodeRecord.Presence.ONLINE, false, null, Map.of("httpd", failures));
   }
 
   private static Beat beat(String node, Progress progress, State state, long failures) {

@@ -10,8 +10,8 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.GroupReport;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** A group whose start has failed on n1, while something else keeps it there. */
 class GivenUpTest {
 
-  private static final OperatorConstraint GIVEN_UP =
-      new OperatorConstraint("front", "n1", OperatorConstraint.Kind.START_FAILED, null);
+  private static final RuntimeConstraint GIVEN_UP =
+      new RuntimeConstraint("front", "n1", RuntimeConstraint.Kind.START_FAILED, null);
 
   @Test
   void failedStartBansTheNode() {
@@ -44,7 +44,7 @@ class GivenUpTest {
     assertFalse(decision.progressed());
   }
 
-  private static Decision decide(List<OperatorConstraint> constraints) {
+  private static Decision decide(List<RuntimeConstraint> constraints) {
     Phase.Handover handover =
         new Phase.Handover("n2", new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
     Phase starting =

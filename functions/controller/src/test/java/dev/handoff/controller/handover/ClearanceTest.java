@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.liveness.LivenessVerdict.Silent.Doubt;
+import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Doubt;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
@@ -22,9 +22,9 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.ResourceOptions;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,21 +42,21 @@ class ClearanceTest {
 
   private final Scene scenario =
       new Scene()
-          .isolating()
+          .selfFencing()
           .in(new Phase.Releasing(AWAY, NOON.plusSeconds(5)))
           .ownedBy("node-b")
           .heldBy("node-a", new Holder(4, "boot-1", false))
-          .reported("node-a", 5, Role.STANDBY);
+          .reported("node-a", 5, Role.BACKUP);
 
   @ParameterizedTest
   @CsvSource({
-    "5, STANDBY, STOPPED, CLEAR",
-    "5, STANDBY, FAILED, CLEAR",
-    "5, STANDBY, RUNNING, STOPPING",
+    "5, BACKUP, STOPPED, CLEAR",
+    "5, BACKUP, FAILED, CLEAR",
+    "5, BACKUP, RUNNING, STOPPING",
     "5, STOPPING, STOPPED, STOPPING",
     "5, STOP_FAILED, FAILED, UNCLEAN",
     "5, UNMANAGED, RUNNING, STOPPING",
-    "4, STANDBY, STOPPED, STOPPING",
+    "4, BACKUP, STOPPED, STOPPING",
     "4, ACTIVE, RUNNING, STOPPING",
     "4, FAILED, FAILED, STOPPING"
   })
@@ -76,10 +76,10 @@ class ClearanceTest {
     "UNMANAGED, REBOOT, NONE, STOPPING",
     "UNMANAGED, IGNORE, NONE, CLEAR"
   })
-  void silentNodeIsJudgedByIsolationAndFencing(
-      Progress last, Isolation.Action isolation, Fencing fence, Clearance expected) {
+  void unreachableNodeIsJudgedBySelfFencingAndFencing(
+      Progress last, SelfFencing.Action selfFencing, Fencing fence, Clearance expected) {
     scenario.saidLast("node-a", web(4, last), httpd(State.RUNNING));
-    scenario.isolation = new Isolation(Duration.ofSeconds(3), isolation);
+    scenario.selfFencing = new SelfFencing(Duration.ofSeconds(3), selfFencing);
     scenario.fence = fence;
 
     assertEquals(expected, clearance());
@@ -87,7 +87,7 @@ class ClearanceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "STANDBY, STOPPED, CLEAR",
+    "BACKUP, STOPPED, CLEAR",
     "STOP_FAILED, FAILED, STOPPING",
     "UNMANAGED, UNKNOWN, STOPPING"
   })
@@ -144,7 +144,7 @@ class ClearanceTest {
 
   @Test
   void rebootedNodeNeedNotAcknowledge() {
-    scenario.prints("node-a", web(0, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.prints("node-a", web(0, Progress.BACKUP), httpd(State.STOPPED));
     scenario.heldBy("node-a", new Holder(4, "boot-0", false));
 
     assertEquals(Clearance.CLEAR, clearance());
@@ -159,7 +159,7 @@ class ClearanceTest {
 
   @Test
   void nodeThatMissesTheDeadlineIsClearWhereRunningTwiceIsAllowed() {
-    scenario.in(new Phase.Releasing(AWAY, NOON)).isolation = Isolation.IGNORE;
+    scenario.in(new Phase.Releasing(AWAY, NOON)).selfFencing = SelfFencing.IGNORE;
 
     assertEquals(Clearance.CLEAR, clearance());
   }
@@ -218,14 +218,14 @@ class ClearanceTest {
   }
 
   @Test
-  void nodeThatRefusesItsFirstPlanIsClearOnceItHasTheStandbyOrder() {
-    scenario.prints("node-a", web(5, Progress.STANDBY));
+  void nodeThatRefusesItsFirstPlanIsClearOnceItHasTheBackupOrder() {
+    scenario.prints("node-a", web(5, Progress.BACKUP));
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
-  void refusalFromBeforeTheStandbyOrderProvesNothing() {
+  void refusalFromBeforeTheBackupOrderProvesNothing() {
     Beat beat =
         Beat.builder("c", "node-a", "boot-1")
             .beacon(BeaconReport.EMPTY.withPlanRefusal("no"))
@@ -236,7 +236,7 @@ class ClearanceTest {
   }
 
   @Test
-  void silentNodeIsClearOfAGroupThatWasRenamedSince() {
+  void unreachableNodeIsClearOfAGroupThatWasRenamedSince() {
     scenario.saidLast("node-a", new GroupReport("old", 4, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertEquals(Clearance.CLEAR, clearance());
@@ -247,7 +247,8 @@ class ClearanceTest {
     Beat last = Scene.word("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
     scenario.verdicts.put(
         "node-a",
-        new LivenessVerdict.Silent(last, "", Duration.ofSeconds(2), Set.of(Doubt.LEASE_MAY_LAST)));
+        new LivenessVerdict.Unreachable(
+            last, "", Duration.ofSeconds(2), Set.of(Doubt.LEASE_MAY_LAST)));
 
     assertEquals(Clearance.STOPPED, clearance());
   }

@@ -33,7 +33,7 @@ class HandoverStartTest {
     scenario.verdicts.put(
         "node-b",
         new LivenessVerdict.Suspect(
-            Scene.word("node-b", web(5, Progress.STANDBY)), Duration.ofSeconds(2)));
+            Scene.word("node-b", web(5, Progress.BACKUP)), Duration.ofSeconds(2)));
 
     assertEquals(
         new Step.RequeueAfter(scenario.assignment, Duration.ofSeconds(2)), scenario.advance());
@@ -52,14 +52,14 @@ class HandoverStartTest {
   }
 
   @Test
-  void aSilentOwnerIsNotWaitedFor() {
+  void anUnreachableOwnerIsNotWaitedFor() {
     scenario.saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertInstanceOf(Step.Move.class, scenario.advance());
   }
 
   @Test
-  void silentOwnerIsAwaitedWithFencing() {
+  void unreachableOwnerIsAwaitedWithFencing() {
     scenario.fencing().saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertInstanceOf(Phase.Releasing.class, scenario.advance().next().phase());
@@ -113,13 +113,13 @@ class HandoverStartTest {
   void formerOwnerMustProbeAServiceThatItsPlanOmitted() {
     scenario.prints("node-a", web(5, Progress.ACTIVE));
 
-    assertEquals(List.of("httpd"), scenario.advance().next().awaitingProbes());
+    assertEquals(List.of("httpd"), scenario.advance().next().awaitingInspection());
   }
 
   @Test
   void partialStartOrderDoesNotGrowBesideAnotherHolder() {
     scenario
-        .isolating()
+        .selfFencing()
         .chosen("node-a", BETTER)
         .in(new Phase.Starting(AWAY, NOON, NOON.plusSeconds(5)))
         .record(now -> now.withInactive(List.of("httpd")))

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.liveness.LivenessVerdict.Silent.Doubt;
+import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Doubt;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -74,7 +74,7 @@ class HandoversTest {
   @Test
   void aLaterStartIsNotCalledTheFirst() {
     scenario.ownedBy(null).in(new Phase.Stopped(List.of()));
-    scenario.prints("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.prints("node-a", web(5, Progress.BACKUP), httpd(State.STOPPED));
 
     assertEquals(new Cause.NodeEligible("node-a"), begun(scenario.advance()).cause());
   }
@@ -82,7 +82,7 @@ class HandoversTest {
   @Test
   void aNodeThatShutDownWithTheGroupRunningIsPoweredOffAndOneThatHasStoppedItIsNot() {
     scenario.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.plusSeconds(9)));
-    scenario.isolating().heldBy("node-a", 4);
+    scenario.selfFencing().heldBy("node-a", 4);
     scenario.chosen("node-b", BETTER);
 
     scenario.saidGoodBye("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
@@ -90,7 +90,7 @@ class HandoversTest {
     scenario.in(new Phase.Releasing(AWAY, NOON.minusSeconds(1)));
     assertEquals(new Step.PowerOff(scenario.assignment, "node-a"), scenario.advance());
 
-    scenario.saidGoodBye("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.saidGoodBye("node-a", web(4, Progress.BACKUP), httpd(State.STOPPED));
     assertInstanceOf(Step.Move.class, scenario.advance());
   }
 
@@ -103,13 +103,14 @@ class HandoversTest {
     scenario.verdicts.computeIfPresent(
         "node-a",
         (_, lost) ->
-            new LivenessVerdict.Silent(lost.lastBeat().orElseThrow(), "", Duration.ZERO, doubts));
+            new LivenessVerdict.Unreachable(
+                lost.lastBeat().orElseThrow(), "", Duration.ZERO, doubts));
 
     assertInstanceOf(Step.Move.class, scenario.advance());
   }
 
   @Test
-  void reachableHolderIsNotPoweredOffBeforeItsStandbyOrderIsStored() {
+  void reachableHolderIsNotPoweredOffBeforeItsBackupOrderIsStored() {
     scenario.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.minusSeconds(1)));
     scenario.heldBy("node-a", 4).chosen("node-b", BETTER);
     scenario.prints("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
@@ -118,7 +119,7 @@ class HandoversTest {
     Assignment waiting = assertInstanceOf(Step.WaitForNode.class, scenario.advance()).next();
     assertEquals(new Phase.Releasing(AWAY, NOON.plusSeconds(5)), waiting.phase());
 
-    scenario.reported("node-a", 5, Role.STANDBY);
+    scenario.reported("node-a", 5, Role.BACKUP);
     assertEquals(new Step.PowerOff(scenario.assignment, "node-a"), scenario.advance());
   }
 
@@ -126,7 +127,7 @@ class HandoversTest {
   void startKeepsTheTimeAtWhichTheAddressesArrived() {
     scenario.places.put("eip", new Place.AtNode("node-a"));
     scenario.in(new Phase.Moving(AWAY, null, false, NOON.minusSeconds(3)));
-    scenario.prints("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.prints("node-a", web(5, Progress.BACKUP), httpd(State.STOPPED));
 
     Phase next = scenario.advance().next().phase();
 
@@ -176,7 +177,7 @@ class HandoversTest {
   void noAddressMovesToASuspectNode() {
     LivenessVerdict.Suspect suspect =
         new LivenessVerdict.Suspect(
-            Scene.word("node-a", web(5, Progress.STANDBY)), Duration.ofSeconds(3));
+            Scene.word("node-a", web(5, Progress.BACKUP)), Duration.ofSeconds(3));
     scenario.in(MOVING).verdicts.put("node-a", suspect);
 
     assertEquals(
@@ -273,7 +274,7 @@ class HandoversTest {
   @Test
   void startTimeoutDoesNotRunBeforeTheOrderIsStored() {
     scenario.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON));
-    scenario.prints("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.prints("node-a", web(4, Progress.BACKUP), httpd(State.STOPPED));
 
     Phase later = new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusSeconds(5 + 2 + 2));
     assertEquals(new Step.WaitForNode(scenario.assignment.withPhase(later)), scenario.advance());

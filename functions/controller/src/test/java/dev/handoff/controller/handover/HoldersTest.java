@@ -36,16 +36,15 @@ class HoldersTest {
 
   private static final Beat RUNNING =
       word("node-b", web(5, Progress.STOPPING), httpd(State.RUNNING));
-  private static final Beat STANDBY =
-      word("node-b", web(5, Progress.STANDBY), httpd(State.STOPPED));
+  private static final Beat BACKUP = word("node-b", web(5, Progress.BACKUP), httpd(State.STOPPED));
   private static final Cause BETTER = new Cause.BetterNode("node-b");
 
-  private final Scene scenario = new Scene().isolating();
-  private NodeRecord known = NodeRecord.UNSEEN;
+  private final Scene scenario = new Scene().selfFencing();
+  private NodeRecord known = NodeRecord.NEVER_SEEN;
 
   @Test
   void onlyTheOwnerHoldsAGroupAtRest() {
-    assertEquals(Map.of("node-a", new Holder(5, "boot-1", false)), observed(STANDBY, "").holders());
+    assertEquals(Map.of("node-a", new Holder(5, "boot-1", false)), observed(BACKUP, "").holders());
   }
 
   @Test
@@ -69,7 +68,7 @@ class HoldersTest {
 
   @Test
   void nodeWithOrdersOfAnotherRecordIsAHolderWhateverItsBeatSays() {
-    assertEquals(List.of("node-b"), observed(STANDBY, "former").otherHolders());
+    assertEquals(List.of("node-b"), observed(BACKUP, "former").otherHolders());
   }
 
   @Test
@@ -89,7 +88,7 @@ class HoldersTest {
     scenario.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
 
     assertFalse(scenario.reported("node-a", 5, Role.ACTIVE).advance().next().phase().ordersStart());
-    assertTrue(scenario.reported("node-a", 6, Role.STANDBY).advance().next().phase().ordersStart());
+    assertTrue(scenario.reported("node-a", 6, Role.BACKUP).advance().next().phase().ordersStart());
   }
 
   @Test

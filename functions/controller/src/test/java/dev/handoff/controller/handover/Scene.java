@@ -28,13 +28,13 @@ import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What one evaluation has read about one group. By default node-a serves an elastic IP and httpd
- * under epoch 5, node-b stands by, and placement chooses node-a.
+ * under epoch 5, node-b is a backup, and placement chooses node-a.
  */
 final class Scene {
 
@@ -61,7 +61,10 @@ final class Scene {
   /** From node-a, whose silence had lasted four seconds. */
   static final Handover AWAY =
       new Handover(
-          "node-a", new Cause.NodeSilent("node-a"), NOON.minusSeconds(5), Duration.ofSeconds(4));
+          "node-a",
+          new Cause.NodeUnreachable("node-a"),
+          NOON.minusSeconds(5),
+          Duration.ofSeconds(4));
 
   Assignment assignment =
       new Assignment(5, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
@@ -69,7 +72,7 @@ final class Scene {
       new PlacementDecision("node-a", List.of(), new Cause.NoEligibleNode(), List.of());
   boolean mine;
   Fencing fence = Fencing.NONE;
-  Isolation isolation = Isolation.IGNORE;
+  SelfFencing selfFencing = SelfFencing.IGNORE;
   List<Resource> resources = List.of(EIP, HTTPD);
   boolean managed = true;
   boolean overlap;
@@ -89,7 +92,7 @@ final class Scene {
 
   Scene() {
     prints("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
-    prints("node-b", web(5, Progress.STANDBY), httpd(State.STOPPED));
+    prints("node-b", web(5, Progress.BACKUP), httpd(State.STOPPED));
   }
 
   static Service service(Kind kind) {
@@ -127,16 +130,16 @@ final class Scene {
     return this;
   }
 
-  /** The node is silent, and this was its last report. */
+  /** The node is unreachable, and this was its last report. */
   Scene saidLast(String node, GroupReport group, ResourceReport... services) {
     verdicts.put(
-        node, new LivenessVerdict.Silent(word(node, group, services), Duration.ofSeconds(4)));
+        node, new LivenessVerdict.Unreachable(word(node, group, services), Duration.ofSeconds(4)));
     return this;
   }
 
   /** The node has shut down, and this was its last report. */
   Scene saidGoodBye(String node, @Nullable GroupReport group, ResourceReport... services) {
-    verdicts.put(node, new LivenessVerdict.Left(word(node, group, services)));
+    verdicts.put(node, new LivenessVerdict.ShutDown(word(node, group, services)));
     return this;
   }
 
@@ -163,8 +166,8 @@ final class Scene {
     return record(now -> now.withHolders(holders));
   }
 
-  Scene isolating() {
-    isolation = new Isolation(Duration.ofSeconds(3), Isolation.Action.STOP);
+  Scene selfFencing() {
+    selfFencing = new SelfFencing(Duration.ofSeconds(3), SelfFencing.Action.STOP);
     return this;
   }
 
@@ -189,7 +192,7 @@ final class Scene {
             now.moves(),
             now.hold(),
             now.inactive(),
-            now.awaitingProbes(),
+            now.awaitingInspection(),
             Map.of(),
             null,
             null,
@@ -215,7 +218,7 @@ final class Scene {
         new ClusterSpec(
             "c",
             new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(4)),
-            isolation,
+            selfFencing,
             fence,
             Limits.DEFAULT,
             true,
@@ -232,7 +235,8 @@ final class Scene {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     verdicts
         .keySet()
-        .forEach(node -> nodes.put(node, NodeRecord.UNSEEN.withFormerPlans(formerPlans.get(node))));
+        .forEach(
+            node -> nodes.put(node, NodeRecord.NEVER_SEEN.withFormerPlans(formerPlans.get(node))));
     return new HandoverContext(
         new ClusterRecord(spec, nodes, Map.of(), List.of(), false, null, null, 1, List.of()),
         group,

@@ -41,7 +41,7 @@ class LinkEvidenceTest {
       """
       cluster: c
       link: {}
-      isolation: {after: 4s, do: stop}
+      self-fencing: {after: 4s, do: stop}
       nodes: {a: {}, b: {}, c: {}}
       groups: {web: {resources: {httpd: {type: systemd, unit: httpd, stop-timeout: 1s}}}}
       """;
@@ -49,12 +49,12 @@ class LinkEvidenceTest {
   private List<Peer> ofA = List.of(new Peer("b", State.UP, null), new Peer("c", State.UP, null));
   private Peer ofB = about(State.LOST, 7);
   private Peer ofC = about(State.LOST, 7);
-  private Set<String> silentInTheStore = Set.of();
+  private Set<String> unreachableInTheStore = Set.of();
   private Assignment assignment = Assignment.NONE.withNextEpoch("a", "boot", new Phase.Settled());
   private Order order = new Order("web", 1, Role.ACTIVE, Map.of());
 
   @Test
-  void nodeThatAllPeersHaveLostIsSilentButMayStillRun() {
+  void nodeThatAllPeersHaveLostIsUnreachableButMayStillRun() {
     assertTrue(judge().leaseMayLast());
   }
 
@@ -67,7 +67,7 @@ class LinkEvidenceTest {
   @Test
   void deadPeerNeedNotAgree() {
     ofC = new Peer("a", State.UP, null);
-    silentInTheStore = Set.of("c");
+    unreachableInTheStore = Set.of("c");
     assertTrue(judge().isOffline());
   }
 
@@ -86,21 +86,21 @@ class LinkEvidenceTest {
 
   @Test
   void releaseByOnePeerEndsTheLease() {
-    silentInTheStore = Set.of("a");
+    unreachableInTheStore = Set.of("a");
     ofB = about(State.RELEASED, 7);
     assertFalse(judge().leaseMayLast());
   }
 
   @Test
   void releaseOfAnEarlierBeatDoesNotCount() {
-    silentInTheStore = Set.of("a");
+    unreachableInTheStore = Set.of("a");
     ofB = about(State.RELEASED, 6);
     assertTrue(judge().leaseMayLast());
   }
 
   @Test
   void releaseByANodeThatJoinedLaterDoesNotCount() {
-    silentInTheStore = Set.of("a");
+    unreachableInTheStore = Set.of("a");
     ofA = ofA.subList(0, 1);
     ofC = about(State.RELEASED, 7);
     assertTrue(judge().leaseMayLast());
@@ -115,7 +115,7 @@ class LinkEvidenceTest {
   @Test
   void deadPeerIsNoWitness() {
     failsafe();
-    silentInTheStore = Set.of("a", "b");
+    unreachableInTheStore = Set.of("a", "b");
     assertTrue(judge().isOffline());
   }
 
@@ -153,7 +153,7 @@ class LinkEvidenceTest {
   }
 
   private void failsafe() {
-    silentInTheStore = Set.of("a");
+    unreachableInTheStore = Set.of("a");
     ofB = new Peer("a", State.FAILSAFE, null);
     ofC = new Peer("a", State.UP, null);
   }
@@ -165,7 +165,7 @@ class LinkEvidenceTest {
   private LivenessVerdict judge() {
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", SPEC)).spec();
-    var confirmed = new NodeRecord(NodeRecord.Presence.PRESENT, false, null, Map.of());
+    var confirmed = new NodeRecord(NodeRecord.Presence.ONLINE, false, null, Map.of());
     ClusterRecord record = Operations.create(spec, 1, Instant.EPOCH, null);
     record =
         record
@@ -181,8 +181,8 @@ class LinkEvidenceTest {
               beat, new Orders("web", "", 1, "boot", "plan", List.of(order), null, false)));
       verdicts.put(
           beat.node(),
-          silentInTheStore.contains(beat.node())
-              ? new LivenessVerdict.Silent(beat, spec.beat().timeout())
+          unreachableInTheStore.contains(beat.node())
+              ? new LivenessVerdict.Unreachable(beat, spec.beat().timeout())
               : new LivenessVerdict.Alive(beat));
     }
     var evidence =

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes, beats every 2 s, timeout 8 s. n1 is judged, and n2 may report it silent. */
+/** Two nodes, beats every 2 s, timeout 8 s. n1 is judged, and n2 may report it unreachable. */
 class LivenessTest {
 
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -27,7 +27,7 @@ class LivenessTest {
 
   private @Nullable LastBeat known = new LastBeat("boot", 6, NOON.minusSeconds(60));
   private List<String> ended = List.of();
-  private Presence presence = Presence.PRESENT;
+  private Presence presence = Presence.ONLINE;
   private Instant sent = NOON;
   private Instant watcherSent = NOON;
   private @Nullable Instant graceSince;
@@ -85,13 +85,13 @@ class LivenessTest {
   }
 
   @Test
-  void unchangedStaleBeatMakesANodeSilent() {
+  void unchangedStaleBeatMakesANodeUnreachable() {
     known = new LastBeat("boot-2", 3, NOON);
     ended = List.of("boot");
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
 
-    assertInstanceOf(LivenessVerdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreachable.class, judge());
   }
 
   @Test
@@ -111,11 +111,11 @@ class LivenessTest {
   }
 
   @Test
-  void aReportAndAnOldTimestampMakeItSilent() {
+  void aReportAndAnOldTimestampMakeItUnreachable() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minus(TIMEOUT);
 
-    assertEquals(new LivenessVerdict.Silent(beat(), TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreachable(beat(), TIMEOUT), judge());
   }
 
   @Test
@@ -137,12 +137,12 @@ class LivenessTest {
   }
 
   @Test
-  void beatUnchangedForATimeoutMakesANodeSilentAlthoughTheWallClockIsBehind() {
+  void beatUnchangedForATimeoutMakesANodeUnreachableAlthoughTheWallClockIsBehind() {
     known = new LastBeat("boot", 7, NOON.plusSeconds(300));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
 
-    assertInstanceOf(LivenessVerdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreachable.class, judge());
   }
 
   @Test
@@ -171,12 +171,12 @@ class LivenessTest {
   }
 
   @Test
-  void beatUnchangedBetweenTwoReadsMakesANodeSilent() {
+  void beatUnchangedBetweenTwoReadsMakesANodeUnreachable() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
 
-    assertInstanceOf(LivenessVerdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreachable.class, judge());
   }
 
   @Test
@@ -206,12 +206,12 @@ class LivenessTest {
   }
 
   @Test
-  void withoutAWatcherABeatUnchangedForATimeoutMakesANodeSilent() {
+  void withoutAWatcherABeatUnchangedForATimeoutMakesANodeUnreachable() {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
 
-    assertEquals(new LivenessVerdict.Silent(beat(), TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreachable(beat(), TIMEOUT), judge());
   }
 
   @Test
@@ -237,12 +237,12 @@ class LivenessTest {
   }
 
   @Test
-  void malformedBeatUnchangedForATimeoutMakesANodeSilent() {
+  void malformedBeatUnchangedForATimeoutMakesANodeUnreachable() {
     malformed = "{";
     firstRead.put("n1", malformed("{"));
     sinceFirstRead = TIMEOUT;
 
-    assertEquals(new LivenessVerdict.Silent(null, "{", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreachable(null, "{", TIMEOUT), judge());
   }
 
   @Test
@@ -255,7 +255,7 @@ class LivenessTest {
   }
 
   @Test
-  void changingMalformedBeatsDoNotMakeANodeSilent() {
+  void changingMalformedBeatsDoNotMakeANodeUnreachable() {
     malformed = "{2";
     firstRead.put("n1", malformed("{1"));
     sinceFirstRead = TIMEOUT;
@@ -264,7 +264,7 @@ class LivenessTest {
   }
 
   @Test
-  void malformedBeatAfterAValidOneDoesNotMakeANodeSilent() {
+  void malformedBeatAfterAValidOneDoesNotMakeANodeUnreachable() {
     malformed = "{";
     firstRead.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstRead = TIMEOUT;
@@ -273,18 +273,18 @@ class LivenessTest {
   }
 
   @Test
-  void lostNodeStaysSilentWhileItsMalformedBeatIsUnchanged() {
+  void lostNodeStaysUnreachableWhileItsMalformedBeatIsUnchanged() {
     malformed = "{";
-    presence = Presence.SILENT;
+    presence = Presence.UNREACHABLE;
     known = LastBeat.ofMalformed("{", NOON.minusSeconds(60));
 
-    assertEquals(new LivenessVerdict.Silent(null, "{", Duration.ofSeconds(60)), judge());
+    assertEquals(new LivenessVerdict.Unreachable(null, "{", Duration.ofSeconds(60)), judge());
   }
 
   @Test
-  void newMalformedBeatMakesASilentNodeUnreadable() {
+  void newMalformedBeatMakesAnUnreachableNodeUnreadable() {
     malformed = "{";
-    presence = Presence.SILENT;
+    presence = Presence.UNREACHABLE;
 
     assertEquals(new LivenessVerdict.Unreadable("no heartbeat", TIMEOUT), judge());
   }
@@ -343,35 +343,35 @@ class LivenessTest {
   }
 
   @Test
-  void aNodeWhoseBeatWasDeletedAndDoesNotComeAgainIsSilent() {
+  void aNodeWhoseBeatWasDeletedAndDoesNotComeAgainIsUnreachable() {
     deleted = true;
     firstRead.put("n1", new NodeReading.NotHeard(null));
     sinceFirstRead = TIMEOUT;
 
-    assertEquals(new LivenessVerdict.Silent(null, "", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreachable(null, "", TIMEOUT), judge());
   }
 
   @Test
-  void aNodeWhoseBeatWasDeletedStaysSilent() {
+  void aNodeWhoseBeatWasDeletedStaysUnreachable() {
     deleted = true;
-    presence = Presence.SILENT;
+    presence = Presence.UNREACHABLE;
     known = LastBeat.ofMalformed("", NOON.minusSeconds(60));
 
-    assertEquals(new LivenessVerdict.Silent(null, "", Duration.ofSeconds(60)), judge());
+    assertEquals(new LivenessVerdict.Unreachable(null, "", Duration.ofSeconds(60)), judge());
   }
 
   @Test
-  void nodeThatShutDownIsNotSilentWhenItsBeatIsDeleted() {
+  void nodeThatShutDownIsNotUnreachableWhenItsBeatIsDeleted() {
     deleted = true;
-    presence = Presence.LEFT;
+    presence = Presence.SHUT_DOWN;
 
     assertEquals(new LivenessVerdict.NeverHeard(), judge());
   }
 
   @Test
-  void nodeThatWasNeverSeenIsNotSilent() {
+  void nodeThatWasNeverSeenIsNotUnreachable() {
     deleted = true;
-    presence = Presence.UNSEEN;
+    presence = Presence.NEVER_SEEN;
 
     assertEquals(new LivenessVerdict.NeverHeard(), judge());
   }
@@ -387,17 +387,17 @@ class LivenessTest {
   }
 
   @Test
-  void aSilentNodeStaysSilentUntilItsBeatMoves() {
+  void anUnreachableNodeStaysUnreachableUntilItsBeatMoves() {
     known = new LastBeat("boot", 7, NOON.minusSeconds(60));
-    presence = Presence.SILENT;
-    assertEquals(new LivenessVerdict.Silent(beat(), Duration.ofSeconds(60)), judge());
+    presence = Presence.UNREACHABLE;
+    assertEquals(new LivenessVerdict.Unreachable(beat(), Duration.ofSeconds(60)), judge());
 
     known = new LastBeat("boot", 6, NOON.minusSeconds(60));
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
-  void noNodeIsSilentInTheGracePeriodAfterAHold() {
+  void noNodeIsUnreachableInTheGracePeriodAfterAHold() {
     peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
 
@@ -405,7 +405,7 @@ class LivenessTest {
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
 
     graceSince = NOON.minus(TIMEOUT);
-    assertInstanceOf(LivenessVerdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreachable.class, judge());
   }
 
   @Test
@@ -414,7 +414,7 @@ class LivenessTest {
     sent = NOON.minusSeconds(60);
     graceSince = NOON.plusSeconds(3600);
 
-    assertInstanceOf(LivenessVerdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreachable.class, judge());
   }
 
   private Beat beat() {

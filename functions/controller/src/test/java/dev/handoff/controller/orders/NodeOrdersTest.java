@@ -26,8 +26,8 @@ class NodeOrdersTest {
   }
 
   @Test
-  void otherNodesAreOrderedToStandBy() {
-    assertEquals(Role.STANDBY, reported("n2", "boot-1", SETTLED));
+  void otherNodesAreOrderedToBeBackups() {
+    assertEquals(Role.BACKUP, reported("n2", "boot-1", SETTLED));
   }
 
   @Test
@@ -42,21 +42,21 @@ class NodeOrdersTest {
   }
 
   @Test
-  void rebootedOwnerIsOrderedToStandBy() {
-    assertEquals(Role.STANDBY, reported("n1", "boot-2", SETTLED));
+  void rebootedOwnerIsOrderedToBeABackup() {
+    assertEquals(Role.BACKUP, reported("n1", "boot-2", SETTLED));
   }
 
   @Test
   void aNewOwnerWaitsUntilTheOldOneHasStopped() {
     assertEquals(
-        Role.STANDBY,
+        Role.BACKUP,
         reported("n1", "boot-1", new Phase.Releasing(handover(failed()), Samples.NOON)));
   }
 
   @Test
   void aNewOwnerWaitsForItsAddresses() {
     assertEquals(
-        Role.STANDBY, reported("n1", "boot-1", new Phase.Moving(handover(failed()), null, false)));
+        Role.BACKUP, reported("n1", "boot-1", new Phase.Moving(handover(failed()), null, false)));
   }
 
   @Test
@@ -68,13 +68,13 @@ class NodeOrdersTest {
 
   @Test
   void startOrderKeepsAServiceDownThatAwaitsAProbe() {
-    Assignment awaiting = owned(SETTLED).withAwaitingProbes(List.of("httpd"));
+    Assignment awaiting = owned(SETTLED).withAwaitingInspection(List.of("httpd"));
 
     assertEquals(List.of("httpd"), order(Samples.spec("c", 2), "n1", "boot-1", awaiting).stopped());
   }
 
   private static Cause failed() {
-    return new Cause.NodeSilent("n2");
+    return new Cause.NodeUnreachable("n2");
   }
 
   private static Phase.Handover handover(Cause cause) {

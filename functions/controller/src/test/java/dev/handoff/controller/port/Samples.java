@@ -5,8 +5,8 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -25,11 +25,11 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -77,7 +77,7 @@ public final class Samples {
     return new ClusterSpec(
         cluster,
         BeatSpec.DEFAULT,
-        Isolation.IGNORE,
+        SelfFencing.IGNORE,
         Fencing.NONE,
         Limits.DEFAULT,
         true,
@@ -115,7 +115,7 @@ public final class Samples {
         Map.of(
             "n1",
             new NodeRecord(
-                NodeRecord.Presence.PRESENT,
+                NodeRecord.Presence.ONLINE,
                 true,
                 new LastBeat("boot-1", 7, NOON),
                 Map.of("httpd", new Failures(2, 1, NOON)))),
@@ -129,7 +129,7 @@ public final class Samples {
                 NOON.plusSeconds(10),
                 List.of(NOON),
                 new Hold.MoveLimitReached(3, NOON.plusSeconds(60)))),
-        List.of(new OperatorConstraint("front", "n1", OperatorConstraint.Kind.BAN, null)),
+        List.of(new RuntimeConstraint("front", "n1", RuntimeConstraint.Kind.BAN, null)),
         false,
         null,
         NOON,
@@ -157,7 +157,7 @@ public final class Samples {
         cluster,
         number,
         NOON,
-        new ClusterEvent.HandoverBegun("front", "n1", "n2", 3, new Cause.NodeSilent("n1")));
+        new ClusterEvent.HandoverBegun("front", "n1", "n2", 3, new Cause.NodeUnreachable("n1")));
   }
 
   public static Beat beat(String cluster, String node, long sequence) {
@@ -193,7 +193,7 @@ public final class Samples {
         spec.cluster(),
         node.name(),
         spec.beat(),
-        spec.isolation(),
+        spec.selfFencing(),
         spec.groups(),
         spec.probes(),
         List.of(),
@@ -206,8 +206,8 @@ public final class Samples {
     return new Alert(
         entry.id(),
         cluster,
-        "[" + cluster + "] front moves to n2: n1 is silent",
-        "n1 is silent since 12:00.\nNothing to do. ü € 𝄞 \"quoted\" <&>",
+        "[" + cluster + "] front moves to n2: n1 is unreachable",
+        "n1 is unreachable since 12:00.\nNothing to do. ü € 𝄞 \"quoted\" <&>",
         "{\"cluster\":\"" + cluster + "\",\"number\":" + number + "}",
         Map.of("cluster", cluster, "event", "handover-begun", "group", "front"));
   }

@@ -18,7 +18,7 @@ class ClusterRecordTest {
 
   private final ClusterRecord before = Samples.record("web", 3);
   private final ClusterRecord reported =
-      before.withEvent(NOON, new ClusterEvent.NodeLeft("node-a"));
+      before.withEvent(NOON, new ClusterEvent.NodeShutDown("node-a"));
 
   @Test
   void deliveredEntryLeavesTheOutbox() {

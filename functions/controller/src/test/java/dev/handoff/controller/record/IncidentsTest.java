@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class IncidentsTest {
 
   private static final ClusterEvent BEGUN =
-      new ClusterEvent.HandoverBegun("front", "n1", "n2", 4, new Cause.NodeLeft("n1"));
+      new ClusterEvent.HandoverBegun("front", "n1", "n2", 4, new Cause.NodeShutDown("n1"));
   private static final ClusterEvent STUCK =
       new ClusterEvent.AddressMoveRefused("front", "eip", "node-b", "no");
   private static final ClusterEvent MOVED =
@@ -28,13 +28,13 @@ class IncidentsTest {
           "n1",
           "n2",
           4,
-          new Cause.NodeLeft("n1"),
+          new Cause.NodeShutDown("n1"),
           List.of(),
           Duration.ZERO,
           Duration.ZERO,
           Duration.ZERO);
-  private static final ClusterEvent SILENT =
-      new ClusterEvent.NodeSilent("n1", Duration.ofSeconds(4));
+  private static final ClusterEvent UNREACHABLE =
+      new ClusterEvent.NodeUnreachable("n1", Duration.ofSeconds(4));
   private static final ClusterEvent BACK = new ClusterEvent.NodeReturned("n1");
 
   private final ClusterRecord record = Samples.record("web", 7);
@@ -60,8 +60,8 @@ class IncidentsTest {
 
   @Test
   void earlyRecurrenceIsANewIncidentAndContinuesTheCount() {
-    ClusterRecord once = record.withEvent(noon, SILENT).withEvent(noon.plusSeconds(9), BACK);
-    ClusterRecord twice = once.withEvent(noon.plusSeconds(60), SILENT);
+    ClusterRecord once = record.withEvent(noon, UNREACHABLE).withEvent(noon.plusSeconds(9), BACK);
+    ClusterRecord twice = once.withEvent(noon.plusSeconds(60), UNREACHABLE);
 
     assertEquals(2, last(twice).times());
     assertEquals(twice.outbox().getLast().id(), last(twice).id());
@@ -69,9 +69,9 @@ class IncidentsTest {
 
   @Test
   void lateRecurrenceRestartsTheCount() {
-    ClusterRecord once = record.withEvent(noon, SILENT).withEvent(noon.plusSeconds(9), BACK);
+    ClusterRecord once = record.withEvent(noon, UNREACHABLE).withEvent(noon.plusSeconds(9), BACK);
 
-    ClusterRecord later = once.withEvent(noon.plus(Incident.QUIET).plusSeconds(9), SILENT);
+    ClusterRecord later = once.withEvent(noon.plus(Incident.QUIET).plusSeconds(9), UNREACHABLE);
 
     assertEquals(1, last(later).times());
   }
@@ -93,25 +93,27 @@ class IncidentsTest {
 
   @Test
   void incidentIsDroppedWhenItsSubjectLeavesTheSpec() {
-    ClusterRecord silent = record.withEvent(noon, SILENT);
+    ClusterRecord unreachable = record.withEvent(noon, UNREACHABLE);
 
     ClusterRecord without =
-        silent.withSpec(
-            silent.spec().with(silent.spec().nodes().subList(1, 2), silent.spec().groups()));
+        unreachable.withSpec(
+            unreachable
+                .spec()
+                .with(unreachable.spec().nodes().subList(1, 2), unreachable.spec().groups()));
 
     assertEquals(List.of(), without.withEvent(noon, BACK).incidents());
   }
 
   @Test
   void theRecordStaysSmallWhateverGoesWrong() {
-    List<OperatorConstraint> bans =
+    List<RuntimeConstraint> bans =
         IntStream.range(0, 500)
             .mapToObj(i ->
-                new OperatorConstraint(
-                    "front", "n1", OperatorConstraint.Kind.BAN, noon.plusSeconds(i)))
+                new RuntimeConstraint(
+                    "front", "n1", RuntimeConstraint.Kind.BAN, noon.plusSeconds(i)))
             .toList();
     ClusterRecord grown = record.withConstraints(bans);
-    for (OperatorConstraint ban : bans) {
+    for (RuntimeConstraint ban : bans) {
       Instant until = Objects.requireNonNull(ban.until());
       grown =
           grown.withEvent(

@@ -10,7 +10,7 @@ class NodeRecordTest {
 
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
-  private NodeRecord node = NodeRecord.UNSEEN.withLastBeat(new LastBeat("boot-1", 7, NOON));
+  private NodeRecord node = NodeRecord.NEVER_SEEN.withLastBeat(new LastBeat("boot-1", 7, NOON));
 
   @Test
   void aBootEndsWithTheFirstBeatOfAnotherOne() {

@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.stream.Gatherers;
 
 /**
- * Posts each cluster's {@code GroupsDown}, {@code ClustersHeld} and {@code Troubles} to Monitoring.
- * On AWS the alarms read the same figures from the log, which Oracle's alarms cannot do.
+ * Posts each cluster's {@code GroupsDown}, {@code ClustersHeld} and {@code EvaluationErrors} to
+ * Monitoring. On AWS the alarms read the same figures from the log, which Oracle's alarms cannot
+ * do.
  */
 public final class HealthMetrics {
 
@@ -45,9 +46,9 @@ public final class HealthMetrics {
             EvaluationSummary one = new EvaluationSummary(Map.of(cluster, outcome), Map.of());
             metrics.add(metric("GroupsDown", cluster, one.groupsDown()));
             metrics.add(metric("ClustersHeld", cluster, one.clustersHeld()));
-            metrics.add(metric("Troubles", cluster, evaluated.troubles().size()));
+            metrics.add(metric("EvaluationErrors", cluster, evaluated.errors().size()));
           } else if (outcome instanceof Outcome.RecordMissing) {
-            metrics.add(metric("Troubles", cluster, 1));
+            metrics.add(metric("EvaluationErrors", cluster, 1));
           }
         });
     try {

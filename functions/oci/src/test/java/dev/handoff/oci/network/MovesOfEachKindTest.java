@@ -101,7 +101,7 @@ class MovesOfEachKindTest {
         assertEquals(accepted(all), cloud.move(spec, all, Samples.node(spec, node), () -> true));
         assertAllAt(new Place.AtNode(node), cloud.locate(spec, all));
       }
-      new TrialUpdates(clients.virtualNetwork(), clients.compute(), new PausesOnly()).of(spec);
+      new DryRunUpdates(clients.virtualNetwork(), clients.compute(), new PausesOnly()).of(spec);
       assertEquals(accepted(all), cloud.release(spec, all, () -> true));
       assertAllAt(new Place.Nowhere(), cloud.locate(spec, all));
     }

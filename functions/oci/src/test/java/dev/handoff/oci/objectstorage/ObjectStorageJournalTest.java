@@ -120,6 +120,6 @@ class ObjectStorageJournalTest extends JournalContract {
 
   private static JournalEntry later(String cluster, long number) {
     return new JournalEntry(
-        cluster, number, Samples.NOON.plusSeconds(60), new ClusterEvent.NodeLeft("n1"));
+        cluster, number, Samples.NOON.plusSeconds(60), new ClusterEvent.NodeShutDown("n1"));
   }
 }

@@ -60,7 +60,7 @@ public final class AddressDriver implements ServiceDriver {
 
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    // A standby inspects the address when its plan arrives, long before a failover has to add it.
+    // A backup inspects the address when its plan arrives, long before a failover has to add it.
     Nic.prime();
     try {
       Nic nic = findInterface(service).orElse(null);

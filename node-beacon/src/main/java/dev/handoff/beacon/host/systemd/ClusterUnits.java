@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>During a shutdown the order also delays the beacon's own stop of the unit, so a beacon that
- * leaves removes the drop-in first. A reboot removes all of them; {@code handoff-standby.service}
- * restores the conditions from a list before other units start.
+ * leaves removes the drop-in first. A reboot removes all of them; {@code
+ * handoff-block-units.service} restores the conditions from a list before other units start.
  */
 public final class ClusterUnits {
 
@@ -151,7 +151,7 @@ public final class ClusterUnits {
     return !marked.keySet().stream().map(this::file).allMatch(Files::exists) && mark(marked);
   }
 
-  /** Lists the exclusive units and their flags for {@code handoff-standby.service}. */
+  /** Lists the exclusive units and their flags for {@code handoff-block-units.service}. */
   void keepForNextBoot(Map<String, Use> units) throws IOException {
     if (listening && stateDirectory != null) {
       StateDirectory.replace(
@@ -159,7 +159,7 @@ public final class ClusterUnits {
           units.entrySet().stream()
               .filter(unit -> unit.getValue() == Use.EXCLUSIVE)
               .map(unit ->
-                  Kind.Systemd.fullName(unit.getKey()) + " " + flags.standby(unit.getKey()) + "\n")
+                  Kind.Systemd.fullName(unit.getKey()) + " " + flags.noStart(unit.getKey()) + "\n")
               .collect(Collectors.joining()));
     }
   }
@@ -212,7 +212,7 @@ public final class ClusterUnits {
       case NEEDED -> ORDER;
       case EVERYWHERE -> ORDER + OBEY + service;
       case EXCLUSIVE ->
-          ORDER + OBEY + "ConditionPathExists=!" + flags.standby(unit) + "\n" + service;
+          ORDER + OBEY + "ConditionPathExists=!" + flags.noStart(unit) + "\n" + service;
     };
   }
 

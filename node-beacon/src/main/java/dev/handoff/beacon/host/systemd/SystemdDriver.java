@@ -174,7 +174,7 @@ public final class SystemdDriver implements ServiceDriver {
 
   /**
    * Restores the units that trigger this one. A socket fails when it cannot start its unit, as on a
-   * standby. The owner needs it again.
+   * backup. The owner needs it again.
    */
   private void restoreTriggers(String unit, Task task) throws InterruptedException {
     for (String trigger : systemctl.show(unit, task).unit().triggers()) {

@@ -58,7 +58,7 @@ final class UnitAdvice {
     if (service.runs() == Service.Runs.EVERYWHERE || !List.of("process", "none").contains(mode)) {
       return "";
     }
-    return "KillMode=%s leaves processes: a stop waits for them, and kills them at stop-timeout. Containers and login sessions run on, even with isolation"
+    return "KillMode=%s leaves processes: a stop waits for them, and kills them at stop-timeout. Containers and login sessions run on, even with self-fencing"
         .formatted(mode);
   }
 

@@ -11,7 +11,7 @@ import java.util.Set;
  * Files through which the beacon and the drop-ins of {@link ClusterUnits} talk without a reload:
  *
  * <ul>
- *   <li>{@code standby/UNIT}: while it exists, systemd skips every start of the unit;
+ *   <li>{@code no-start/UNIT}: while it exists, systemd skips every start of the unit;
  *   <li>{@code failed/UNIT}: systemd creates it when a run of the unit ends with a failure.
  * </ul>
  *
@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public final class UnitFlags {
 
-  public static final String STANDBY = "standby";
+  public static final String NO_START = "no-start";
 
   private final Path folder;
   private final boolean enabled;
@@ -32,8 +32,8 @@ public final class UnitFlags {
     this.enabled = enabled;
   }
 
-  Path standby(String unit) {
-    return folder.resolve(STANDBY, fileName(unit));
+  Path noStart(String unit) {
+    return folder.resolve(NO_START, fileName(unit));
   }
 
   Path failed(String unit) {
@@ -48,7 +48,7 @@ public final class UnitFlags {
   /** The unit is about to be started, or was found running. */
   synchronized void allow(String unit) {
     running.add(unit);
-    remove(standby(unit));
+    remove(noStart(unit));
     remove(failed(unit));
   }
 
@@ -59,10 +59,10 @@ public final class UnitFlags {
   }
 
   synchronized void foundStopped(String unit) {
-    if (enabled && !running.contains(unit) && !Files.exists(standby(unit))) {
+    if (enabled && !running.contains(unit) && !Files.exists(noStart(unit))) {
       try {
-        Files.createDirectories(folder.resolve(STANDBY));
-        Files.createFile(standby(unit));
+        Files.createDirectories(folder.resolve(NO_START));
+        Files.createFile(noStart(unit));
       } catch (IOException _) {
         // Others can start the unit then. The next recheck stops it, and tries this again.
       }

@@ -3,7 +3,7 @@ package dev.handoff.beacon.loop.beat;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Reminders;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.Map;
  *   <li>An urgent beat is sent at once. So is one of the {@link Reminders}.
  *   <li>A failed beat is retried at the fast rate (below) up to {@link #MAX_RETRIES} times, then at
  *       the normal interval.
- *   <li>With isolation, a beat without an answer is repeated before it times out, so that {@link
+ *   <li>With self-fencing, a beat without an answer is repeated before it times out, so that {@link
  *       #ATTEMPTS} of them fit before the node has to stop its groups.
  *   <li>After reporting a failure the beacon expects orders, which arrive in the reply to a beat.
  *       For {@link #FAST_PERIOD}, or until orders end the handover, it beats every {@link
@@ -35,14 +35,16 @@ public final class BeatScheduler {
   /** {@link #FAST_PERIOD} divided by {@link #FAST_INTERVAL}. */
   static final int MAX_RETRIES = 25;
 
-  /** How many beats are sent between the end of an interval and isolation, if none is answered. */
+  /**
+   * How many beats are sent between the end of an interval and self-fencing, if none is answered.
+   */
   static final int ATTEMPTS = 4;
 
   /** How many timed-out beats can still be acknowledged. */
   private static final int MAX_UNANSWERED = 16;
 
   /** A beat that was sent. */
-  record Sent(long atNanos, Significance reported) {}
+  record Sent(long atNanos, UrgentContent reported) {}
 
   private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
   private final Reminders reminders = new Reminders();
@@ -57,7 +59,7 @@ public final class BeatScheduler {
   /** The highest acknowledged sequence. */
   private long acknowledged;
 
-  private Significance reported = Significance.NOTHING;
+  private UrgentContent reported = UrgentContent.NOTHING;
   private boolean hasReported;
   private boolean dueNow;
   private long lastSentNanos;
@@ -68,8 +70,8 @@ public final class BeatScheduler {
   /** When the newest acknowledged beat was sent. */
   private long contactNanos;
 
-  /** The plan's {@code isolation.after}; zero: the node does not isolate itself. */
-  private long isolationNanos;
+  /** The plan's {@code self-fencing.after}; zero: the node does not fence itself. */
+  private long selfFencingNanos;
 
   private long failedInARow;
   private long firstAttemptNanos;
@@ -88,9 +90,9 @@ public final class BeatScheduler {
     lastSentNanos = nowNanos;
   }
 
-  public void follow(BeatSpec beat, Isolation isolation) {
-    isolationNanos =
-        isolation.action() == Isolation.Action.IGNORE ? 0 : Nanos.of(isolation.after());
+  public void configure(BeatSpec beat, SelfFencing selfFencing) {
+    selfFencingNanos =
+        selfFencing.action() == SelfFencing.Action.IGNORE ? 0 : Nanos.of(selfFencing.after());
     intervalNanos = Nanos.of(beat.interval());
     quietDelayNanos = Nanos.of(beat.quietDelay());
   }
@@ -109,7 +111,7 @@ public final class BeatScheduler {
   }
 
   /** Returns the content of the newest acknowledged beat. */
-  public Significance reported() {
+  public UrgentContent reported() {
     return reported;
   }
 
@@ -143,12 +145,13 @@ public final class BeatScheduler {
 
   /**
    * One connection to the store hangs. By default that beat times out just as {@code
-   * isolation.after} ends, so a single lost packet would stop a healthy service.
+   * self-fencing.after} ends, so a single lost packet would stop a healthy service.
    */
   private long repeatNanos() {
-    long pauseNanos = Math.max(Nanos.of(MIN_TIMEOUT), (isolationNanos - intervalNanos) / ATTEMPTS);
+    long pauseNanos =
+        Math.max(Nanos.of(MIN_TIMEOUT), (selfFencingNanos - intervalNanos) / ATTEMPTS);
     long atNanos = Math.max(lastSentNanos, contactNanos + intervalNanos) + pauseNanos;
-    return atNanos < contactNanos + isolationNanos ? atNanos : Nanos.NEVER;
+    return atNanos < contactNanos + selfFencingNanos ? atNanos : Nanos.NEVER;
   }
 
   /** Whether a whole interval has passed since the last beat was sent. */
@@ -156,14 +159,14 @@ public final class BeatScheduler {
     return nowNanos >= Nanos.after(lastSentNanos, intervalNanos);
   }
 
-  public boolean isUrgent(Significance content) {
+  public boolean isUrgent(UrgentContent content) {
     return !hasReported || content.isUrgentAfter(reported);
   }
 
   /**
    * Returns whether the beat that is sent now must trigger the controller, and notes that it does.
    */
-  public boolean takeTrigger(Significance content, long nowNanos) {
+  public boolean takeTrigger(UrgentContent content, long nowNanos) {
     boolean changed = isUrgent(content);
     // A silence is reported again after each timeout anyway.
     boolean news =
@@ -217,7 +220,7 @@ public final class BeatScheduler {
    *
    * @return its sequence
    */
-  public long send(Significance content, long nowNanos) {
+  public long send(UrgentContent content, long nowNanos) {
     sequence++;
     awaitedSinceNanos = isInFlight() ? awaitedSinceNanos : nowNanos;
     firstAttemptNanos = isFailing() ? firstAttemptNanos : awaitedSinceNanos;
@@ -266,7 +269,7 @@ public final class BeatScheduler {
   /**
    * Notes that the reply to a beat has brought other orders.
    *
-   * @param busy whether more are to come, such as the start order after a standby order
+   * @param busy whether more are to come, such as the start order after a backup order
    */
   public void ordersChanged(boolean busy, long sentAtNanos) {
     reminders.ordersChanged(busy, sentAtNanos);

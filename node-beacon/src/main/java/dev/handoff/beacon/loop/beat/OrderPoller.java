@@ -50,7 +50,7 @@ public final class OrderPoller {
     this.beats = beats;
   }
 
-  public void follow(BeatSpec beat) {
+  public void configure(BeatSpec beat) {
     intervalNanos = Nanos.of(beat.interval());
   }
 

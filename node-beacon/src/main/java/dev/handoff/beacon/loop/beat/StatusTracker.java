@@ -1,6 +1,6 @@
 package dev.handoff.beacon.loop.beat;
 
-import dev.handoff.beacon.loop.lease.IsolationGuard;
+import dev.handoff.beacon.loop.lease.SelfFencingGuard;
 import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.beacon.loop.orders.AcceptedOrders;
 import dev.handoff.beacon.loop.orders.PlanKeeper;
@@ -31,7 +31,7 @@ public final class StatusTracker {
       new Status(
           "", BeaconReport.EMPTY, List.of(), List.of(), Map.of(), List.of(), List.of(), null);
   private Status published = current;
-  private Significance significance = Significance.NOTHING;
+  private UrgentContent urgentContent = UrgentContent.NOTHING;
   private @Nullable Notice notice;
 
   public StatusTracker(
@@ -44,16 +44,16 @@ public final class StatusTracker {
 
   public void refresh(
       AcceptedOrders orders,
-      IsolationGuard isolation,
+      SelfFencingGuard selfFencing,
       boolean shuttingDown,
       @Nullable Duration shutdownTook,
       List<MissedBeat> missed,
       @Nullable LinkReport link) {
-    List<String> inherited = isolation.inherited();
+    List<String> inherited = selfFencing.inherited();
     Status next =
         new Status(
             plans.version(),
-            beacon(orders, isolation).withShutdown(shuttingDown, shutdownTook),
+            beacon(orders, selfFencing).withShutdown(shuttingDown, shutdownTook),
             registry.groupReports(orders, plans.refusal() != null),
             // The disk has lost the plan, and this beacon refuses the stored one or shuts down. If
             // it reported nothing, the controller would start the services on another node.
@@ -68,13 +68,13 @@ public final class StatusTracker {
       current = next;
       Plan plan = plans.held();
       BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
-      significance = Significance.of(current, registry.ready(), beat.timeout());
+      urgentContent = UrgentContent.of(current, registry.ready(), beat.timeout());
     }
   }
 
   /** Returns the part of the status that the controller may need to act on. */
-  public Significance significance() {
-    return significance;
+  public UrgentContent urgentContent() {
+    return urgentContent;
   }
 
   public void noticed(@Nullable Notice next) {
@@ -98,13 +98,13 @@ public final class StatusTracker {
     return current.equals(published);
   }
 
-  private BeaconReport beacon(AcceptedOrders orders, IsolationGuard isolation) {
+  private BeaconReport beacon(AcceptedOrders orders, SelfFencingGuard selfFencing) {
     Stamp stamp = orders.stamp();
     return BeaconReport.EMPTY
         .withMeasuring(probes.lacksAFirstResult())
         .withWavering(probes.wavering())
         .withNotice(notice)
-        .withIsolation(isolation.report())
+        .withSelfFencing(selfFencing.report())
         .withPlanRefusal(plans.refusal())
         .withIncarnation(
             stamp == null || stamp.incarnation().isEmpty() ? null : stamp.incarnation());

@@ -5,8 +5,8 @@ import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.service.Group;
 import dev.handoff.beacon.loop.service.ServiceMachine;
 import dev.handoff.beacon.loop.time.Nanos;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lets the kernel enforce {@code isolation} when the beacon cannot. A floating address is leased to
- * the interface, and acknowledged beats renew the lease. A dead or paused beacon renews nothing, so
- * the kernel removes the address before another node may add it.
+ * Lets the kernel enforce {@code self-fencing} when the beacon cannot. A floating address is leased
+ * to the interface, and acknowledged beats renew the lease. A dead or paused beacon renews nothing,
+ * so the kernel removes the address before another node may add it.
  *
- * <p>A lease lasts {@link Isolation#lease} from when the last acknowledged beat was <em>sent</em>:
- * the controller has seen nothing newer.
+ * <p>A lease lasts {@link SelfFencing#lease} from when the last acknowledged beat was
+ * <em>sent</em>: the controller has seen nothing newer.
  *
- * <p>Addresses are permanent if the timeout is too short for a lease, isolation is ignored, the
+ * <p>Addresses are permanent if the timeout is too short for a lease, self-fencing is ignored, the
  * cluster is forgotten or the group is unmanaged.
  */
 public final class AddressLeases {
@@ -48,7 +48,7 @@ public final class AddressLeases {
   private long lastAckedSentAtNanos = Nanos.NEVER;
 
   /** Applies a plan's groups and timing. */
-  public void follow(List<Group> groups, Isolation isolation, Duration timeout) {
+  public void configure(List<Group> groups, SelfFencing selfFencing, Duration timeout) {
     List<Leased> found = new ArrayList<>();
     for (Group group : groups) {
       for (ServiceMachine machine : group.members()) {
@@ -58,8 +58,8 @@ public final class AddressLeases {
       }
     }
     addresses = found;
-    lengthNanos = isolation.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
-    long shortestNanos = Nanos.of(isolation.after().plus(Isolation.KERNEL_SECOND));
+    lengthNanos = selfFencing.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
+    long shortestNanos = Nanos.of(selfFencing.after().plus(SelfFencing.KERNEL_SECOND));
     // Renew rarely, but leave time to restart a dead beacon.
     stepNanos = Math.max(0, lengthNanos - shortestNanos) / 2;
   }
@@ -73,14 +73,14 @@ public final class AddressLeases {
   }
 
   /** Sends changed leases to the kernel. */
-  public void advance(IsolationGuard isolation, Outbox out) {
+  public void advance(SelfFencingGuard selfFencing, Outbox out) {
     for (Leased leased : addresses) {
       if (!leased.machine().isRunning()) {
         expiries.remove(leased.name());
-      } else if (!isolation.isArmed() || lengthNanos == Nanos.NEVER || !isManaged(leased)) {
+      } else if (!selfFencing.isArmed() || lengthNanos == Nanos.NEVER || !isManaged(leased)) {
         setExpiry(leased, Nanos.NEVER, out);
       } else if (lastAckedSentAtNanos != Nanos.NEVER
-          && !isolation.holdsDown(leased.group().spec().name())) {
+          && !selfFencing.holdsDown(leased.group().spec().name())) {
         renew(leased, Nanos.after(lastAckedSentAtNanos, lengthNanos), out);
       }
     }

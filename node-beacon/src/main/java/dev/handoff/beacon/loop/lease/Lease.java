@@ -3,7 +3,7 @@ package dev.handoff.beacon.loop.lease;
 import dev.handoff.beacon.loop.message.SavedLease;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Plan;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * renewed                 stop                             end   another node may start
- *    ├── isolation.after ──┼── services stop in order ──────┼──────┤
+ *    ├── self-fencing.after ──┼── services stop in order ──────┼──────┤
  *    ├───────────────────────── beat.timeout ──────────────────────┤
  * </pre>
  *
@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Lease {
 
-  /** What a plan says about the lease. Both lengths are NEVER if isolation is ignored. */
-  private record Terms(Isolation.Action action, long stopAfterNanos, long endAfterNanos) {
+  /** What a plan says about the lease. Both lengths are NEVER if self-fencing is ignored. */
+  private record Terms(SelfFencing.Action action, long stopAfterNanos, long endAfterNanos) {
 
-    static final Terms NONE = new Terms(Isolation.Action.IGNORE, Nanos.NEVER, Nanos.NEVER);
+    static final Terms NONE = new Terms(SelfFencing.Action.IGNORE, Nanos.NEVER, Nanos.NEVER);
 
     static Terms of(Plan plan) {
-      Isolation rule = plan.isolation();
-      long endAfterNanos = Nanos.of(Isolation.killAfter(plan.beat().timeout()));
-      return rule.action() == Isolation.Action.IGNORE
+      SelfFencing rule = plan.selfFencing();
+      long endAfterNanos = Nanos.of(SelfFencing.killAfter(plan.beat().timeout()));
+      return rule.action() == SelfFencing.Action.IGNORE
           ? NONE
           : new Terms(
               rule.action(), Math.min(Nanos.of(rule.after()), endAfterNanos), endAfterNanos);
@@ -37,7 +37,7 @@ public final class Lease {
 
     Terms orStricter(Terms other) {
       return new Terms(
-          action == Isolation.Action.IGNORE ? other.action : action,
+          action == SelfFencing.Action.IGNORE ? other.action : action,
           Math.min(stopAfterNanos, other.stopAfterNanos),
           Math.min(endAfterNanos, other.endAfterNanos));
     }
@@ -75,7 +75,7 @@ public final class Lease {
   }
 
   /** Applies a plan's times: shorter ones at once, and longer ones once the store knows of them. */
-  void follow(Plan plan, long nowNanos) {
+  void configure(Plan plan, long nowNanos) {
     boolean first = planned == null;
     planned = Terms.of(plan);
     plannedAtNanos = nowNanos;
@@ -130,7 +130,7 @@ public final class Lease {
   }
 
   /** Returns what the node does at {@link #stopAtNanos}. Without a plan, that is nothing. */
-  Isolation.Action action() {
+  SelfFencing.Action action() {
     return terms.action;
   }
 

@@ -1,6 +1,6 @@
 /**
- * Isolation: the time for which a node may run exclusive services without hearing from the cluster,
- * and what happens at its end.
+ * Self-fencing: the time for which a node may run exclusive services without hearing from the
+ * cluster, and what happens at its end.
  */
 @NullMarked
 package dev.handoff.beacon.loop.lease;

@@ -117,7 +117,7 @@ public sealed interface Action {
     private static final String OUTSIDE = "#outside:";
 
     private static final String BACKUP = "#backup";
-    private static final String STANDBY = "#standby-check:";
+    private static final String BACKUP_CHECK = "#backup-check:";
 
     /**
      * Returns the name of the service that stands for an outside check, also in the metrics.
@@ -134,18 +134,18 @@ public sealed interface Action {
     }
 
     /** Returns whether this is the outside check that an owner runs against a backup. */
-    public boolean isBackupCheck() {
+    public boolean isBackupReach() {
       return isOutsideCheck() && service.name().endsWith(BACKUP);
     }
 
-    /** Returns the name that stands for the standby check of a running service. */
-    public static String standbyName(String service) {
-      return STANDBY + service;
+    /** Returns the name that stands for the backup check of a running service. */
+    public static String backupCheckName(String service) {
+      return BACKUP_CHECK + service;
     }
 
-    /** Returns whether this is the standby check of a running service. */
-    public boolean isStandbyCheck() {
-      return service.name().startsWith(STANDBY);
+    /** Returns whether this is the backup check of a running service. */
+    public boolean isBackupCheck() {
+      return service.name().startsWith(BACKUP_CHECK);
     }
 
     /** Returns whether this is the outside check of a group. */

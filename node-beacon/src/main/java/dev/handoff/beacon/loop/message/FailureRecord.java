@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold the action of the latest hold, even if it is forgiven; null: there has been none
  * @param failuresAtHold the counter right after the failure that caused that hold
  * @param last the description of the latest failure; null before the first
- * @param failedTrial whether the service was added to its group, and has only failed since. Those
+ * @param neverPassed whether the service was added to its group, and has only failed since. Those
  *     failures do not count
  * @param entry the {@linkplain dev.handoff.events.Plan#entries entry} into the spec since which it
  *     counts; null: no plan has named one
@@ -31,7 +31,7 @@ public record FailureRecord(
     @Nullable OnFail hold,
     long failuresAtHold,
     @Nullable String last,
-    boolean failedTrial,
+    boolean neverPassed,
     @Nullable String entry) {
 
   /** Creates the record of a service whose failures all count. */
@@ -60,12 +60,12 @@ public record FailureRecord(
   }
 
   /** Notes a failure of an added service that has never run. */
-  public FailureRecord withFailedTrial(String detail) {
+  public FailureRecord withNeverPassed(String detail) {
     return new FailureRecord(failures, failedStarts, hold, failuresAtHold, detail, true, entry);
   }
 
   /** Returns the record of a service whose failures count from now on. */
-  public FailureRecord withoutTrial() {
+  public FailureRecord withoutNeverPassed() {
     return new FailureRecord(failures, failedStarts, hold, failuresAtHold, last, false, entry);
   }
 

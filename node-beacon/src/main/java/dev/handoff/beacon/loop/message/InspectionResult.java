@@ -12,8 +12,8 @@ public sealed interface InspectionResult {
    * The service is fully stopped.
    *
    * @param obstacle why it could not be started; null: no reason is known
-   * @param unchecked why its standby check was not made; null: it was, or it has none
-   * @param warning what its standby check warned of although it passed; null: nothing
+   * @param unchecked why its backup check was not made; null: it was, or it has none
+   * @param warning what its backup check warned of although it passed; null: nothing
    */
   record IsStopped(@Nullable String obstacle, @Nullable String unchecked, @Nullable String warning)
       implements InspectionResult {

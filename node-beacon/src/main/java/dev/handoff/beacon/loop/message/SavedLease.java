@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * What the next beacon of this boot needs to continue the {@code Lease}. Times are machine uptime.
  *
- * @param stopAtNanos when isolation begins to stop the services
+ * @param stopAtNanos when self-fencing begins to stop the services
  * @param endNanos when what still runs is killed
  * @param postponed whether the stop has been postponed already
  * @param epochs of the accepted orders, by group

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *       stopping them would make every upgrade an outage, and starting one could run it twice.
  *   <li>A start order counts only together with the plan that it names. Until the node has that
  *       plan, it goes on with a group that it was ordered to run, and leaves any other as it is.
- *   <li>A reboot voids the start orders, so the node stands by until it has orders of its own boot.
+ *   <li>A reboot voids the start orders, so the node is a backup until it has orders of its own
+ *       boot.
  * </ul>
  */
 public final class AcceptedOrders {
@@ -65,7 +66,7 @@ public final class AcceptedOrders {
         return false;
       }
       if (!known) {
-        out.log("orders of boot " + orders.boot() + " are void: standby until new orders arrive");
+        out.log("orders of boot " + orders.boot() + " are void: backup until new orders arrive");
       }
     }
     if (newest == null || !newest.stamp().equals(orders.stamp())) {
@@ -101,7 +102,7 @@ public final class AcceptedOrders {
     Map<String, Order> next = new LinkedHashMap<>();
     for (Order order : newest.orders()) {
       if (!newest.boot().equals(boot)) {
-        Role role = order.role() == Role.LEAVE ? Role.LEAVE : Role.STANDBY;
+        Role role = order.role() == Role.LEAVE ? Role.LEAVE : Role.BACKUP;
         next.put(order.group(), new Order(order.group(), 0, role, Map.of()));
       } else {
         boolean lacksPlan =

@@ -51,7 +51,7 @@ final class LinkSession {
   }
 
   /** Adopts what the orders say about the peer. */
-  void follow(LinkPeer next, PeerWatch watch, long nowNanos) {
+  void configure(LinkPeer next, PeerWatch watch, long nowNanos) {
     if (!Objects.equals(next.endpoint(), peer.endpoint())) {
       newest = NOTHING;
       explainSilence();

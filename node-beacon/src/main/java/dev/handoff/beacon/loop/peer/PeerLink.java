@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerLink {
 
   private final Map<String, LinkSession> sessions = new LinkedHashMap<>();
-  private List<LinkPeer> followed = List.of();
+  private List<LinkPeer> configuredPeers = List.of();
   private @Nullable LinkSpec spec;
   private long beatTimeoutNanos = Nanos.of(BeatSpec.DEFAULT.timeout());
   private Action.ConfigureLink configured = new Action.ConfigureLink(0, Map.of());
@@ -40,29 +40,29 @@ public final class PeerLink {
   /** Whether a datagram has changed what the rest of the loop reads from this class. */
   private boolean changed;
 
-  public void follow(BeatSpec timing, Outbox out) {
+  public void configure(BeatSpec timing, Outbox out) {
     spec = timing.link();
     beatTimeoutNanos = Nanos.of(timing.timeout());
-    configure(out);
+    updateSocket(out);
   }
 
   /** Adopts the peers of this boot's orders; null: the controller has forgotten this node. */
-  public void follow(@Nullable Orders orders, PeerWatch watch, long nowNanos, Outbox out) {
+  public void configure(@Nullable Orders orders, PeerWatch watch, long nowNanos, Outbox out) {
     List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
-    if (peers.equals(followed)) {
+    if (peers.equals(configuredPeers)) {
       return;
     }
-    followed = peers;
+    configuredPeers = peers;
     sessions.keySet().retainAll(peers.stream().map(LinkPeer::node).toList());
     for (LinkPeer peer : peers) {
       sessions
           .computeIfAbsent(peer.node(), _ -> new LinkSession(peer, nowNanos))
-          .follow(peer, watch, nowNanos);
+          .configure(peer, watch, nowNanos);
     }
-    configure(out);
+    updateSocket(out);
   }
 
-  private void configure(Outbox out) {
+  private void updateSocket(Outbox out) {
     Map<String, LinkEndpoint> peers = new HashMap<>();
     sessions.forEach((node, session) -> {
       LinkEndpoint theirs = session.peer().endpoint();
@@ -231,6 +231,6 @@ public final class PeerLink {
 
   /** Returns the peers that the orders name. */
   public List<LinkPeer> peers() {
-    return followed;
+    return configuredPeers;
   }
 }

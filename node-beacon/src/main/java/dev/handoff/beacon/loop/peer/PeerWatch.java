@@ -50,7 +50,7 @@ public final class PeerWatch {
     }
   }
 
-  public void follow(List<Plan.Peer> watched, BeatSpec beat) {
+  public void configure(List<Plan.Peer> watched, BeatSpec beat) {
     planned = List.copyOf(watched);
     intervalNanos = Nanos.of(beat.interval());
     timeoutNanos = Nanos.of(beat.timeout());
@@ -158,11 +158,11 @@ public final class PeerWatch {
     if (reading != 0) {
       return Nanos.after(requestedAtNanos, Math.max(intervalNanos, Nanos.of(MIN_READ_TIMEOUT)));
     }
-    return Math.min(nextRegularNanos, nextProofNanos());
+    return Math.min(nextRegularNanos, nextConfirmationNanos());
   }
 
   /** Returns the earliest time at which a read could prove a new timeout. */
-  private long nextProofNanos() {
+  private long nextConfirmationNanos() {
     long firstNanos = Nanos.NEVER;
     for (LastSeen seen : lastSeen.values()) {
       long momentNanos = Nanos.after(seen.sinceNanos(), timeoutNanos);

@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link OutsideCheck} of each group, and reports the results. A standby asks the owner.
+ * Runs the {@link OutsideCheck} of each group, and reports the results. A backup asks the owner.
  * The owner asks each backup at its own address, if the group {@linkplain GroupSpec#checksBackups
  * allows that}.
  *
- * <p>A standby does not know who owns a group. So without a shared address it asks each peer that
- * it watches, and the controller takes the result that is about the owner.
+ * <p>A backup does not know who owns a group. So without a shared address it asks each peer that it
+ * watches, and the controller takes the result that is about the owner.
  */
 public final class OutsideChecks {
 
@@ -75,7 +75,7 @@ public final class OutsideChecks {
     }
   }
 
-  public void follow(Plan plan) {
+  public void configure(Plan plan) {
     groups = plan.groups().stream().filter(group -> group.outside() != null).toList();
     watched = plan.watch().stream().map(Plan.Peer::node).toList();
     checkingBackups =
@@ -118,7 +118,7 @@ public final class OutsideChecks {
     if (order == null || order.epoch() == 0) {
       return Stream.empty();
     }
-    if (order.role() == Role.STANDBY) {
+    if (order.role() == Role.BACKUP) {
       return owners(group, order, peers);
     }
     return order.role() == Role.ACTIVE && checkingBackups.contains(group.name())

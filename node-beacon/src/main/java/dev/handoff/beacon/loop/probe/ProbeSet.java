@@ -198,7 +198,7 @@ public final class ProbeSet {
         staleNanos = Nanos.NEVER;
         published = null;
         candidate = null;
-        out.warn("%s is not defined any more: it could not be measured".formatted(probe.name()));
+        out.warn("%s is not defined any more: it could not be measured".formatted(probe.title()));
       }
       if (task == 0 && nowNanos >= nextRunNanos) {
         run(nowNanos, out);
@@ -234,7 +234,7 @@ public final class ProbeSet {
         case Measurement.Unknown unknown -> {
           if (!unknown.detail().equals(lastError)) {
             lastError = unknown.detail();
-            out.warn("probe %s could not run: %s".formatted(probe.name(), lastError));
+            out.warn("%s could not run: %s".formatted(probe.title(), lastError));
           }
           // A former primary must not go on claiming the address because its check cannot run.
           if (probe instanceof Probe.Primary) {

@@ -52,7 +52,7 @@ public final class FailureTracker {
   private boolean added;
 
   /** It has run here since. */
-  private boolean passedTrial;
+  private boolean proven;
 
   /** The current problem; null if none. */
   private @Nullable String problem;
@@ -107,7 +107,7 @@ public final class FailureTracker {
   }
 
   /** Applies what a plan says about the failures of this service. */
-  void follow(Plan plan, String service) {
+  void configure(Plan plan, String service) {
     String entry = plan.entries().get(service);
     if (entry != null) {
       record = record.withEntry(entry);
@@ -116,8 +116,8 @@ public final class FailureTracker {
     keepsTrying = plan.keepsTrying();
     added = plan.unproven(service).added();
     if (!added) {
-      passedTrial = false;
-      record = record.withoutTrial();
+      proven = false;
+      record = record.withoutNeverPassed();
     }
     for (GroupSpec group : plan.groups()) {
       if (group.resource(service).isPresent()) {
@@ -137,17 +137,17 @@ public final class FailureTracker {
    * Returns whether the service has yet to show that it can run. A spec adds an exporter with a
    * wrong option. If its failures counted, they would stop and move the server that clients use.
    */
-  boolean isOnTrial() {
-    return added && !passedTrial;
+  boolean isUnproven() {
+    return added && !proven;
   }
 
-  boolean hasFailedTrial() {
-    return record.failedTrial();
+  boolean hasNeverPassed() {
+    return record.neverPassed();
   }
 
-  void passedTrial() {
-    passedTrial = true;
-    record = record.withoutTrial();
+  void markProven() {
+    proven = true;
+    record = record.withoutNeverPassed();
   }
 
   /** Whether the fail-count has reached the migration-threshold. */
@@ -190,7 +190,7 @@ public final class FailureTracker {
   void startFailed(String detail, long nowNanos) {
     boolean wasAtThreshold = isAtThreshold();
     record =
-        isOnTrial() ? record.withFailedTrial(detail) : record.withFailedStart(failedStart, detail);
+        isUnproven() ? record.withNeverPassed(detail) : record.withFailedStart(failedStart, detail);
     backOff(detail, wasAtThreshold, 0, nowNanos);
   }
 
@@ -229,8 +229,8 @@ public final class FailureTracker {
       return false;
     }
     boolean wasAtThreshold = isAtThreshold();
-    if (isOnTrial() && onFail != OnFail.IGNORE) {
-      record = record.withFailedTrial(detail);
+    if (isUnproven() && onFail != OnFail.IGNORE) {
+      record = record.withNeverPassed(detail);
       backOff(detail, wasAtThreshold, ranForNanos, nowNanos);
       return true;
     }
@@ -253,8 +253,8 @@ public final class FailureTracker {
    * and again only if it outlasts a cleanup or a maintenance.
    */
   void externalFailed(String detail) {
-    if (isOnTrial()) {
-      record = record.withFailedTrial(detail);
+    if (isUnproven()) {
+      record = record.withNeverPassed(detail);
     } else if (!isOut || (managed && count() == 0)) {
       record = record.withFailure(detail);
     }

@@ -88,8 +88,8 @@ public final class Group {
      * left alone, unless the stop is forced.
      */
     UNCONFIRMED,
-    /** The spec has isolation, so a second instance is worse than an unclean stop. */
-    ISOLATING,
+    /** The spec has self-fencing, so a second instance is worse than an unclean stop. */
+    SELF_FENCING,
     /** The addresses have just moved, and stay on the interface while packets may still come. */
     PACKETS_LAG,
 
@@ -128,14 +128,14 @@ public final class Group {
     return switch (target()) {
       case LEFT_ALONE -> {
         if (exclusiveAllDown()) {
-          yield Progress.STANDBY;
+          yield Progress.BACKUP;
         }
         yield allServe() ? Progress.ACTIVE : Progress.STOPPING;
       }
       case UP -> progressUp();
       case DOWN, FORCED_DOWN -> {
         if (exclusiveAllDown()) {
-          yield Progress.STANDBY;
+          yield Progress.BACKUP;
         }
         boolean stuck = anyExclusiveStuck() || (isBlocked() && target() == TargetState.DOWN);
         yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;
@@ -175,14 +175,14 @@ public final class Group {
       }
       member.reinspect(nowNanos);
     } else if (!wanted && member.isDown()) {
-      clearProblemOnStandby(member);
+      clearProblemOnABackup(member);
     } else if ((!wanted || member.mustStop() || aDependencyIsOut(i))
         && holdsInEachGroup(i, Group::isFreeToStop)) {
       member.stop(desired.has(Modifier.PACKETS_LAG) && !member.isEverywhere(), nowNanos, out);
     }
   }
 
-  private void clearProblemOnStandby(ServiceMachine member) {
+  private void clearProblemOnABackup(ServiceMachine member) {
     if (target() == TargetState.DOWN) {
       member.clearProblem();
     }
@@ -303,7 +303,7 @@ public final class Group {
     ServiceMachine needed = members.get(earlier);
     return earlier < later
         && (needed.isEverywhere() || !members.get(later).isEverywhere())
-        && !needed.failures().hasFailedTrial();
+        && !needed.failures().hasNeverPassed();
   }
 
   private boolean dependenciesRun(int i) {
@@ -335,13 +335,13 @@ public final class Group {
   }
 
   /**
-   * In a forced stop, a stuck service must not keep the others up. Nor must it with isolation: the
-   * machine may have been paused while another node took over.
+   * In a forced stop, a stuck service must not keep the others up. Nor must it with self-fencing:
+   * the machine may have been paused while another node took over.
    */
   private boolean dependentsAreDown(int i) {
     boolean urgent =
         target() == TargetState.FORCED_DOWN
-            || (target() == TargetState.DOWN && desired.has(Modifier.ISOLATING));
+            || (target() == TargetState.DOWN && desired.has(Modifier.SELF_FENCING));
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
       boolean gone = dependent.isDown() || (urgent && dependent.isStuck());

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A service's health: its monitors, failures and process exit. */
 final class Health {
   /** How long an added service must run. One with a wrong option runs too, for a moment. */
-  static final Duration TRIAL = Duration.ofSeconds(10);
+  static final Duration PROVEN_AFTER = Duration.ofSeconds(10);
 
   private final MonitorSet monitors = new MonitorSet();
   private final FailureTracker failures;
@@ -49,10 +49,10 @@ final class Health {
   }
 
   /** Applies what a plan says about a service. */
-  void follow(Plan plan, Service spec, long nowNanos) {
-    failures.follow(plan, spec.name());
+  void configure(Plan plan, Service spec, long nowNanos) {
+    failures.configure(plan, spec.name());
     List<Monitor> all = spec.monitors();
-    monitors.follow(
+    monitors.configure(
         plan.unproven(spec.name()).monitors().stream()
             .filter(position -> position >= 0 && position < all.size())
             .map(position -> all.get(position).check())
@@ -60,16 +60,19 @@ final class Health {
         nowNanos);
   }
 
-  /** Ends the trial of an added service that has run for long enough, and is healthy. */
+  /** Marks an added service as proven once it has run for long enough, and is healthy. */
   void hasRunFor(long nanos) {
-    if (failures.isOnTrial() && nanos >= Nanos.of(TRIAL) && exit == null && monitors.allOk()) {
-      failures.passedTrial();
+    if (failures.isUnproven()
+        && nanos >= Nanos.of(PROVEN_AFTER)
+        && exit == null
+        && monitors.allOk()) {
+      failures.markProven();
     }
   }
 
   /** Returns how an unproven definition has failed, or null. */
   @Nullable String neverPassed() {
-    return failures.hasFailedTrial() ? failures.record().last() : monitors.neverPassed();
+    return failures.hasNeverPassed() ? failures.record().last() : monitors.neverPassed();
   }
 
   /** Begins to watch a service that this beacon has not started. */

@@ -55,7 +55,7 @@ final class Inspections {
       if (finding instanceof InspectionResult.IsStopped) {
         return phase;
       }
-      // A package script or a socket starts the service on a standby. The finding makes it run
+      // A package script or a socket starts the service on a backup. The finding makes it run
       // again for its group, which then stops it.
       recheck.foundStarted(definition.current(), nowNanos, out);
     }

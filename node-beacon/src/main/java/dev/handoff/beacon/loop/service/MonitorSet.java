@@ -73,7 +73,7 @@ public final class MonitorSet {
    * Notes which checks have not passed on any node. One that has only failed here is run again as
    * soon as it has passed elsewhere, because its failure counts from then on.
    */
-  void follow(List<Monitor.Check> unprovenChecks, long nowNanos) {
+  void configure(List<Monitor.Check> unprovenChecks, long nowNanos) {
     passedHere.retainAll(unprovenChecks);
     unproven = unprovenChecks;
     for (Round round : rounds) {

@@ -10,9 +10,9 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class MovedAddresses {
   /** What this beacon has seen of one group. */
   private static final class Tenure {
 
-    /** The newest order to run the group or to stand by; null: there was none. */
+    /** The newest order to run the group or to be a backup; null: there was none. */
     @Nullable Role role;
 
     /** Whether the node has had the group, and has not begun to end its connections. */
@@ -84,7 +84,7 @@ public final class MovedAddresses {
   }
 
   /** Applies a plan. */
-  public void follow(Plan plan, long nowNanos, Outbox out) {
+  public void configure(Plan plan, long nowNanos, Outbox out) {
     lingering =
         plan.groups().stream()
             .filter(group -> mayLinger(group, plan))
@@ -104,7 +104,7 @@ public final class MovedAddresses {
    */
   private static boolean mayLinger(GroupSpec group, Plan plan) {
     return !group.hasExclusiveProgram()
-        && plan.isolation().action() == Isolation.Action.IGNORE
+        && plan.selfFencing().action() == SelfFencing.Action.IGNORE
         && plan.probes().stream()
             .noneMatch(
                 p -> p instanceof Probe.Primary primary && primary.group().equals(group.name()));
@@ -135,7 +135,7 @@ public final class MovedAddresses {
       if (!Objects.equals(movedTo, tenure.endsFor)) {
         tenure.callOff(nowNanos, out);
       }
-      if (movedTo != null && tenure.hasConnections && group.progress() == Progress.STANDBY) {
+      if (movedTo != null && tenure.hasConnections && group.progress() == Progress.BACKUP) {
         tenure.hasConnections = false;
         endConnections(group.spec(), movedTo, tenure, nowNanos, out);
       }
@@ -151,9 +151,9 @@ public final class MovedAddresses {
   }
 
   private static void note(Role role, Tenure tenure, long nowNanos) {
-    if (role == Role.STANDBY) {
+    if (role == Role.BACKUP) {
       tenure.relaysUntilNanos = 0;
-    } else if (tenure.role == Role.STANDBY) {
+    } else if (tenure.role == Role.BACKUP) {
       tenure.relaysUntilNanos = Nanos.after(nowNanos, RELAY_PERIOD);
     }
     tenure.hasConnections |= role == Role.ACTIVE;

@@ -43,7 +43,7 @@ public final class Recheck {
   private long reportedUntilNanos;
 
   /** A cluster that beats slowly is not inspected more often than it beats. */
-  void follow(BeatSpec beat) {
+  void configure(BeatSpec beat) {
     beatInterval = beat.interval();
   }
 
@@ -69,7 +69,7 @@ public final class Recheck {
     return switch (spec.kind()) {
       case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultipleNanos(INTERVAL, nowNanos);
       case Kind.Ocf _, Kind.Command _ -> nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
-      case Kind.Supervised _ when obstacle() != null || !spec.standbyCheck().isEmpty() ->
+      case Kind.Supervised _ when obstacle() != null || !spec.backupCheck().isEmpty() ->
           nextMultipleNanos(SCRIPT_INTERVAL, nowNanos);
       // Only the beacon starts the first kind, and it never stops the second.
       case Kind.Supervised _, Kind.External _ -> Nanos.NEVER;
@@ -110,7 +110,7 @@ public final class Recheck {
   }
 
   /**
-   * Records a recheck without a clear answer. A standby's disk hangs, so that no check ends. If the
+   * Records a recheck without a clear answer. A backup's disk hangs, so that no check ends. If the
    * last good answer stood, the node would count as ready for as long as that lasts.
    */
   void unclear(String detail) {
@@ -124,7 +124,7 @@ public final class Recheck {
     return stopped.obstacle();
   }
 
-  /** Returns why the service's standby check was not made at its last inspection, or null. */
+  /** Returns why the service's backup check was not made at its last inspection, or null. */
   @Nullable String unchecked() {
     return stopped.unchecked();
   }
@@ -140,7 +140,7 @@ public final class Recheck {
     out.warn(spec.name() + " " + warning());
   }
 
-  /** Describes the recent starts by others, or else the standby check's warning; null: neither. */
+  /** Describes the recent starts by others, or else the backup check's warning; null: neither. */
   @Nullable String warning() {
     return switch (foreignStarts) {
       case 0 -> stopped.warning();

@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@code standby-check} of a service that runs everywhere, while it runs. Such a service
- * is never stopped on a backup, so no {@link Recheck} would find that its configuration is broken.
- * A failure is only reported, because the running server still serves.
+ * Runs the {@code backup-check} of a service that runs everywhere, while it runs. Such a service is
+ * never stopped on a backup, so no {@link Recheck} would find that its configuration is broken. A
+ * failure is only reported, because the running server still serves.
  */
 final class RestartCheck {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -31,7 +31,7 @@ final class RestartCheck {
   /** Begins or ends the check as the service has changed, and runs it when it is due. */
   void advance(Service spec, boolean isRunning, long nowNanos, Outbox out) {
     List<String> wanted =
-        isRunning && spec.runs() == Service.Runs.EVERYWHERE ? spec.standbyCheck() : List.of();
+        isRunning && spec.runs() == Service.Runs.EVERYWHERE ? spec.backupCheck() : List.of();
     if (!wanted.equals(command)) {
       command = wanted;
       monitors.end(out);
@@ -54,7 +54,7 @@ final class RestartCheck {
                 RETRY));
     monitors.beginWatching(check, nowNanos);
     return new Service(
-        Action.RunMonitor.standbyName(service),
+        Action.RunMonitor.backupCheckName(service),
         new Kind.External(),
         check,
         Duration.ZERO,

@@ -62,9 +62,9 @@ public final class ServiceMachine {
   }
 
   /** Applies a plan's settings for all services. */
-  void follow(Plan plan, long nowNanos) {
-    health.follow(plan, definition.newest(), nowNanos);
-    recheck.follow(plan.beat());
+  void configure(Plan plan, long nowNanos) {
+    health.configure(plan, definition.newest(), nowNanos);
+    recheck.configure(plan.beat());
   }
 
   boolean isEverywhere() {
@@ -93,7 +93,7 @@ public final class ServiceMachine {
    * monitor fails. Of an added service that has only failed, the group needs nothing.
    */
   boolean isServing() {
-    return (isRunning() && health.isServing(spec())) || failures().hasFailedTrial();
+    return (isRunning() && health.isServing(spec())) || failures().hasNeverPassed();
   }
 
   /** Returns whether the service was inspected since the beacon started. */

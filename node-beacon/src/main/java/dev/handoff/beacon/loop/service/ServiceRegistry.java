@@ -63,7 +63,7 @@ public final class ServiceRegistry {
     plan.groups().forEach(spec -> groups.add(group(spec, spare, nowNanos, out)));
     groups.forEach(group -> group.findSharers(groups));
     Stream.concat(machines.values().stream(), spare.values().stream())
-        .forEach(machine -> machine.follow(plan, nowNanos));
+        .forEach(machine -> machine.configure(plan, nowNanos));
     // A rename is taken back while the former service still stops. The new one has never run, and a
     // stop under its name would end the next start of the former.
     spare.values().retainAll(all);
@@ -234,7 +234,7 @@ public final class ServiceRegistry {
       orders
           .all()
           .filter(order -> groups.stream().noneMatch(g -> g.spec().name().equals(order.group())))
-          .map(order -> new GroupReport(order.group(), order.epoch(), GroupReport.Progress.STANDBY))
+          .map(order -> new GroupReport(order.group(), order.epoch(), GroupReport.Progress.BACKUP))
           .forEach(reports::add);
     }
     return reports;

@@ -45,12 +45,12 @@ record ServiceReport(
   private boolean isProving() {
     return phase instanceof Phase.Running
         && (health.monitors().isProving()
-            || health.failures().isOnTrial()
+            || health.failures().isUnproven()
             || definition.hasSuccessor());
   }
 
   private State state() {
-    if (health.failures().hasFailedTrial() && !isAtRest() && !(phase instanceof Phase.Stuck)) {
+    if (health.failures().hasNeverPassed() && !isAtRest() && !(phase instanceof Phase.Stuck)) {
       return State.UNKNOWN;
     }
     return switch (phase) {

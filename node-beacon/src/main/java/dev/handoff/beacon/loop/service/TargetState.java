@@ -4,12 +4,12 @@ package dev.handoff.beacon.loop.service;
 public enum TargetState {
   /** Exclusive services are neither started nor stopped. */
   LEFT_ALONE,
-  /** Standby. */
+  /** Backup. */
   DOWN,
   /** Active. */
   UP,
   /**
-   * Down for safety, on isolation or shutdown. This also stops a failed service with {@code
+   * Down for safety, on self-fencing or shutdown. This also stops a failed service with {@code
    * on-fail: block}.
    */
   FORCED_DOWN

@@ -34,7 +34,7 @@ public final class PauseDetector {
     expectedNanos = nowNanos;
   }
 
-  public void follow(Plan plan) {
+  public void configure(Plan plan) {
     Stream<Duration> monitors =
         plan.groups().stream()
             .flatMap(group -> group.services().stream())

@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  *
  * <p>A beat takes two calls: an update, then a read of the orders and optionally the peers' beats.
  * It is acknowledged once the orders are read, because a node that cannot read them is effectively
- * isolated.
+ * self-fenced.
  */
 public final class DynamoDbTransport implements Transport {
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An urgent beat triggers a call that must not be lost. A failed call is retried with later
  * beats, with backoff. It never affects a beat's acknowledgement, so an outage of the function does
- * not make nodes isolate themselves. Periodic calls let the controller notice expired deadlines and
+ * not make nodes fence themselves. Periodic calls let the controller notice expired deadlines and
  * keep the function warm.
  *
  * <p>A container of the function takes one call at a time, and a call that finds none free starts a

@@ -33,7 +33,7 @@ import org.slf4j.Logger;
  * <ul>
  *   <li>A beat is a message in a stream that only this node may write. Then the orders are read,
  *       which is cheap if they are unchanged. The beat is acknowledged after both steps, because a
- *       node that cannot read its orders is effectively isolated.
+ *       node that cannot read its orders is effectively cut off.
  *   <li>An urgent beat triggers the controller's function ({@link ControllerTrigger}). Only the
  *       last beat of a leaving node waits for that.
  *   <li>Peers are read from their streams. A peer's key is its stream's OCID.

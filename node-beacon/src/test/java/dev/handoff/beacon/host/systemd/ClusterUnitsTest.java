@@ -39,7 +39,7 @@ class ClusterUnitsTest {
     flags.allow("a");
     flags.foundStopped("a");
 
-    assertFalse(Files.exists(flags.standby("a")));
+    assertFalse(Files.exists(flags.noStart("a")));
   }
 
   @Test
@@ -55,7 +55,7 @@ class ClusterUnitsTest {
         RefuseManualStart=no
         RefuseManualStop=no
         StopWhenUnneeded=no
-        ConditionPathExists=!%1$s/handoff/standby/haproxy.service
+        ConditionPathExists=!%1$s/handoff/no-start/haproxy.service
         [Service]
         Restart=no
         RestartForceExitStatus=

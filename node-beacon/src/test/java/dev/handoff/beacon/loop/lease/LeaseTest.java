@@ -16,8 +16,8 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -31,18 +31,18 @@ class LeaseTest {
 
   private static final Service WEB =
       process("web", List.of("web"), Plans.monitor(new Monitor.Check.Own()));
-  private static final Plan PLAN = plan("1", 11, Isolation.Action.STOP);
-  private static final Plan REBOOTING = plan("1", 11, Isolation.Action.REBOOT);
+  private static final Plan PLAN = plan("1", 11, SelfFencing.Action.STOP);
+  private static final Plan REBOOTING = plan("1", 11, SelfFencing.Action.REBOOT);
   private static final Plan MAINTENANCE =
       Plans.of(
           "2",
           PLAN.beat(),
-          PLAN.isolation(),
+          PLAN.selfFencing(),
           List.of(PLAN.groups().getFirst().withoutManagement()));
 
   @Test
   void namesAServiceBeforeItStarts() {
-    LoopHarness node = LoopHarness.standby(PLAN);
+    LoopHarness node = LoopHarness.backup(PLAN);
     node.onAction =
         action -> {
           if (action instanceof Action.Start) {
@@ -202,7 +202,7 @@ class LeaseTest {
     LoopHarness node = cutOff(PLAN);
     long endNanos = lease(node).endNanos();
 
-    node.plan = plan("2", 110, Isolation.Action.STOP);
+    node.plan = plan("2", 110, SelfFencing.Action.STOP);
     node.order(1, Role.ACTIVE);
     node.feed(new Event.PlanArrived(node.plan));
     assertEquals(endNanos, lease(node).endNanos());
@@ -304,7 +304,7 @@ class LeaseTest {
 
   @Test
   void shorterTimeoutAppliesAtOnce() {
-    LoopHarness node = serving(plan("0", 110, Isolation.Action.STOP));
+    LoopHarness node = serving(plan("0", 110, SelfFencing.Action.STOP));
     node.plan = PLAN;
     node.order(1, Role.ACTIVE);
     node.plan = null; // The orders name the plan, and its fetch fails.
@@ -340,8 +340,8 @@ class LeaseTest {
   }
 
   @Test
-  void standbyDoesNotReboot() {
-    LoopHarness node = LoopHarness.standby(REBOOTING);
+  void backupDoesNotReboot() {
+    LoopHarness node = LoopHarness.backup(REBOOTING);
 
     node.storeAway = true;
     node.run(Duration.ofMinutes(1));
@@ -396,11 +396,11 @@ class LeaseTest {
     return Objects.requireNonNull(node.lease);
   }
 
-  private static Plan plan(String version, int timeoutSeconds, Isolation.Action action) {
+  private static Plan plan(String version, int timeoutSeconds, SelfFencing.Action action) {
     return Plans.of(
         version,
         new BeatSpec(Duration.ofSeconds(1), Duration.ofSeconds(timeoutSeconds)),
-        new Isolation(Duration.ofSeconds(4), action),
+        new SelfFencing(Duration.ofSeconds(4), action),
         List.of(Plans.group("front", 3, WEB)));
   }
 }

@@ -93,13 +93,14 @@ class LinkSessionTest {
     PeerWatch watch = watchThatSawTheLastBeatAt(110);
     session.receive(message(1, 299, true), 300);
     session.send(1, true, 0, Mode.NORMAL, 301);
-    session.follow(new LinkPeer("b", "boot", ENDPOINT, LAST), watch, 302);
+    session.configure(new LinkPeer("b", "boot", ENDPOINT, LAST), watch, 302);
     assertReleasedAt(380);
   }
 
   @Test
   void newBeaconAssumesThatItHasJustPromised() {
-    session.follow(new LinkPeer("b", "boot", ENDPOINT, LAST), watchThatSawTheLastBeatAt(10), 100);
+    session.configure(
+        new LinkPeer("b", "boot", ENDPOINT, LAST), watchThatSawTheLastBeatAt(10), 100);
     assertReleasedAt(180);
   }
 
@@ -126,7 +127,7 @@ class LinkSessionTest {
 
   private static PeerWatch watchThatSawTheLastBeatAt(long time) {
     PeerWatch watch = new PeerWatch();
-    watch.follow(List.of(new Plan.Peer("b", "key")), BeatSpec.DEFAULT);
+    watch.configure(List.of(new Plan.Peer("b", "key")), BeatSpec.DEFAULT);
     watch.advance(time, new Outbox());
     watch.read(1, List.of(new PeerBeat("key", "boot", 7)), time);
     return watch;
@@ -139,7 +140,7 @@ class LinkSessionTest {
   }
 
   private void declareLost(BeatId beat, long nowNanos) {
-    session.follow(new LinkPeer("b", "boot", ENDPOINT, beat), new PeerWatch(), nowNanos);
+    session.configure(new LinkPeer("b", "boot", ENDPOINT, beat), new PeerWatch(), nowNanos);
   }
 
   private void assertReleasedAt(long time) {

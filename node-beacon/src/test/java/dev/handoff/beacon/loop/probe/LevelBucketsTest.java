@@ -8,8 +8,8 @@ import dev.handoff.beacon.loop.LoopHarness;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.events.Plan;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ class LevelBucketsTest {
             "web",
             "a",
             Plans.BEAT,
-            Isolation.IGNORE,
+            SelfFencing.IGNORE,
             List.of(),
             List.of(probe),
             List.of(),

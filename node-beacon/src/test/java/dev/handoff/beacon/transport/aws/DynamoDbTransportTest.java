@@ -118,8 +118,8 @@ class DynamoDbTransportTest extends TransportContract {
   }
 
   @Override
-  protected String silentPeer() {
-    return INSTANCES + "silent";
+  protected String unreachablePeer() {
+    return INSTANCES + "unreachable";
   }
 
   @Test

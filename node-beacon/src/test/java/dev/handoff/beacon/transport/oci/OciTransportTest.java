@@ -109,7 +109,7 @@ class OciTransportTest extends TransportContract {
   }
 
   @Override
-  protected String silentPeer() {
+  protected String unreachablePeer() {
     return "ocid1.stream.oc1.c";
   }
 

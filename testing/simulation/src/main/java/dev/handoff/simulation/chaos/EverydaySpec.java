@@ -92,7 +92,7 @@ public enum EverydaySpec {
         case FENCED, FENCE_FAILS ->
             """
             beat: {interval: 2s, timeout: 10s}
-            isolation: {after: 4s, do: stop}
+            self-fencing: {after: 4s, do: stop}
             fence: stop
             """;
         case THREE_NODES -> "";

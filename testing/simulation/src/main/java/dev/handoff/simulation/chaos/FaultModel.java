@@ -25,8 +25,8 @@ public enum FaultModel {
   SINGLE_FAULTS,
   /** The owner fails and no node can take over. The store, the functions and the topic work. */
   NO_TAKEOVER,
-  /** With isolation, any honest faults. Those that keep a node from stopping need a fence. */
-  ISOLATED,
+  /** With self-fencing, any honest faults. Those that keep a node from stopping need a fence. */
+  SELF_FENCING,
   /** Any honest faults, which all end. No operator helps. */
   PASSING_FAULTS;
 
@@ -37,7 +37,7 @@ public enum FaultModel {
       case OWNER_IS_WELL -> Optional.of(new NoHarm());
       case SINGLE_FAULTS -> Optional.of(new Served());
       case NO_TAKEOVER -> Optional.of(new Told());
-      case ISOLATED -> Optional.of(new Once());
+      case SELF_FENCING -> Optional.of(new Once());
       case PASSING_FAULTS -> Optional.of(new Heals());
     };
   }

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
@@ -55,7 +55,7 @@ final class FaultPlan {
           FaultKind.SLOW_CALLS,
           FaultKind.PARTITION);
 
-  /** The share of scenarios with isolation that begin with two lasting faults of contact. */
+  /** The share of scenarios with self-fencing that begin with two lasting faults of contact. */
   private static final double LOSING_CONTACT = 0.8;
 
   /** The share of all scenarios that have a lasting fault of any kind. */
@@ -140,10 +140,10 @@ final class FaultPlan {
     return Duration.ofNanos(atNanos);
   }
 
-  /** With isolation, a fault of contact takes the service away, so each kind of it matters. */
+  /** With self-fencing, a fault of contact takes the service away, so each kind of it matters. */
   private List<FaultKind> lastingKinds(ClusterSpec spec) {
     List<FaultKind> kinds = new ArrayList<>();
-    if (spec.isolation().action() != Isolation.Action.IGNORE && random.chance(LOSING_CONTACT)) {
+    if (spec.selfFencing().action() != SelfFencing.Action.IGNORE && random.chance(LOSING_CONTACT)) {
       List<FaultKind> others = new ArrayList<>(OF_CONTACT);
       kinds.add(others.remove(random.below(others.size())));
       kinds.add(random.pick(others));

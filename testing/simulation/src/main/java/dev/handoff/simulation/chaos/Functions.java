@@ -103,7 +103,7 @@ public final class Functions implements Machine.Controller {
 
   /**
    * Starts what calls the function without an urgent beat. On AWS that is the schedule. On Oracle
-   * Cloud the nodes call it, and an alarm does so if one of them is silent.
+   * Cloud the nodes call it, and an alarm does so if one of them is unreachable.
    */
   void watch(String cluster, Map<String, Machine> machines) {
     switch (cloud.provider()) {

@@ -3,10 +3,10 @@ package dev.handoff.simulation.chaos;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
@@ -125,7 +125,7 @@ final class ModelFaults {
    */
   static ChaosScenario under(FaultModel model, ChaosScenario drawn, SeededRandom random) {
     ClusterSpec spec = drawn.specs().getFirst();
-    if (model != FaultModel.ISOLATED && random.chance(EXTERNAL)) {
+    if (model != FaultModel.SELF_FENCING && random.chance(EXTERNAL)) {
       spec =
           spec.withEachGroup(
               g -> g.with(g.resources().stream().map(ModelFaults::external).toList()));
@@ -136,7 +136,7 @@ final class ModelFaults {
       case OWNER_IS_WELL -> faults.scenario(model, faults.sparingTheOwner());
       case SINGLE_FAULTS -> faults.scenario(model, faults.single());
       case NO_TAKEOVER -> faults.scenario(model, faults.withoutTakeover());
-      case ISOLATED -> faults.scenario(model, faults.honest().filter(faults::letsANodeStop));
+      case SELF_FENCING -> faults.scenario(model, faults.honest().filter(faults::letsANodeStop));
       case PASSING_FAULTS ->
           faults.scenario(model, faults.honest().filter(fault -> !fault.kind().isOfOperator()));
     };
@@ -192,7 +192,7 @@ final class ModelFaults {
       Duration at = every.multipliedBy(i).plus(withinAMinute());
       faults.add(fault(random.pick(SINGLE), Fault.OWNER, at, SINGLE_LASTS, random.fraction()));
     }
-    boolean waitsForAStop = spec.isolation().action() != Isolation.Action.IGNORE;
+    boolean waitsForAStop = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
     return faults.stream().filter(fault -> !waitsForAStop || letsANodeStop(fault));
   }
 

@@ -227,7 +227,7 @@ final class Operators {
     return new ClusterSpec(
         spec.cluster(),
         spec.beat(),
-        spec.isolation(),
+        spec.selfFencing(),
         spec.fence(),
         spec.limits(),
         spec.symmetric(),

@@ -163,18 +163,18 @@ final class PlantedBugs {
     }
   }
 
-  /** Returns the beat as if the node had already obeyed its last standby orders. */
+  /** Returns the beat as if the node had already obeyed its last backup orders. */
   private static Beat obedient(Beat beat, @Nullable Orders orders) {
-    if (orders == null || orders.orders().stream().noneMatch(o -> o.role() == Role.STANDBY)) {
+    if (orders == null || orders.orders().stream().noneMatch(o -> o.role() == Role.BACKUP)) {
       return beat;
     }
     UnaryOperator<GroupReport> stopped =
         report ->
             orders
                 .of(report.group())
-                .filter(order -> order.role() == Role.STANDBY)
+                .filter(order -> order.role() == Role.BACKUP)
                 .map(Order::epoch)
-                .map(epoch -> new GroupReport(report.group(), epoch, GroupReport.Progress.STANDBY))
+                .map(epoch -> new GroupReport(report.group(), epoch, GroupReport.Progress.BACKUP))
                 .orElse(report);
     List<ResourceReport> resources =
         beat.resources().stream()

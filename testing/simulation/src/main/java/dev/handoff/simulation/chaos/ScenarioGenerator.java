@@ -109,8 +109,8 @@ public final class ScenarioGenerator {
     if (!settings.isAUsualPair() || !random.chance(MODELLED)) {
       return FaultModel.ANYTHING;
     }
-    return settings == SettingsKind.ISOLATION && random.chance(0.5)
-        ? FaultModel.ISOLATED
+    return settings == SettingsKind.SELF_FENCING && random.chance(0.5)
+        ? FaultModel.SELF_FENCING
         : random.pick(
             List.of(
                 FaultModel.OWNER_IS_WELL,

@@ -12,7 +12,7 @@ public enum SettingsKind {
   FOLLOWS(50, "two or three nodes whose address follows a primary"),
   GROUPS(30, "two or three nodes with six groups that share a proxy"),
   INIT(220, "two nodes as init writes them, with a link"),
-  ISOLATION(200, "two nodes with default beats and isolation"),
+  SELF_FENCING(200, "two nodes with default beats and self-fencing"),
   VARIED(200, "one to five nodes, any settings, beats of 0.5 to 5 s"),
   SLOW(39, "the same with beats of 10 to 60 s"),
   CALM(1, "days with beats of 60 s and hours between faults");
@@ -47,7 +47,7 @@ public enum SettingsKind {
 
   /** Whether the cluster has two nodes and one group, with the default beats and monitors. */
   boolean isAUsualPair() {
-    return this == DEFAULTS || this == INIT || this == ISOLATION;
+    return this == DEFAULTS || this == INIT || this == SELF_FENCING;
   }
 
   /** Whether beats are at most 5 s apart. */

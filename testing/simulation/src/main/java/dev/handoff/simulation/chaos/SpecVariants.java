@@ -5,13 +5,13 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class SpecVariants {
   private static final String RENAMED = "-renamed";
 
   private BeatSpec beat;
-  private Isolation isolation;
+  private SelfFencing selfFencing;
   private final ClusterSpec spec;
   private final List<NodeSpec> nodes;
   private final List<GroupSpec> groups;
@@ -42,7 +42,7 @@ final class SpecVariants {
   private SpecVariants(ClusterSpec spec) {
     this.spec = spec;
     beat = spec.beat();
-    isolation = spec.isolation();
+    selfFencing = spec.selfFencing();
     nodes = new ArrayList<>(spec.nodes());
     groups = new ArrayList<>(spec.groups());
     constraints = new ArrayList<>(spec.constraints());
@@ -70,7 +70,7 @@ final class SpecVariants {
   /** Returns a spec whose times no variant exceeds. */
   static ClusterSpec slowest(ClusterSpec spec) {
     SpecVariants variant = new SpecVariants(spec);
-    variant.isolation = new Isolation(spec.isolation().after(), Isolation.Action.STOP);
+    variant.selfFencing = new SelfFencing(spec.selfFencing().after(), SelfFencing.Action.STOP);
     variant.stretch(SLOWEST, SLOWEST);
     variant.groups.replaceAll(SpecVariants::withSlowStops);
     return Specs.withLink(variant.build());
@@ -82,7 +82,7 @@ final class SpecVariants {
     switch (random.below(13)) {
       case 0 -> stretch(SLOWEST, SLOWEST);
       case 1 -> stretch(1, (int) random.between(2, SLOWEST));
-      case 2 -> isolation = new Isolation(isolation.after(), otherAction(random));
+      case 2 -> selfFencing = new SelfFencing(selfFencing.after(), otherAction(random));
       case 3 -> beat = otherLink();
       case 4 -> rename(index, group.name() + RENAMED, SpecVariants::renamed);
       case 5 -> rename(index, group.name() + RENAMED, UnaryOperator.identity());
@@ -103,7 +103,8 @@ final class SpecVariants {
             base.interval().multipliedBy(intervals),
             base.timeout().multipliedBy(timeouts),
             beat.link() == null ? null : Specs.withLink(spec).beat().link());
-    isolation = new Isolation(spec.isolation().after().multipliedBy(timeouts), isolation.action());
+    selfFencing =
+        new SelfFencing(spec.selfFencing().after().multipliedBy(timeouts), selfFencing.action());
     LinkSpec link = beat.link();
     if (link != null) {
       Duration interval = link.interval().multipliedBy(intervals);
@@ -114,9 +115,9 @@ final class SpecVariants {
     }
   }
 
-  private Isolation.Action otherAction(SeededRandom random) {
-    List<Isolation.Action> others = new ArrayList<>(List.of(Isolation.Action.values()));
-    others.remove(isolation.action());
+  private SelfFencing.Action otherAction(SeededRandom random) {
+    List<SelfFencing.Action> others = new ArrayList<>(List.of(SelfFencing.Action.values()));
+    others.remove(selfFencing.action());
     return random.pick(others);
   }
 
@@ -233,13 +234,13 @@ final class SpecVariants {
     return group.with(group.resources().stream().map(change).toList());
   }
 
-  /** Lengthens the timeout, if isolation would not fit into it. */
+  /** Lengthens the timeout, if self-fencing would not fit into it. */
   private ClusterSpec build() {
-    Duration timeout = Specs.timeoutFor(isolation, groups, beat.timeout());
+    Duration timeout = Specs.timeoutFor(selfFencing, groups, beat.timeout());
     return new ClusterSpec(
         spec.cluster(),
         new BeatSpec(beat.interval(), timeout, beat.link()),
-        isolation,
+        selfFencing,
         spec.fence(),
         spec.limits(),
         spec.symmetric(),

@@ -7,7 +7,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.LinkSpec;
@@ -20,6 +19,7 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.world.SeededRandom;
@@ -55,7 +55,7 @@ final class Specs {
   private final SeededRandom random;
   private final Provider provider;
   private final long intervalMillis;
-  private final Isolation.Action isolation;
+  private final SelfFencing.Action selfFencing;
   private final boolean probing;
 
   private Specs(SeededRandom random, Provider provider, long intervalMillis) {
@@ -63,13 +63,13 @@ final class Specs {
     this.provider = provider;
     this.intervalMillis = intervalMillis;
     this.probing = random.chance(0.2);
-    this.isolation =
+    this.selfFencing =
         random.pick(
             List.of(
-                Isolation.Action.IGNORE,
-                Isolation.Action.STOP,
-                Isolation.Action.STOP,
-                Isolation.Action.REBOOT));
+                SelfFencing.Action.IGNORE,
+                SelfFencing.Action.STOP,
+                SelfFencing.Action.STOP,
+                SelfFencing.Action.REBOOT));
   }
 
   /**
@@ -85,14 +85,15 @@ final class Specs {
       SeededRandom random) {
     long intervalMillis =
         switch (settings) {
-          case DEFAULTS, FOLLOWS, GROUPS, INIT, ISOLATION -> BeatSpec.DEFAULT.interval().toMillis();
+          case DEFAULTS, FOLLOWS, GROUPS, INIT, SELF_FENCING ->
+              BeatSpec.DEFAULT.interval().toMillis();
           case VARIED -> random.pick(INTERVALS);
           case SLOW -> random.pick(SLOW_INTERVALS);
           case CALM -> SLOW_INTERVALS.getLast();
         };
     Specs specs = new Specs(random, provider, intervalMillis);
     return switch (settings) {
-      case DEFAULTS, INIT, ISOLATION -> {
+      case DEFAULTS, INIT, SELF_FENCING -> {
         ClusterSpec pair = UsualSpecs.pair(settings, cluster, specs, random);
         yield linked || settings == SettingsKind.INIT ? pair.withLink(LinkSpec.DEFAULT) : pair;
       }
@@ -127,8 +128,8 @@ final class Specs {
   /** Adds the slowest valid link, because each datagram costs time. */
   static ClusterSpec withLink(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
-    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
-    Duration timeout = (isolates ? spec.isolation().after() : beat.timeout()).dividedBy(2);
+    boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
+    Duration timeout = (selfFences ? spec.selfFencing().after() : beat.timeout()).dividedBy(2);
     return spec.withLink(new LinkSpec(LinkSpec.DEFAULT.port(), timeout.dividedBy(4), timeout));
   }
 
@@ -155,7 +156,7 @@ final class Specs {
     return new ClusterSpec(
         spec.cluster(),
         spec.beat(),
-        spec.isolation(),
+        spec.selfFencing(),
         spec.fence() == Fencing.NONE ? Fencing.NONE : Fencing.TERMINATE,
         spec.limits(),
         spec.symmetric(),
@@ -199,7 +200,7 @@ final class Specs {
             .toList();
     Duration after = Duration.ofMillis(intervalMillis * random.between(20, 30) / 10);
     Duration timeout = Duration.ofMillis(intervalMillis * random.between(20, 50) / 10);
-    Isolation rule = new Isolation(after, isolation);
+    SelfFencing rule = new SelfFencing(after, selfFencing);
     return new ClusterSpec(
         cluster,
         new BeatSpec(Duration.ofMillis(intervalMillis), timeoutFor(rule, groups, timeout)),
@@ -219,11 +220,11 @@ final class Specs {
         List.of());
   }
 
-  /** Returns the wanted beat timeout, or a longer one if isolation needs that. */
-  static Duration timeoutFor(Isolation isolation, List<GroupSpec> groups, Duration wanted) {
+  /** Returns the wanted beat timeout, or a longer one if self-fencing needs that. */
+  static Duration timeoutFor(SelfFencing selfFencing, List<GroupSpec> groups, Duration wanted) {
     return groups.stream()
-        .filter(_ -> isolation.action() != Isolation.Action.IGNORE)
-        .map(group -> isolation.stoppedAfter(group.stopTime()))
+        .filter(_ -> selfFencing.action() != SelfFencing.Action.IGNORE)
+        .map(group -> selfFencing.stoppedAfter(group.stopTime()))
         .reduce(wanted, (one, other) -> one.compareTo(other) < 0 ? other : one);
   }
 

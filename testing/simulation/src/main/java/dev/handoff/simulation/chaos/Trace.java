@@ -59,13 +59,13 @@ public final class Trace {
   private static List<String> described(ClusterSpec spec) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%s: beat %s, timeout %s, isolation %s after %s, fence %s, nodes %s"
+        "%s: beat %s, timeout %s, self-fencing %s after %s, fence %s, nodes %s"
             .formatted(
                 spec.cluster(),
                 spec.beat().interval(),
                 spec.beat().timeout(),
-                spec.isolation().action(),
-                spec.isolation().after(),
+                spec.selfFencing().action(),
+                spec.selfFencing().after(),
                 spec.fence(),
                 spec.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(" "))));
     for (GroupSpec group : spec.groups()) {

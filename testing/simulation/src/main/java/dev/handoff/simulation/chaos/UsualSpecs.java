@@ -36,10 +36,10 @@ final class UsualSpecs {
             .map(service -> service.stopTimeout().multipliedBy(2))
             .reduce(Duration.ofSeconds(10), Duration::plus);
     // These are the settings of docs/explanation/split-brain.md.
-    String isolation =
+    String selfFencing =
         """
         beat: {interval: 2s, timeout: %dms}
-        isolation: {after: 4s, do: %s}
+        self-fencing: {after: 4s, do: %s}
         %s
         """
             .formatted(
@@ -61,7 +61,7 @@ final class UsualSpecs {
                 cluster,
                 parts.topic(),
                 service(settings, random),
-                settings == SettingsKind.ISOLATION ? isolation : "");
+                settings == SettingsKind.SELF_FENCING ? selfFencing : "");
     SpecResult result = SpecReader.read("the usual spec", yaml);
     if (!(result instanceof SpecResult.Valid valid)) {
       throw new IllegalStateException(result + " for\n" + yaml);
@@ -79,7 +79,7 @@ final class UsualSpecs {
             ? "type: systemd, unit: group1-service1"
             : "type: process, command: [/usr/bin/group1-service1]";
     String more =
-        settings == SettingsKind.ISOLATION
+        settings == SettingsKind.SELF_FENCING
             ? ", stop-timeout: 5s"
             : random.chance(settings == SettingsKind.INIT ? 0.5 : 0.2) ? ", runs: everywhere" : "";
     return settings == SettingsKind.INIT && !more.isEmpty()

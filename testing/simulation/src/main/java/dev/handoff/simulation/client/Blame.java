@@ -5,7 +5,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -78,7 +78,7 @@ final class Blame {
       }
       case Fact.MachineLogged(_, String node, String message)
           when message.startsWith("reboots by itself") ->
-          switchedOff.put(node, OutageCause.ISOLATION);
+          switchedOff.put(node, OutageCause.SELF_FENCING);
       case Fact.FaultBegan began when began.fault().kind() == FaultKind.ADDRESS_STRAYS ->
           strayedNanos = queue.nowNanos();
       case Fact.Committed commit -> note(commit);
@@ -139,7 +139,7 @@ final class Blame {
       return OutageCause.ADDRESS_STRAYED;
     }
     if (server == null) {
-      return OutageCause.PLANNED_MOVE;
+      return OutageCause.SWITCHOVER;
     }
     String node = server.name();
     if (leaving || server.health().isLeaving()) {
@@ -164,9 +164,9 @@ final class Blame {
     if (!expired && !stopping.contains(node)) {
       return OutageCause.SERVICE_FAILED;
     }
-    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
-    return expired || (isolates && isWithin(outOfContactNanos, effectNanos))
-        ? OutageCause.ISOLATION
+    boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
+    return expired || (selfFences && isWithin(outOfContactNanos, effectNanos))
+        ? OutageCause.SELF_FENCING
         : ofDecision(node, intent);
   }
 
@@ -179,10 +179,10 @@ final class Blame {
     }
     if (handover.to() == null
         && (intent.mayBar(group.name(), server)
-            || !(handover.cause() instanceof Cause.NodeSilent))) {
+            || !(handover.cause() instanceof Cause.NodeUnreachable))) {
       return OutageCause.GROUP_BARRED;
     }
-    return handover.cause().isUnplanned() ? OutageCause.FAILOVER : OutageCause.PLANNED_MOVE;
+    return handover.cause().isFailure() ? OutageCause.FAILOVER : OutageCause.SWITCHOVER;
   }
 
   private boolean isWithin(long atNanos, long nanos) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Announced {
   /** What the journal last said of a node. It does not say that a joining member is unreachable. */
   enum Presence {
-    UNSEEN,
+    NEVER_SEEN,
     ONLINE,
     UNREACHABLE,
     SHUT_DOWN
@@ -86,7 +86,7 @@ final class Announced {
   private boolean destroyed;
 
   Presence presence(String node) {
-    return presence.getOrDefault(node, Presence.UNSEEN);
+    return presence.getOrDefault(node, Presence.NEVER_SEEN);
   }
 
   Group group(String name) {
@@ -141,8 +141,8 @@ final class Announced {
   private void readNodes(ClusterEvent event, ClusterSpec spec) {
     switch (event) {
       case ClusterEvent.NodeReturned(String node) -> presence.put(node, Presence.ONLINE);
-      case ClusterEvent.NodeSilent(String node, _) -> presence.put(node, Presence.UNREACHABLE);
-      case ClusterEvent.NodeLeft(String node) -> presence.put(node, Presence.SHUT_DOWN);
+      case ClusterEvent.NodeUnreachable(String node, _) -> presence.put(node, Presence.UNREACHABLE);
+      case ClusterEvent.NodeShutDown(String node) -> presence.put(node, Presence.SHUT_DOWN);
       case ClusterEvent.SpecApplied _, ClusterEvent.MemberChanged _ ->
           presence.keySet().removeIf(node -> spec.node(node).isEmpty());
       case ClusterEvent.Held(String group, Hold begun) when group == null -> hold = begun;
@@ -153,7 +153,7 @@ final class Announced {
       }
       // A destroy does not wait for unreachable nodes, and ends that hold without an entry.
       case ClusterEvent.OperatorActed(OperatorCommand.Destroy _, _)
-          when hold instanceof Hold.AllSilent ->
+          when hold instanceof Hold.AllUnreachable ->
           hold = null;
       case ClusterEvent.ClusterDestroyed _ -> destroyed = true;
       default -> {}

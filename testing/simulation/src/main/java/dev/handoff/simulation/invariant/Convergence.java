@@ -169,7 +169,7 @@ public final class Convergence {
         .anyMatch(address ->
             place.apply(address) instanceof Place.AtNode(String node)
                 && !alive.test(node)
-                && ledger.announced().presence(node) == Presence.UNSEEN);
+                && ledger.announced().presence(node) == Presence.NEVER_SEEN);
   }
 
   /** A service that a spec has added may run on another node, which is lost, or has it blocked. */

@@ -86,7 +86,7 @@ final class EligibleTargetOnly implements Invariant {
       violations.report(asked.line() + ", but " + unfit.get());
       return;
     }
-    if (truth.wasKnownToBeSilent(asked.node(), asked.view()) && !call.servesInFailsafe()) {
+    if (truth.wasKnownToBeUnreachable(asked.node(), asked.view()) && !call.servesInFailsafe()) {
       if (truth.wereClocksWrongDuringSilence(asked.node())) {
         violations.excuse(Excuse.WRONG_CLOCK);
       } else {
@@ -275,7 +275,7 @@ final class EligibleTargetOnly implements Invariant {
               .noneMatch(service -> node.hasFailCount(service, recentNanos()))
           && !node.isEmptied(ledger.spec(), recentNanos())
           && !lacksPlan(beat)
-          && !(beat.beacon().isIsolated() && runsNothing(beat))
+          && !(beat.beacon().isSelfFenced() && runsNothing(beat))
           && !ledger.announced().wasRefused(group.name(), name)
           && ledger.spec().constraints().stream()
               .noneMatch(c ->

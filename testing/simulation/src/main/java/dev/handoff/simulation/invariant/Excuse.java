@@ -16,7 +16,7 @@ public enum Excuse {
   STOP_SCRIPT("never-twice"),
   LOST_TRACK("never-twice"),
   UNMANAGED("never-twice"),
-  BEFORE_ISOLATION("never-twice"),
+  BEFORE_SELF_FENCING("never-twice"),
   MAY_RUN_ELSEWHERE("served-during-faults"),
   KEPT_DOWN("served-during-faults"),
   UNPROVEN_CHECK("served-during-faults"),

@@ -8,8 +8,8 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -246,7 +246,7 @@ public final class GroundTruth {
     specChanges.add(atNanos);
     timings.set(next.beat(), atNanos);
     promisedOnce |=
-        next.isolation().action() != Isolation.Action.IGNORE || next.fence() != Fencing.NONE;
+        next.selfFencing().action() != SelfFencing.Action.IGNORE || next.fence() != Fencing.NONE;
     BeatSpec beat = next.beat();
     slowestBeat =
         new BeatSpec(
@@ -262,7 +262,7 @@ public final class GroundTruth {
     return slowestBeat;
   }
 
-  /** Whether a spec has had isolation or fencing, and so has forbidden running twice. */
+  /** Whether a spec has had self-fencing or fencing, and so has forbidden running twice. */
   boolean hasPromisedOnce() {
     return promisedOnce;
   }
@@ -307,10 +307,10 @@ public final class GroundTruth {
 
   /**
    * Notes the nodes that are given up without proof that they have stopped: an operator has removed
-   * them while they were offline, or the spec has no isolation.
+   * them while they were offline, or the spec has no self-fencing.
    */
   private void writeOff(Ledger before, Ledger after, long atNanos) {
-    boolean isolates = after.spec().isolation().action() != Isolation.Action.IGNORE;
+    boolean selfFences = after.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
     nodes.forEach((name, node) -> {
       if (after.spec().node(name).isEmpty()) {
         // No person confirms the removal of a member, so it is no excuse.
@@ -322,8 +322,8 @@ public final class GroundTruth {
       } else if (!after.mayBeOffline(name, this, atNanos)
           && node.exclusiveServices().allMatch(service -> isGiven(after, name, service))) {
         node.conforms();
-      } else if (!isolates) {
-        node.writeOff(Excuse.BEFORE_ISOLATION, atNanos);
+      } else if (!selfFences) {
+        node.writeOff(Excuse.BEFORE_SELF_FENCING, atNanos);
       }
     });
   }
@@ -338,10 +338,10 @@ public final class GroundTruth {
   }
 
   /**
-   * Whether a function had to know that a node is silent: an evaluation had read the beat that is
-   * still the newest more than a timeout earlier. Every node has that time again after a hold.
+   * Whether a function had to know that a node is unreachable: an evaluation had read the beat that
+   * is still the newest more than a timeout earlier. Every node has that time again after a hold.
    */
-  boolean wasKnownToBeSilent(String node, FunctionView view) {
+  boolean wasKnownToBeUnreachable(String node, FunctionView view) {
     Seen known = seen.get(node);
     if (view.version() == 0 || known == null || !isNewest(node, known)) {
       return false;

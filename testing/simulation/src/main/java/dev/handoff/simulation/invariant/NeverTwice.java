@@ -2,8 +2,8 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -215,6 +215,6 @@ final class NeverTwice implements Invariant {
   }
 
   private static boolean promisesToStop(ClusterSpec spec) {
-    return spec.isolation().action() != Isolation.Action.IGNORE;
+    return spec.selfFencing().action() != SelfFencing.Action.IGNORE;
   }
 }

@@ -78,7 +78,7 @@ final class NoInventedReason implements Invariant {
           case ClusterEvent.OperatorActed(OperatorCommand named, _)
               when !named.equals(given) && !isEndOfLifetime(named, truth, nowNanos) ->
               "'" + named.describe() + "' is carried out, which no operator has asked for";
-          case ClusterEvent.NodeLeft(String node) when truth.node(node).leftNanos() < 0 ->
+          case ClusterEvent.NodeShutDown(String node) when truth.node(node).leftNanos() < 0 ->
               node + " counts as shut down, but has not announced that";
           case ClusterEvent.ResourceFailed failed
               when !mayHaveFailed(failed.resource(), failed.node(), truth) ->
@@ -114,7 +114,7 @@ final class NoInventedReason implements Invariant {
   private static boolean mayNotHaveStarted(
       ClusterEvent.StartFailed failed, FunctionView view, GroundTruth truth) {
     NodeGroundTruth node = truth.node(failed.node());
-    // After isolation, a node waits for a beat timeout before it starts anything.
+    // After self-fencing, a node waits for a beat timeout before it starts anything.
     long sinceNanos =
         view.begunNanos() - GroundTruth.CONFIRMATION.plus(truth.slowestBeat().timeout()).toNanos();
     return mayHaveFailed(failed.group(), failed.node(), truth)

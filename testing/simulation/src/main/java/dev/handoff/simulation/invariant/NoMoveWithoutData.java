@@ -37,7 +37,7 @@ final class NoMoveWithoutData implements Invariant {
       violations.report(asked.line() + ", but the cluster is held: " + hold.describe());
     }
     if (ledger.spec().nodes().stream()
-        .allMatch(node -> truth.wasKnownToBeSilent(node.name(), asked.view()))) {
+        .allMatch(node -> truth.wasKnownToBeUnreachable(node.name(), asked.view()))) {
       violations.report(asked.line() + ", but all nodes were known to be unreachable");
     }
   }

@@ -135,7 +135,7 @@ final class NoMoveWithoutReason implements Invariant {
             .map(GroupSpec::name)
             .filter(group -> ledger.announced().group(group).parties().contains(name))
             .flatMap(group -> truth.node(name).order(group).stream())
-            .anyMatch(order -> order.role() == Role.STANDBY);
+            .anyMatch(order -> order.role() == Role.BACKUP);
   }
 
   private void check(
@@ -153,8 +153,9 @@ final class NoMoveWithoutReason implements Invariant {
               && !truth.isTerminated(changed.node()) ->
           violations.report(changed.node() + " was removed from its pool, but is not terminated");
       case ClusterEvent.FallbackBegun begun -> checkFallback(begun, truth, violations);
-      case ClusterEvent.NodeSilent silent when !wasSilent(silent.node(), spec, truth, violations) ->
-          violations.report(silent.node() + " was declared unreachable, but its beats came");
+      case ClusterEvent.NodeUnreachable unreachable
+          when !wasUnreachable(unreachable.node(), spec, truth, violations) ->
+          violations.report(unreachable.node() + " was declared unreachable, but its beats came");
       default -> {}
     }
   }
@@ -179,7 +180,7 @@ final class NoMoveWithoutReason implements Invariant {
             .noneMatch(service -> node.hasFailCount(service, sinceNanos))
         && !truth.hasNotice(owner)
         && node.leftNanos() < Math.max(0, sinceNanos)
-        && !wasSilent(owner, ledger.spec(), truth, violations)) {
+        && !wasUnreachable(owner, ledger.spec(), truth, violations)) {
       violations.report(begun + ", but " + owner + " serves");
     }
   }
@@ -192,13 +193,13 @@ final class NoMoveWithoutReason implements Invariant {
       Violations violations) {
     long nowNanos = violations.nowNanos();
     return switch (begun.cause()) {
-      case Cause.NodeSilent c
-          when !isStillSilent(c.node(), truth, nowNanos)
-              && !wasSilent(c.node(), spec, truth, violations) ->
+      case Cause.NodeUnreachable c
+          when !isStillUnreachable(c.node(), truth, nowNanos)
+              && !wasUnreachable(c.node(), spec, truth, violations) ->
           Optional.of("its beats came");
       case Cause.NodeTerminated c when !truth.isTerminated(c.node()) -> Optional.of("it is not");
       case Cause.NodeDraining c when !truth.hasNotice(c.node()) -> Optional.of("it has no notice");
-      case Cause.NodeLeft c when truth.node(c.node()).leftNanos() < 0 ->
+      case Cause.NodeShutDown c when truth.node(c.node()).leftNanos() < 0 ->
           Optional.of("it never left");
       case Cause.NodeRebooted c
           when !hasRebooted(c.node(), begun.group(), view, truth, violations) ->
@@ -218,7 +219,7 @@ final class NoMoveWithoutReason implements Invariant {
   }
 
   /** A spec may lengthen the timeout just after a silence was announced, and checked here. */
-  private static boolean isStillSilent(String node, GroundTruth truth, long nowNanos) {
+  private static boolean isStillUnreachable(String node, GroundTruth truth, long nowNanos) {
     Ledger before = truth.formerLedger();
     return before != null
         && before.announced().presence(node) == Announced.Presence.UNREACHABLE
@@ -251,7 +252,7 @@ final class NoMoveWithoutReason implements Invariant {
    * Whether something was really wrong with a node. Long gaps between beats are not enough: it may
    * have a link, or a former plan with a longer interval. Faults of the link alone are no reason.
    */
-  private static boolean wasSilent(
+  private static boolean wasUnreachable(
       String name, ClusterSpec spec, GroundTruth truth, Violations violations) {
     NodeGroundTruth node = truth.node(name);
     long sinceNanos = violations.nowNanos() - RECENT_NANOS;
@@ -259,7 +260,7 @@ final class NoMoveWithoutReason implements Invariant {
     boolean linked = truth.slowestBeat().link() != null;
     if (node.wasImpairedSince(sinceNanos)
         && (linked
-            || node.wasSilentFor(timeoutNanos / 10 * 9, sinceNanos, violations.nowNanos()))) {
+            || node.wasUnreachableFor(timeoutNanos / 10 * 9, sinceNanos, violations.nowNanos()))) {
       return true;
     }
     // A beat that was seconds on its way looks as old as one from a wrong clock.

@@ -4,7 +4,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import java.util.List;
 
-/** Guarantee 14: isolation reboots only a node on which an exclusive service may be running. */
+/** Guarantee 14: self-fencing reboots only a node on which an exclusive service may be running. */
 final class NoNeedlessReboot implements Invariant {
 
   @Override

@@ -123,7 +123,7 @@ public final class NodeGroundTruth {
     stored(ofBoot, ofSequence, atNanos);
   }
 
-  /** The store holds a new beat. If it is forged, the beacon is as silent as before. */
+  /** The store holds a new beat. If it is forged, the beacon is as unreachable as before. */
   public void stored(String ofBoot, long ofSequence, long atNanos) {
     lastArrivalNanos = atNanos;
     reportLost = false;
@@ -198,9 +198,10 @@ public final class NodeGroundTruth {
   }
 
   /**
-   * Returns whether the machine was silent for so long without a break, at some moment since then.
+   * Returns whether the machine was unreachable for so long without a break, at some moment since
+   * then.
    */
-  boolean wasSilentFor(long nanos, long sinceNanos, long nowNanos) {
+  boolean wasUnreachableFor(long nanos, long sinceNanos, long nowNanos) {
     return nowNanos - lastHeardNanos >= nanos
         || silences.stream()
             .anyMatch(s -> s.toNanos() >= sinceNanos && s.toNanos() - s.fromNanos() >= nanos);
@@ -357,7 +358,7 @@ public final class NodeGroundTruth {
     return running.contains(service);
   }
 
-  /** Notes that the node has orders, and so isolates itself if it loses contact. */
+  /** Notes that the node has orders, and so fences itself if it loses contact. */
   public void hasOrders(long atNanos) {
     forgotten = false;
     lastOrdersNanos = atNanos;
@@ -426,11 +427,11 @@ public final class NodeGroundTruth {
     return plan != null && servicesOf(plan.groups()).equals(servicesOf(spec.groups()));
   }
 
-  /** Whether the node's plan also has the isolation of this spec, and manages its services. */
-  boolean isolatesAs(ClusterSpec spec) {
+  /** Whether the node's plan also has the self-fencing of this spec, and manages its services. */
+  boolean selfFencesAs(ClusterSpec spec) {
     return plan != null
         && hasPlanOf(spec)
-        && plan.isolation().equals(spec.isolation())
+        && plan.selfFencing().equals(spec.selfFencing())
         && unmanaged.isEmpty();
   }
 

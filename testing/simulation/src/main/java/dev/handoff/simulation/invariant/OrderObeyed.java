@@ -34,7 +34,7 @@ final class OrderObeyed implements Invariant {
 
   private record Placed(String group, String node) {}
 
-  private record Followed(boolean standby, long epoch) {}
+  private record Followed(boolean backup, long epoch) {}
 
   private final Map<String, List<Handover>> handovers = new HashMap<>();
   private final Map<Placed, Followed> orders = new HashMap<>();
@@ -53,7 +53,7 @@ final class OrderObeyed implements Invariant {
         if (order.matches()) {
           orders.put(
               new Placed(order.group(1), node),
-              new Followed(order.group(2).equals("standby"), Long.parseLong(order.group(3))));
+              new Followed(order.group(2).equals("backup"), Long.parseLong(order.group(3))));
         }
       }
       case Fact.ServiceChanged(_, String node, String service, boolean runs)
@@ -136,7 +136,7 @@ final class OrderObeyed implements Invariant {
     Handover own = followed(order.first(), node);
     long sinceNanos = violations.nowNanos() - RECENT_NANOS;
     if (own == null
-        || !Objects.requireNonNull(orders.get(new Placed(order.first(), node))).standby()
+        || !Objects.requireNonNull(orders.get(new Placed(order.first(), node))).backup()
         || !instances(order.first(), truth).contains(service)
         || !isUndisturbed(truth.node(node), service, sinceNanos)) {
       return;

@@ -11,9 +11,9 @@ public enum OutageCause {
   ADDRESS_STRAYED("something else moved the address"),
   SPEC_CHANGED("an operator changed the spec, or restored or recreated the cluster"),
   GROUP_BARRED("an operator or the spec left no node for the group"),
-  PLANNED_MOVE("a command, a drain or a failback moved the group"),
+  SWITCHOVER("a command, a drain or a failback moved the group"),
   FAILOVER("the group left an owner that seemed to have failed, but served"),
-  ISOLATION("an owner that served had lost the store, and stopped"),
+  SELF_FENCING("an owner that served had lost the store, and stopped"),
   FENCE("an owner that served was powered off"),
   OTHER_ACTION("Handoff restarted a working service, or a late call moved the address");
 
@@ -25,10 +25,10 @@ public enum OutageCause {
 
   /** Whether Handoff itself has interrupted a service that worked. */
   public boolean isHandoffs() {
-    return compareTo(PLANNED_MOVE) >= 0;
+    return compareTo(SWITCHOVER) >= 0;
   }
 
-  /** Returns the name in the summary of a run, such as {@code planned-move}. */
+  /** Returns the name in the summary of a run, such as {@code switchover}. */
   public String key() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -33,7 +33,7 @@ final class OutsideCauses {
   private final Map<Site, Long> unservedNanos = new HashMap<>();
   private final Map<String, Departure> departures = new HashMap<>();
 
-  /** By group, the node that it has left if its last handover was planned. */
+  /** By group, the node that it has left if its last handover was a switchover. */
   private final Map<String, String> origins = new HashMap<>();
 
   /** A failure counts as a cause for so long. */
@@ -63,7 +63,7 @@ final class OutsideCauses {
       case ClusterEvent.HandoverBegun(String group, _, String to, _, _) ->
           departures.computeIfPresent(group, (_, left) -> left.node().equals(to) ? null : left);
       case ClusterEvent.OwnerChanged done ->
-          origins.compute(done.group(), (_, _) -> done.cause().isUnplanned() ? null : done.from());
+          origins.compute(done.group(), (_, _) -> done.cause().isFailure() ? null : done.from());
       default -> {}
     }
   }
@@ -92,7 +92,7 @@ final class OutsideCauses {
     if (event
         instanceof
         ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NotReached(String node))) {
-      // A planned move is taken back if the check has passed on the node that the group came from.
+      // A switchover is taken back if the check has passed on the node that the group came from.
       Site site = new Site(group, node);
       Site proven =
           passed.contains(site) ? site : new Site(group, origins.getOrDefault(group, node));

@@ -4,8 +4,8 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.Objects;
@@ -56,15 +56,16 @@ final class PermittedWaits {
     if (spec.fence() != Fencing.NONE || !truth.hasPromisedOnce()) {
       return false;
     }
-    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;
     return truth.machines().stream()
         .filter(name -> !name.equals(spare))
         .map(truth::node)
         .anyMatch(node -> {
-          boolean silent = nowNanos - node.lastArrivalNanos() > spec.beat().timeout().toNanos();
-          return (silent && mayHaveAnotherPlan(node, truth))
-              || (isolates && cannotStop(node, group))
-              || (isolates && silent && cannotRelease(truth.node(spare), node, spec));
+          boolean unreachable =
+              nowNanos - node.lastArrivalNanos() > spec.beat().timeout().toNanos();
+          return (unreachable && mayHaveAnotherPlan(node, truth))
+              || (selfFences && cannotStop(node, group))
+              || (selfFences && unreachable && cannotRelease(truth.node(spare), node, spec));
         });
   }
 
@@ -78,21 +79,24 @@ final class PermittedWaits {
                 || (node.isUnkillable(service) && node.notSeenDown().contains(service)));
   }
 
-  /** Whether a silent node has not confirmed the isolation of the spec. */
+  /** Whether an unreachable node has not confirmed the self-fencing of the spec. */
   private static boolean mayHaveAnotherPlan(NodeGroundTruth node, GroundTruth truth) {
-    return !node.isolatesAs(spec(truth))
+    return !node.selfFencesAs(spec(truth))
         || truth.replannedNanos() >= node.lastArrivalNanos() - GroundTruth.CONFIRMATION.toNanos();
   }
 
-  /** With a link, a silent node may serve in failsafe mode until a peer that it knows ends that. */
+  /**
+   * With a link, an unreachable node may serve in failsafe mode until a peer that it knows ends
+   * that.
+   */
   private static boolean cannotRelease(
-      NodeGroundTruth peer, NodeGroundTruth silent, ClusterSpec spec) {
+      NodeGroundTruth peer, NodeGroundTruth unreachable, ClusterSpec spec) {
     Duration learning = spec.beat().interval().multipliedBy(LEARNING_BEATS).plusSeconds(10);
     return spec.beat().link() != null
-        && !peer.hasRunItsBeaconSince(silent.lastOrdersNanos() - learning.toNanos());
+        && !peer.hasRunItsBeaconSince(unreachable.lastOrdersNanos() - learning.toNanos());
   }
 
-  /** A start that isolation has delayed beyond its deadline counts as failed, like any other. */
+  /** A start that self-fencing has delayed beyond its deadline counts as failed, like any other. */
   private static boolean hasMissedItsStart(
       GroupSpec group, String node, GroundTruth truth, long nowNanos) {
     Ledger ledger = Objects.requireNonNull(truth.ledger());

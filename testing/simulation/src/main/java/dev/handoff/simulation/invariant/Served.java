@@ -11,7 +11,7 @@ public final class Served implements Invariant {
 
   /**
    * Only the monitor finds a service that runs and does not work, and its stop may hang too. An
-   * owner that gets no replies isolates itself, and cannot confirm the order to stand by.
+   * owner that gets no replies fences itself, and cannot confirm its backup order.
    */
   static final Duration HALF_ALIVE = Duration.ofSeconds(90);
 

@@ -22,7 +22,7 @@ public final class MachineFiles {
     return "digest-" + revision;
   }
 
-  /** Returns the result of a standby check. */
+  /** Returns the result of a backup check. */
   TaskResult check() {
     return broken ? new TaskResult.Failed("simulated: unknown keyword") : TaskResult.OK;
   }

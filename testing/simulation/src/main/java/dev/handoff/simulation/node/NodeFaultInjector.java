@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Injects and ends the faults of one machine. */
 public final class NodeFaultInjector {
 
-  /** Drift stays within what the spec of isolation allows for. */
+  /** Drift stays within what the spec of self-fencing allows for. */
   private static final double MAX_DRIFT = 0.04;
 
   private static final long MAX_CLOCK_ERROR_MILLIS = Duration.ofMinutes(15).toMillis();

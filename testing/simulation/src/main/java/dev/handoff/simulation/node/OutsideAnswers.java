@@ -36,7 +36,7 @@ final class OutsideAnswers {
     String group = action.service().name().split(":", -1)[1];
     String ip = ((Monitor.Check.Tcp) action.monitor().check()).host();
     Machine target = machineAt(ip);
-    boolean serves = target != null && serves(target, group, action.isBackupCheck());
+    boolean serves = target != null && serves(target, group, action.isBackupReach());
     if (isOnOwnInterface(ip)) { // The real host refuses this too.
       asker.feed(new Event.Monitored(action.task(), new TaskResult.Unknown("its own address")));
       return;
@@ -45,7 +45,7 @@ final class OutsideAnswers {
         target != null && target.health().isReachable() && !target.health().dropsClients();
     boolean arrives = open && hasWayTo(Objects.requireNonNull(target));
     // What a backup answers is no reason for a group to leave its owner.
-    if (!action.isBackupCheck()) {
+    if (!action.isBackupReach()) {
       history.emit(
           new Fact.CheckedFromOutside(
               truth.spec().cluster(),

@@ -5,10 +5,10 @@ import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.beacon.loop.message.TaskResult;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
@@ -290,7 +290,7 @@ final class SimulatedHost {
     if (action.isPermanent()) {
       lifetime.cancel();
     } else {
-      long secondNanos = Isolation.KERNEL_SECOND.toNanos();
+      long secondNanos = SelfFencing.KERNEL_SECOND.toNanos();
       lifetime.set(action.untilNanos() + random.between(-secondNanos, secondNanos));
     }
     machine.truth().expires(address.name, !action.isPermanent());
@@ -304,7 +304,7 @@ final class SimulatedHost {
   }
 
   void monitor(Action.RunMonitor action) {
-    if (action.isStandbyCheck()) {
+    if (action.isBackupCheck()) {
       answerAtOnce(action.task(), new Event.Monitored(action.task(), machine.files().check()));
       return;
     }

@@ -86,7 +86,7 @@ final class SimulatedTransport implements Transport {
       throw new StoreUnavailableException("simulated: no plan");
     }
     StoredPlan stored = new StoredPlan(Json.write(plan));
-    // Every plan names an action for isolation, also one without services and checks.
+    // Every plan names an action for self-fencing, also one without services and checks.
     return newerPlans == 0
         ? stored
         : new StoredPlan(stored.json().replace("\"action\":\"", "\"action\":\"newer-"));

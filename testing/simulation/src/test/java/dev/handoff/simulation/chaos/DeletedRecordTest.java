@@ -51,7 +51,7 @@ class DeletedRecordTest extends ScriptedCluster {
   /** The alarm needs a trouble in three of five minutes. */
   @ParameterizedTest
   @EnumSource(names = {"NODE_CRASH", "SERVICE_FLAPS"})
-  void anOutageRaisesTheAlarmForTroubles(FaultKind fault) {
+  void anOutageRaisesTheAlarmForErrors(FaultKind fault) {
     start(SPEC);
     cloud.records().restore("c", 0);
 

@@ -17,12 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The owner is lost before it has confirmed the first step of a rename. */
 final class LostDuringRenameTest extends ScriptedCluster {
 
-  private static final String ISOLATED =
+  private static final String SELF_FENCING =
       """
       cluster: c
       link: {}
       beat: {interval: 2s, timeout: 12s}
-      isolation: {after: 4s, do: stop}
+      self-fencing: {after: 4s, do: stop}
       nodes:
         a: {instance: i-1, interface: eni-1}
         b: {instance: i-2, interface: eni-2}
@@ -32,7 +32,7 @@ final class LostDuringRenameTest extends ScriptedCluster {
             ip: {type: elastic-ip, allocation: eipalloc-1}
             httpd: {type: process, command: [/bin/httpd], stop-timeout: 5s}
       """;
-  private static final String FENCED = ISOLATED + "fence: stop\n";
+  private static final String FENCED = SELF_FENCING + "fence: stop\n";
 
   private final List<String> fenced = new ArrayList<>();
   private boolean ranTwice;
@@ -114,11 +114,11 @@ final class LostDuringRenameTest extends ScriptedCluster {
   @ParameterizedTest
   @ValueSource(strings = {"web:", "site:"})
   void withoutAFenceTheServiceWaitsForTheEndOfTheLease(String group) {
-    start(ISOLATED);
+    start(SELF_FENCING);
     begin("a", FaultKind.CUT);
     begin("a", FaultKind.LINK_CUT);
 
-    apply(ISOLATED.replace("httpd:", "shop:").replace("web:", group));
+    apply(SELF_FENCING.replace("httpd:", "shop:").replace("web:", group));
 
     assertEquals(List.of("b"), running("shop"));
     assertEquals(false, ranTwice);

@@ -29,10 +29,10 @@ class LostSecondsTest extends ScriptedCluster {
             httpd: {type: systemd, unit: httpd, stop-timeout: 3s}
       """;
 
-  private static final String ISOLATION =
+  private static final String SELF_FENCING =
       """
       beat: {interval: 2s, timeout: 10s}
-      isolation: {after: 4s, do: stop}
+      self-fencing: {after: 4s, do: stop}
       """;
 
   @Test
@@ -80,12 +80,12 @@ class LostSecondsTest extends ScriptedCluster {
   }
 
   @Test
-  void aPlannedMoveTakesTheServiceFromAWorkingOwner() {
+  void aSwitchoverTakesTheServiceFromAWorkingOwner() {
     start(SPEC);
     operate(new OperatorCommand.Move("web", "b", null));
     pass(Duration.ofMinutes(1));
 
-    LostTime lost = onlyOutage(OutageCause.PLANNED_MOVE);
+    LostTime lost = onlyOutage(OutageCause.SWITCHOVER);
     assertEquals(lost.total(), lost.withOwner());
   }
 
@@ -98,11 +98,11 @@ class LostSecondsTest extends ScriptedCluster {
   }
 
   @Test
-  void withIsolationSuchAnOwnerStopsFirst() {
-    start(SPEC + ISOLATION);
+  void withSelfFencingSuchAnOwnerStopsFirst() {
+    start(SPEC + SELF_FENCING);
     fault("a", FaultKind.CUT);
 
-    assertTrue(onlyOutage(OutageCause.ISOLATION).withOwner().isPositive());
+    assertTrue(onlyOutage(OutageCause.SELF_FENCING).withOwner().isPositive());
   }
 
   @Test

@@ -97,7 +97,7 @@ class NewDefinitionTest extends ScriptedCluster {
   }
 
   @Test
-  void aNewCheckThatPassesOnTheStandbyCountsOnTheOwner() {
+  void aNewCheckThatPassesOnTheBackupCountsOnTheOwner() {
     String plain = SPEC.replace("[/bin/httpd]", "[/bin/httpd], runs: everywhere");
     apply(boot(plain));
     pass(Duration.ofMinutes(3));

@@ -30,7 +30,7 @@ abstract class OrderedCluster extends ScriptedCluster {
         """
         cluster: c
         beat: {interval: 1s, timeout: 75s}
-        isolation: {after: 5s, do: stop}
+        self-fencing: {after: 5s, do: stop}
         defaults: {resource-stickiness: 0, migration-threshold: 5}
         nodes: {a: {}, b: {}}
         groups:

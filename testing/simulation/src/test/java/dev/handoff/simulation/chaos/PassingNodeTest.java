@@ -112,7 +112,7 @@ final class PassingNodeTest extends ScriptedCluster {
 
   @Test
   void aStoppedServiceIsNoPass() {
-    serveAfterACrash(SPEC.replace("runs: everywhere", "standby-check: [/bin/true]"));
+    serveAfterACrash(SPEC.replace("runs: everywhere", "backup-check: [/bin/true]"));
     pass(Duration.ofMinutes(3));
 
     fault("b", FaultKind.SHARED_DEPENDENCY);

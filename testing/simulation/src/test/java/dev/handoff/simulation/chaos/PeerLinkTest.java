@@ -41,7 +41,7 @@ class PeerLinkTest extends ScriptedCluster {
       cluster: c
       beat: {interval: 2s, timeout: 8s}
       link: {}
-      isolation: {after: 4s, do: stop}
+      self-fencing: {after: 4s, do: stop}
       defaults: {resource-stickiness: INFINITY, migration-threshold: 2}
       nodes: {a: {}, b: {}}
       groups:
@@ -61,7 +61,7 @@ class PeerLinkTest extends ScriptedCluster {
   }
 
   @Test
-  void withIsolationTheHandoverBeginsAtOnceAndTheStartWaitsForTheBeatTimeout() {
+  void withSelfFencingTheHandoverBeginsAtOnceAndTheStartWaitsForTheBeatTimeout() {
     start(SPEC);
     begin("a", FaultKind.NODE_CRASH);
     long decided = millisUntil(() -> "b".equals(record().group("web").owner()));
@@ -107,7 +107,7 @@ class PeerLinkTest extends ScriptedCluster {
     start(SPEC);
     begin("a", kind);
     assertServedByAFor(Duration.ofHours(1));
-    assertEquals(List.of(), events(ClusterEvent.NodeSilent.class));
+    assertEquals(List.of(), events(ClusterEvent.NodeUnreachable.class));
   }
 
   @Test
@@ -376,7 +376,7 @@ class PeerLinkTest extends ScriptedCluster {
     begin("b", FaultKind.FALSE_REPORT);
 
     assertEquals(60_000, millisUntil(() -> !machine("a").isOn()));
-    assertEquals(1, events(ClusterEvent.NodeSilent.class).size());
+    assertEquals(1, events(ClusterEvent.NodeUnreachable.class).size());
   }
 
   @Test
@@ -422,7 +422,7 @@ class PeerLinkTest extends ScriptedCluster {
     begin("a", FaultKind.CUT);
     pass(Duration.ofMinutes(3));
 
-    assertEquals(NodeRecord.Presence.SILENT, record().node("a").presence());
+    assertEquals(NodeRecord.Presence.UNREACHABLE, record().node("a").presence());
   }
 
   /** Returns the sentences of {@code handoff explain web} that contain this text. */

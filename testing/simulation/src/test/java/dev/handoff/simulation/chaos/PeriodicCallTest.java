@@ -39,7 +39,7 @@ class PeriodicCallTest {
       """;
 
   @Test
-  void anAddressThatStraysIsFoundWhileTwoStandbysAreDead() {
+  void anAddressThatStraysIsFoundWhileTwoBackupsAreDead() {
     Fault stray = new Fault(FaultKind.ADDRESS_STRAYS, 2 * MINUTE_NANOS, 0, 0, 0, 1, 0);
 
     long foundNanos = firstLine("DriftFound", crash(2), crash(3), stray);

@@ -61,7 +61,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
           List.of(
               "",
               "port: 80",
-              "standby-check: [/bin/true]",
+              "backup-check: [/bin/true]",
               "critical: false",
               "migration-threshold: 1",
               "target-role: stopped",
@@ -92,7 +92,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
         List.of(
             "",
             "beat: {interval: 2s, timeout: 15s}",
-            "isolation: stop",
+            "self-fencing: stop",
             "fence: stop",
             "limits: {max-moves: 2}",
             "defaults: {resource-stickiness: 200}"));

@@ -54,7 +54,7 @@ class PromisesTest {
 
   @Test
   void aPausedMachineRunsItsProgramBesideTheNewOwner() {
-    assertTrue(isBroken(FaultModel.ISOLATED, of(FaultKind.NODE_FREEZE, Fault.OWNER)));
+    assertTrue(isBroken(FaultModel.SELF_FENCING, of(FaultKind.NODE_FREEZE, Fault.OWNER)));
   }
 
   @Test

@@ -71,7 +71,7 @@ class ProxyPairTest extends ScriptedCluster {
 
     assertEquals(List.of(AT_B), addressAtStop.stream().distinct().toList());
     assertEquals(
-        new Cause.NodeLeft("a"), events(ClusterEvent.OwnerChanged.class).getLast().cause());
+        new Cause.NodeShutDown("a"), events(ClusterEvent.OwnerChanged.class).getLast().cause());
   }
 
   @ParameterizedTest
@@ -146,7 +146,7 @@ class ProxyPairTest extends ScriptedCluster {
   }
 
   @Test
-  void afterACrashTheAddressStaysAndTheRepairedNodeIsAStandbyAgain() {
+  void afterACrashTheAddressStaysAndTheRepairedNodeIsABackupAgain() {
     serve(ELASTIC);
 
     fault("a", FaultKind.SERVICE_CRASH).run();

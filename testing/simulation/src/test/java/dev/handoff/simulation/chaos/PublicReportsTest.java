@@ -21,7 +21,7 @@ class PublicReportsTest extends ScriptedCluster {
       """
       cluster: c
       beat: {interval: 2s, timeout: 15s}
-      isolation: {after: 5s, do: ISOLATION}
+      self-fencing: {after: 5s, do: SELF_FENCING}
       defaults: {resource-stickiness: INFINITY, when-all-fail: stop}
       nodes: {a: {}, b: {}}
       groups:
@@ -171,7 +171,7 @@ class PublicReportsTest extends ScriptedCluster {
     assertEquals(before, history.tally().failovers());
   }
 
-  private void serveOnA(String isolation) {
-    start(SPEC.replace("ISOLATION", isolation));
+  private void serveOnA(String selfFencing) {
+    start(SPEC.replace("SELF_FENCING", selfFencing));
   }
 }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
@@ -68,13 +68,13 @@ class ScenarioGeneratorTest {
 
   /** A node and the controller disagree only if beats arrive and their replies do not. */
   @Test
-  void oneInTenSeedsHasAnIsolatingOwnerWithoutRepliesForLongerThanTheCheckersWait() {
+  void oneInTenSeedsHasASelfFencingOwnerWithoutRepliesForLongerThanTheCheckersWait() {
     Set<FaultKind> kinds = Set.of(FaultKind.REPLIES_LOST, FaultKind.REPLIES_LATE);
     long seeds =
         SCENARIOS.stream()
             .filter(scenario -> {
               ClusterSpec spec = scenario.specs().getFirst();
-              return spec.isolation().action() != Isolation.Action.IGNORE
+              return spec.selfFencing().action() != SelfFencing.Action.IGNORE
                   && scenario.faults().stream()
                       .filter(fault -> fault.node() == Fault.OWNER && kinds.contains(fault.kind()))
                       .anyMatch(fault -> fault.lastingNanos() > Bounds.outage(spec).toNanos());
@@ -89,7 +89,7 @@ class ScenarioGeneratorTest {
     return spec.nodes().size() == 2
         && new BeatSpec(beat.interval(), beat.timeout()).equals(BeatSpec.DEFAULT)
         && (beat.link() == null || beat.link().equals(LinkSpec.DEFAULT))
-        && spec.isolation().action() == Isolation.Action.IGNORE
+        && spec.selfFencing().action() == SelfFencing.Action.IGNORE
         && spec.groups().getFirst().meta().equals(Meta.DEFAULT);
   }
 

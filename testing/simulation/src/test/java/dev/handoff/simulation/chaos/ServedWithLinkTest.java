@@ -27,7 +27,7 @@ class ServedWithLinkTest extends ScriptedCluster {
         """
         cluster: c
         link: {}
-        isolation: {after: 4s, do: stop}
+        self-fencing: {after: 4s, do: stop}
         nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
         groups:
           web:
@@ -74,7 +74,7 @@ class ServedWithLinkTest extends ScriptedCluster {
   }
 
   @Test
-  void lossOfAllNodesShowsAfterIsolationTimePlusQuietDelay() {
+  void lossOfAllNodesShowsAfterSelfFencingTimePlusQuietDelay() {
     begin("a", FaultKind.NODE_CRASH);
     begin("b", FaultKind.NODE_CRASH);
     pass(Duration.ofSeconds(4 + 8));

@@ -23,7 +23,7 @@ class SpecChangeTest extends ScriptedCluster {
       """
       cluster: c
       beat: {interval: 2s, timeout: 30s}
-      isolation: {after: 6s, do: stop}
+      self-fencing: {after: 6s, do: stop}
       defaults: {resource-stickiness: INFINITY}
       nodes: {a: {instance: i-1}, b: {instance: i-2}}
       groups:
@@ -76,7 +76,7 @@ class SpecChangeTest extends ScriptedCluster {
   }
 
   @Test
-  void ownerThatMissesTheStartOfIsolationIsNotTakenForStopped() {
+  void ownerThatMissesTheStartOfSelfFencingIsNotTakenForStopped() {
     start(FAST.replace("do: stop", "do: ignore"));
     begin("a", FaultKind.CUT);
 
@@ -258,7 +258,7 @@ class SpecChangeTest extends ScriptedCluster {
   }
 
   @Test
-  void standbyWithAFormerPlanTakesOverOnlyOnceItHasTheNewOne() {
+  void backupWithAFormerPlanTakesOverOnlyOnceItHasTheNewOne() {
     String two =
         FAST.replace(
             "constraints:",

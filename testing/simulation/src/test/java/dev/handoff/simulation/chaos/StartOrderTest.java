@@ -24,7 +24,7 @@ class StartOrderTest extends OrderedCluster {
   private static final List<String> RESTART_AFTER_FS =
       List.of("stop httpd a", "stop db a", "start db a", "start httpd a");
 
-  /** The owners of fs that a commit has ordered to stand by. They may read that at any moment. */
+  /** The owners of fs that a commit has ordered to be backups. They may read that at any moment. */
   private final Set<String> ownersOnStandby = new HashSet<>();
 
   @Override

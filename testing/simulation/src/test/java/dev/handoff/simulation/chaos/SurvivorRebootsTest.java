@@ -72,7 +72,8 @@ final class SurvivorRebootsTest extends ScriptedCluster {
 
   @Test
   void aSurvivorThatLosesPowerNeedsNoFenceToServeAgain() {
-    loseAndReboot(SPEC + "isolation: {after: 4s, do: stop}\nfence: stop\n", FaultKind.NODE_CRASH);
+    loseAndReboot(
+        SPEC + "self-fencing: {after: 4s, do: stop}\nfence: stop\n", FaultKind.NODE_CRASH);
     cloud.faults().begin(new Fault(FaultKind.FENCE_FAILS, queue.nowNanos(), 0, 0, 0, 1, 0));
 
     assertEquals(List.of("b"), running("httpd"));

@@ -235,7 +235,7 @@ class TestedBackupTest extends ScriptedCluster {
 
   @Test
   void aBrokenConfigurationIsOneMailAndItsRepairAnother() {
-    serve(SPEC.replace("unit: httpd", "unit: httpd\n        standby-check: [httpd, -t]"));
+    serve(SPEC.replace("unit: httpd", "unit: httpd\n        backup-check: [httpd, -t]"));
 
     files("b").breakConfiguration(true);
     pass(Duration.ofMinutes(30));
@@ -244,7 +244,7 @@ class TestedBackupTest extends ScriptedCluster {
     pass(Duration.ofMinutes(3));
 
     assertEquals(List.of("b"), candidates);
-    assertMailedAndCleared("httpd runs on b and fails its standby-check");
+    assertMailedAndCleared("httpd runs on b and fails its backup-check");
   }
 
   @Test

@@ -117,7 +117,7 @@ final class UnprovenTest extends ScriptedCluster {
     apply(spec(HTTPD, EXPORTER));
     pass(Duration.ofMinutes(1));
 
-    assertEquals(List.of(), record().trials().open());
+    assertEquals(List.of(), record().unproven().open());
   }
 
   @Test

@@ -15,7 +15,7 @@ class CauseBeforeCallTest {
 
   @Test
   void announcedCallIsAccepted() {
-    begins(new Cause.NodeSilent("node-a"));
+    begins(new Cause.NodeUnreachable("node-a"));
 
     cluster.asksFor("node-b");
 
@@ -33,7 +33,7 @@ class CauseBeforeCallTest {
 
   @Test
   void aCallToAnotherNodeThanTheAnnouncedOneIsReported() {
-    begins(new Cause.NodeSilent("node-a"));
+    begins(new Cause.NodeUnreachable("node-a"));
 
     cluster.asksFor("node-a");
 
@@ -62,9 +62,10 @@ class CauseBeforeCallTest {
 
   @Test
   void aLaterHandoverEndsTheAnnouncement() {
-    begins(new Cause.NodeSilent("node-a"));
+    begins(new Cause.NodeUnreachable("node-a"));
     cluster.commits(
-        new ClusterEvent.HandoverBegun("web", "node-b", "node-a", 4, new Cause.NodeLeft("node-b")));
+        new ClusterEvent.HandoverBegun(
+            "web", "node-b", "node-a", 4, new Cause.NodeShutDown("node-b")));
     cluster.nowNanos += CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");

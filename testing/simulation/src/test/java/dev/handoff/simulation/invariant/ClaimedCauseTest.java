@@ -18,7 +18,7 @@ class ClaimedCauseTest {
   @Test
   void falselyClaimedSilenceIsReported() {
     beats();
-    assertReported(new Cause.NodeSilent("node-a"), "its beats came");
+    assertReported(new Cause.NodeUnreachable("node-a"), "its beats came");
   }
 
   @Test
@@ -26,12 +26,12 @@ class ClaimedCauseTest {
     cluster.truth.node("node-a").arrived("boot", 1, false, 0);
     cluster.nowNanos = 8 * CheckedCluster.SECOND_NANOS;
 
-    assertEquals(List.of(), begins(new Cause.NodeSilent("node-a")));
+    assertEquals(List.of(), begins(new Cause.NodeUnreachable("node-a")));
   }
 
   @Test
   void aNodeThatNeverLeftIsReported() {
-    assertReported(new Cause.NodeLeft("node-a"), "it never left");
+    assertReported(new Cause.NodeShutDown("node-a"), "it never left");
   }
 
   @Test
@@ -72,10 +72,10 @@ class ClaimedCauseTest {
   }
 
   @Test
-  void anEntryThatCallsABeatingNodeSilentIsReported() {
+  void anEntryThatCallsABeatingNodeUnreachableIsReported() {
     beats();
 
-    cluster.commits(new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(8)));
+    cluster.commits(new ClusterEvent.NodeUnreachable("node-a", Duration.ofSeconds(8)));
 
     assertEquals(List.of("node-a was declared unreachable, but its beats came"), cluster.broken());
   }

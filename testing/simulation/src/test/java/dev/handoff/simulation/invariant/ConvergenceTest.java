@@ -98,7 +98,7 @@ class ConvergenceTest {
     assertEquals(List.of(), problems());
 
     cluster.orders(
-        "node-a", "boot", cluster.version, new Order("web", 3, Role.STANDBY, Map.of("httpd", 2L)));
+        "node-a", "boot", cluster.version, new Order("web", 3, Role.BACKUP, Map.of("httpd", 2L)));
     cluster.pass(Duration.ofSeconds(1));
     assertEquals(List.of(STOPPED), problems());
   }
@@ -121,7 +121,7 @@ class ConvergenceTest {
 
   @Test
   void aClusterOnHoldIsAProblem() {
-    Hold hold = new Hold.AllSilent();
+    Hold hold = new Hold.AllUnreachable();
     cluster.commits(new ClusterEvent.Held(null, hold));
 
     assertEquals(List.of("the cluster is held: " + hold.describe()), problems());
@@ -156,7 +156,7 @@ class ConvergenceTest {
 
   @Test
   void aNodeInContactThatCountsAsOfflineIsAProblem() {
-    cluster.commits(new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(8)));
+    cluster.commits(new ClusterEvent.NodeUnreachable("node-a", Duration.ofSeconds(8)));
 
     assertEquals(List.of("node-a is in contact, but counts as UNREACHABLE"), problems());
   }

@@ -42,7 +42,7 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aNodeThatWasDeclaredUnreachableIsReported() {
-    cluster.commits(new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(8)));
+    cluster.commits(new ClusterEvent.NodeUnreachable("node-b", Duration.ofSeconds(8)));
 
     cluster.asksFor("node-b");
 
@@ -51,7 +51,7 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aNodeThatHasShutDownIsReported() {
-    cluster.commits(new ClusterEvent.NodeLeft("node-b"));
+    cluster.commits(new ClusterEvent.NodeShutDown("node-b"));
 
     cluster.asksFor("node-b");
 
@@ -134,7 +134,7 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aNodeWhoseNewestBeatHasBeenKnownForLongerThanTheTimeoutIsReported() {
-    silent("node-b");
+    unreachable("node-b");
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
@@ -143,8 +143,8 @@ class EligibleTargetOnlyTest {
   }
 
   @Test
-  void silentNodeIsAcceptedWithinTheTimeout() {
-    silent("node-b");
+  void unreachableNodeIsAcceptedWithinTheTimeout() {
+    unreachable("node-b");
     cluster.nowNanos = 12 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
@@ -154,9 +154,9 @@ class EligibleTargetOnlyTest {
 
   @Test
   void afterAHoldANodeHasTheTimeoutAgain() {
-    silent("node-b");
+    unreachable("node-b");
     cluster.nowNanos = 10 * CheckedCluster.SECOND_NANOS;
-    cluster.commits(new ClusterEvent.HoldEnded(null, new Hold.AllSilent()));
+    cluster.commits(new ClusterEvent.HoldEnded(null, new Hold.AllUnreachable()));
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
@@ -166,7 +166,7 @@ class EligibleTargetOnlyTest {
 
   @Test
   void aFunctionWithAWrongClockIsExcused() {
-    silent("node-b");
+    unreachable("node-b");
     cluster.truth.clocksWrong(CheckedCluster.SECOND_NANOS);
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
@@ -177,7 +177,7 @@ class EligibleTargetOnlyTest {
 
   @Test
   void backupFromBeforeTheFirstBeatKnowsNoSilence() {
-    silent("node-b");
+    unreachable("node-b");
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
     cluster.see(new Fact.Restored("shop", cluster.version - 1, null));
     cluster.commits();
@@ -188,17 +188,17 @@ class EligibleTargetOnlyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ACTIVE, FAILSAFE, 0", "STANDBY, FAILSAFE, 1", "ACTIVE, UP, 1"})
-  void silentNodeIsAcceptedOnlyIfItServesInFailsafe(
+  @CsvSource({"ACTIVE, FAILSAFE, 0", "BACKUP, FAILSAFE, 1", "ACTIVE, UP, 1"})
+  void unreachableNodeIsAcceptedOnlyIfItServesInFailsafe(
       Progress progress, LinkReport.State link, int violations) {
-    silent("node-b");
+    unreachable("node-b");
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor(
         "node-b",
         cluster.version,
         Map.of(
-            "node-a", linked("node-a", Progress.STANDBY, new LinkReport.Peer("node-b", link, null)),
+            "node-a", linked("node-a", Progress.BACKUP, new LinkReport.Peer("node-b", link, null)),
             "node-b", linked("node-b", progress)));
 
     assertEquals(violations, cluster.broken().size());
@@ -220,7 +220,7 @@ class EligibleTargetOnlyTest {
   }
 
   /** Its last beat arrives, and an evaluation reads it at once. */
-  private void silent(String node) {
+  private void unreachable(String node) {
     cluster.truth.node(node).arrived("boot", 1, false, 0);
     cluster.commits();
   }

@@ -22,7 +22,7 @@ class NeverTwiceTest {
               yaml.replace("timeout: 8s", "timeout: 30s")
                       .replace(
                           "unit: httpd", "unit: httpd, monitor: {interval: 10s, on-fail: block}")
-                  + "isolation: {after: 4s, do: stop}");
+                  + "self-fencing: {after: 4s, do: stop}");
   private final GroundTruth truth = cluster.truth;
   private final NodeGroundTruth former = truth.node("node-a");
   private final List<String> broken = cluster.broken();

@@ -24,7 +24,7 @@ class NoAlertLostTest {
   private final JournalEntry entry;
 
   NoAlertLostTest() {
-    cluster.commits(new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(8)));
+    cluster.commits(new ClusterEvent.NodeUnreachable("node-b", Duration.ofSeconds(8)));
     entry = Objects.requireNonNull(cluster.entry);
   }
 
@@ -55,7 +55,7 @@ class NoAlertLostTest {
 
   @Test
   void entryThatDiffersInTheJournalIsReported() {
-    ClusterEvent other = new ClusterEvent.NodeLeft("node-b");
+    ClusterEvent other = new ClusterEvent.NodeShutDown("node-b");
 
     cluster.see(
         new Fact.Appended("shop", new JournalEntry("shop", entry.number(), Instant.EPOCH, other)));
@@ -96,6 +96,6 @@ class NoAlertLostTest {
   }
 
   private Alert alert(String json) {
-    return new Alert(entry.id(), "shop", "node-b is silent", "", json, Map.of());
+    return new Alert(entry.id(), "shop", "node-b is unreachable", "", json, Map.of());
   }
 }

@@ -76,7 +76,7 @@ class NoInventedReasonTest {
 
   @Test
   void aShutdownNeedsTheNodesWord() {
-    cluster.commits(new ClusterEvent.NodeLeft("node-b"));
+    cluster.commits(new ClusterEvent.NodeShutDown("node-b"));
 
     assertEquals(
         List.of("node-b counts as shut down, but has not announced that"), cluster.broken());

@@ -41,7 +41,7 @@ class NoMoveWithoutDataTest {
 
   @Test
   void aCallForAClusterOnHoldIsReported() {
-    Hold hold = new Hold.AllSilent();
+    Hold hold = new Hold.AllUnreachable();
     cluster.commits(new ClusterEvent.Held(null, hold));
 
     cluster.asksFor("node-b");
@@ -51,8 +51,8 @@ class NoMoveWithoutDataTest {
 
   @Test
   void aCallAfterTheSilenceOfAllNodesWasKnownIsReported() {
-    silent("node-a");
-    silent("node-b");
+    unreachable("node-a");
+    unreachable("node-b");
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
@@ -62,7 +62,7 @@ class NoMoveWithoutDataTest {
 
   @Test
   void callIsAcceptedWhileOneNodeReports() {
-    silent("node-a");
+    unreachable("node-a");
     cluster.nowNanos = 14 * CheckedCluster.SECOND_NANOS;
 
     cluster.asksFor("node-b");
@@ -70,7 +70,7 @@ class NoMoveWithoutDataTest {
     assertEquals(List.of(), cluster.broken());
   }
 
-  private void silent(String node) {
+  private void unreachable(String node) {
     cluster.truth.node(node).arrived("boot", 1, false, 0);
     cluster.commits();
   }

@@ -26,14 +26,14 @@ class OneOwnerPerEpochTest {
 
   @Test
   void anEpochThatGoesBackIsReported() {
-    cluster.orders("node-b", Role.STANDBY, 1);
+    cluster.orders("node-b", Role.BACKUP, 1);
 
     assertEquals(List.of("web went from epoch 2 back to 1"), cluster.broken());
   }
 
   @Test
   void ordersOfAnEarlierCommitMayBeStoredLate() {
-    cluster.orders("node-b", "boot", 1, new Order("web", 1, Role.STANDBY, Map.of()));
+    cluster.orders("node-b", "boot", 1, new Order("web", 1, Role.BACKUP, Map.of()));
 
     assertEquals(List.of(), cluster.broken());
   }

@@ -35,7 +35,7 @@ class OrderObeyedTest {
       cluster.commits(
           new ClusterEvent.HandoverBegun(
               group, "node-a", "node-b", 3, new Cause.NodeStandby("node-a")));
-      cluster.see(new Fact.MachineLogged("shop", "node-a", group + ": standby, epoch 3"));
+      cluster.see(new Fact.MachineLogged("shop", "node-a", group + ": backup, epoch 3"));
       cluster.see(new Fact.MachineLogged("shop", "node-b", group + ": active, epoch 3"));
     }
   }

@@ -55,7 +55,7 @@ class ServedDuringFaultsTest {
 
   @Test
   void aServiceThatMayNotRunTwiceWaitsForANodeThatCannotStopIt() {
-    isolates("");
+    selfFences("");
     cluster.truth.node("node-a").unkillable("httpd", true, 0);
 
     waits(600, "node-b");
@@ -65,7 +65,7 @@ class ServedDuringFaultsTest {
 
   @Test
   void itDoesNotWaitForANodeThatWasOnlyNeverToldToStop() {
-    isolates("");
+    selfFences("");
 
     waits(600, "node-b");
 
@@ -74,7 +74,7 @@ class ServedDuringFaultsTest {
 
   @Test
   void aFenceNeedsNoWordOfTheOldNode() {
-    isolates("fence: stop");
+    selfFences("fence: stop");
     cluster.truth.node("node-a").unkillable("httpd", true, 0);
 
     waits(600, "node-b");
@@ -174,13 +174,13 @@ class ServedDuringFaultsTest {
   }
 
   /** The old owner still runs the service, its beats arrive, and a person knows of the outage. */
-  private void isolates(String more) {
+  private void selfFences(String more) {
     cluster =
         new CheckedCluster(
             new ServedDuringFaults(),
             yaml ->
                 yaml.replace("timeout: 8s", "timeout: 30s")
-                    + "isolation: {after: 4s, do: stop}\n"
+                    + "self-fencing: {after: 4s, do: stop}\n"
                     + more);
     NodeGroundTruth owner = cluster.truth.node("node-a");
     owner.runs("httpd", true);

@@ -61,7 +61,7 @@ class SimulatedTransportTest extends TransportContract {
   }
 
   @Override
-  protected String silentPeer() {
+  protected String unreachablePeer() {
     return "web/c";
   }
 }

@@ -55,7 +55,7 @@ class FailoverBenchmark {
       defaults: {when-all-fail: stop}
       """;
 
-  private record Cluster(FakeNode owner, FakeNode standby) {}
+  private record Cluster(FakeNode owner, FakeNode backup) {}
 
   /** One failover. The processor time covers both invocations, up to the last alert. */
   private record Sample(double millisToMove, double cpuMillis, List<String> callsBeforeMove) {}
@@ -122,20 +122,20 @@ class FailoverBenchmark {
   }
 
   private static Sample failOver(LocalFunction function, Cluster cluster, DelayedCloud cloud) {
-    cluster.standby().beat(false);
+    cluster.backup().beat(false);
     cluster.owner().beat(true);
     String event = cluster.owner().streamEvent();
     cloud.forgetCalls();
     double cpuBefore = LambdaBenchmark.cpuMillis(function.pid());
     long start = System.nanoTime();
     invoke(function, event);
-    cluster.standby().obey();
-    invoke(function, cluster.standby().streamEvent());
+    cluster.backup().obey();
+    invoke(function, cluster.backup().streamEvent());
     double cpu = LambdaBenchmark.cpuMillis(function.pid()) - cpuBefore;
     List<DelayedCloud.Call> calls = cloud.calls();
     List<String> actions = calls.stream().map(DelayedCloud.Call::action).toList();
     int move = actions.indexOf("AssociateAddress");
-    if (move < 0 || !cluster.standby().isActive() || !actions.contains("Publish")) {
+    if (move < 0 || !cluster.backup().isActive() || !actions.contains("Publish")) {
       throw new IllegalStateException("no failover: " + actions + "\n" + function.output());
     }
     return new Sample((calls.get(move).atNanos() - start) / 1e6, cpu, actions.subList(0, move));

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 
-/** The dry run before a planned move. */
+/** The dry run before a switchover. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
 @Requires(Tool.MOTO)
 class MoveDryRunTest {

@@ -55,7 +55,7 @@ class CheckAsRootTest {
 
     assertEquals(1, CheckCommand.run(rebooting, new PrintStream(out), new PrintStream(err)));
     assertEquals(
-        List.of("web", "db", "isolation"),
+        List.of("web", "db", "self-fencing"),
         out.toString(StandardCharsets.UTF_8)
             .lines()
             .filter(line -> line.endsWith("(chmod go-w " + open + ")"))

@@ -3,9 +3,9 @@ package dev.handoff.beacon.footprint;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.http.FaultInjectingProxy;
 import dev.handoff.testing.oci.LocalOci;
 import java.io.IOException;
@@ -86,7 +86,7 @@ public final class FaultyCloud implements AutoCloseable {
         "web",
         "a",
         BeatSpec.DEFAULT,
-        Isolation.IGNORE,
+        SelfFencing.IGNORE,
         List.of(
             Plans.group(
                 "front",

@@ -18,8 +18,8 @@ import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.FreeUdpPort;
 import dev.handoff.testing.Slow;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class LinkInBeaconTest {
     cloud = new FakeCloud();
     var link = new LinkSpec(FreeUdpPort.find(), Duration.ofMillis(50), Duration.ofMinutes(1));
     var timing = new BeatSpec(Duration.ofMillis(200), Duration.ofMinutes(2), link);
-    cloud.plan(Plans.of("1", timing, Isolation.IGNORE, List.of()));
+    cloud.plan(Plans.of("1", timing, SelfFencing.IGNORE, List.of()));
     var own = new LinkEndpoint(LinkConfig.format(address), keys.publicKey());
     cloud.order(
         Plans.orders("boot", 1, "1", List.of(), List.of(new LinkPeer("b", "boot", own, null))));

@@ -28,12 +28,12 @@ class StoreSourceAddressTest {
   void aSocketIsNeverBoundToAnAddressThatMoves() throws Exception {
     ip("add");
     try {
-      FloatingAddresses.follow(movingBetweenNodes(SECOND));
+      FloatingAddresses.configure(movingBetweenNodes(SECOND));
       assertEquals(HERE, sourceOn("lo"));
-      FloatingAddresses.follow(movingBetweenNodes(HERE));
+      FloatingAddresses.configure(movingBetweenNodes(HERE));
       assertEquals(SECOND, sourceOn("lo"));
     } finally {
-      FloatingAddresses.follow(Plans.of("0"));
+      FloatingAddresses.configure(Plans.of("0"));
       ip("del");
     }
   }

@@ -179,7 +179,7 @@ final class NetworkTest {
     return new ClusterSpec(
         plain.cluster(),
         plain.beat(),
-        plain.isolation(),
+        plain.selfFencing(),
         Fencing.STOP,
         plain.limits(),
         plain.symmetric(),

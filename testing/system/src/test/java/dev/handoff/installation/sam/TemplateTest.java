@@ -112,7 +112,7 @@ class TemplateTest {
     assertTrue(topic.denies(by(publish, "arn:aws:iam::111122223333:role/handoff-node")));
     assertTrue(topic.denies(by(publish, "arn:aws:iam::111122223333:user/somebody")));
     assertFalse(topic.denies(publish.where("aws:PrincipalIsAWSService", "true")));
-    assertTrue(topic.allows(alarm(publish, "handoff-troubles")));
+    assertTrue(topic.allows(alarm(publish, "handoff-evaluation-errors")));
     assertFalse(topic.allows(alarm(publish, "payroll")));
   }
 

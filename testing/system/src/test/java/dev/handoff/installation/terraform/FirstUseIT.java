@@ -69,7 +69,7 @@ class FirstUseIT extends ProxyPairCase {
   }
 
   private void mistype() throws Exception {
-    String standby = haproxy("lb1");
+    String backup = haproxy("lb1");
     List<String> before = List.of(haproxy("lb2"), address().associationId());
     Typos typos = new Typos(shell, machines);
     try (SteadyClient client = machines.client("lb2");
@@ -77,9 +77,9 @@ class FirstUseIT extends ProxyPairCase {
       typos.wrongSocketInTheSpec(people);
       awaitReady("lb2");
       typos.wrongKeyInTheBeaconsSettings();
-      assertEquals(standby, haproxy("lb1"));
+      assertEquals(backup, haproxy("lb1"));
       // A beacon that leaves its cluster stops its node's services.
-      typos.beaconRemovedFromTheStandby();
+      typos.beaconRemovedFromTheBackup();
       awaitReady("lb2");
       client.assertAllAnswersAre("lb2");
     }
@@ -136,7 +136,7 @@ class FirstUseIT extends ProxyPairCase {
             .orElseThrow()
             .replace("rtb-0aaa", table);
 
-    follow(
+    configure(
         "guides/add-address.md",
         "## Add it",
         spec -> spec.replace(" runs: everywhere\n", " runs: everywhere\n" + route + "\n"));
@@ -158,11 +158,11 @@ class FirstUseIT extends ProxyPairCase {
         "  lb3: {instance: %s, interface: %s}\n"
             .formatted(instance("lb3").instanceId(), interfaceOf("lb3"));
 
-    follow(
+    configure(
         "guides/replace-node.md",
         "## Add the new node",
         spec -> spec.replace("\nnodes:\n", "\nnodes:\n" + entry));
-    follow(
+    configure(
         "guides/replace-node.md",
         "## Remove the old node",
         spec -> spec.replaceFirst("  lb2:\n.*\n.*\n", ""));
@@ -175,8 +175,8 @@ class FirstUseIT extends ProxyPairCase {
     String holder = holder();
     String process = haproxy(holder);
 
-    follow("guides/uninstall.md", "## 1. Stop managing the cluster", UnaryOperator.identity());
-    follow("guides/uninstall.md", "### On AWS", UnaryOperator.identity());
+    configure("guides/uninstall.md", "## 1. Stop managing the cluster", UnaryOperator.identity());
+    configure("guides/uninstall.md", "### On AWS", UnaryOperator.identity());
 
     assertEquals(holder, machines.ask(holder()));
     assertEquals(process, haproxy(holder), "the service was restarted");

@@ -42,7 +42,7 @@ final class FirstUseWithSamIT extends ProxyPairCase {
     removeTheBackupAndEnrollItAgain();
     try (SteadyClient client = machines.client("lb1")) {
       addAnAddress();
-      follow("guides/upgrade.md", "### With SAM", UnaryOperator.identity());
+      configure("guides/upgrade.md", "### With SAM", UnaryOperator.identity());
       remove();
       client.assertAllAnswersAre("lb1");
     }
@@ -122,14 +122,14 @@ final class FirstUseWithSamIT extends ProxyPairCase {
 
   private void remove() throws Exception {
     String link = linkGroup();
-    follow("guides/uninstall.md", "## 1. Stop managing the cluster", UnaryOperator.identity());
+    configure("guides/uninstall.md", "## 1. Stop managing the cluster", UnaryOperator.identity());
 
     // Each of these would make CloudFormation fail to delete the stack.
     assertFalse(tablesAreProtected());
     assertFalse(shell.type(POLICIES).contains(name));
     machines.names().forEach(node -> assertFalse(securityGroupsOf(node).contains(link), node));
 
-    follow("guides/uninstall.md", "### With SAM", UnaryOperator.identity());
+    configure("guides/uninstall.md", "### With SAM", UnaryOperator.identity());
     assertFalse(shell.type("aws dynamodb list-tables").contains(name));
     assertNothingIsLeft();
   }

@@ -133,7 +133,7 @@ abstract class OraclePairCase {
     String carrier = vcn.reservedIp(subnet, CARRIER);
     vcn.assign(carrier, vnic("lb2"));
     vcn.assignPublicIp(publicIp, carrier);
-    // The standby's outside-check asks this address too, also while no client does.
+    // The backup's outside-check asks this address too, also while no client does.
     ScheduledExecutorService network = Executors.newSingleThreadScheduledExecutor();
     var _ = network.scheduleWithFixedDelay(this::followTheCloud, 0, 200, TimeUnit.MILLISECONDS);
     parts.add(network);

@@ -32,7 +32,7 @@ import picocli.CommandLine;
 @Requires(Tool.TERRAFORM)
 class OwnTerraformOnOracleTest {
 
-  private static final String STANDBY = "ocid1.vnic.oc1..standby";
+  private static final String BACKUP = "ocid1.vnic.oc1..backup";
 
   @TempDir Path folder;
 
@@ -68,14 +68,14 @@ class OwnTerraformOnOracleTest {
       Files.writeString(module.resolve("main.tf"), text);
       assertEquals(
           Set.of(), own.changes(), () -> own.run("show", "-no-color", "next.plan").output());
-      tenancy.records.of("privateip").getFirst().addProperty("vnicId", STANDBY);
+      tenancy.records.of("privateip").getFirst().addProperty("vnicId", BACKUP);
       tenancy.oci.policy(request -> request.method().equals("GET"));
 
       String applied = own.run("apply", "-no-color", "next.plan").output();
 
       assertTrue(applied.contains("0 added, 0 changed, 0 destroyed"), applied);
       assertEquals(
-          List.of(STANDBY),
+          List.of(BACKUP),
           tenancy.records.of("privateip").stream().map(ip -> Records.text(ip, "vnicId")).toList());
     }
   }

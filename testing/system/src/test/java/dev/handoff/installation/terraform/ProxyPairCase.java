@@ -116,7 +116,7 @@ abstract class ProxyPairCase {
   }
 
   /** Types the commands of a guide. Where it opens an editor, the spec is changed. */
-  void follow(String page, String heading, UnaryOperator<String> edit) throws IOException {
+  void configure(String page, String heading, UnaryOperator<String> edit) throws IOException {
     for (String line : Workstation.steps(page, heading)) {
       if (line.startsWith("editor cluster.yaml")) {
         Path spec = shell.directory.resolve("cluster.yaml");

@@ -120,7 +120,7 @@ class TerraformIT {
                   .ec2(Duration.ofMinutes(1))) {
         start(installed);
         String owner = first.nodes().getFirst().name();
-        String standby = first.nodes().getLast().name();
+        String backup = first.nodes().getLast().name();
 
         ec2.terminateInstances(r -> r.instanceIds(owner));
         installed.second.beat(false);
@@ -129,7 +129,7 @@ class TerraformIT {
         String successor =
             second.nodes().stream()
                 .map(NodeSpec::name)
-                .filter(name -> !name.equals(standby))
+                .filter(name -> !name.equals(backup))
                 .findFirst()
                 .orElseThrow();
         FakeNode third = installed.add(second, successor);
@@ -137,10 +137,10 @@ class TerraformIT {
         installed.pump();
 
         assertEquals(
-            new Place.AtNode(standby), place(server, "pool", second, address), installed::output);
+            new Place.AtNode(backup), place(server, "pool", second, address), installed::output);
         ClusterRecord record = installed.record();
-        assertEquals(Set.of(standby, successor), record.nodes().keySet(), installed::output);
-        assertEquals(NodeRecord.Presence.PRESENT, record.node(successor).presence());
+        assertEquals(Set.of(backup, successor), record.nodes().keySet(), installed::output);
+        assertEquals(NodeRecord.Presence.ONLINE, record.node(successor).presence());
         assertFalse(third.isActive());
         assertFalse(terraform.changes().contains("aws_eip.web"));
       }

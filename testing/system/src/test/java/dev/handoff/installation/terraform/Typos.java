@@ -18,7 +18,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * The scenes of {@link FirstUseIT} in which an operator mistypes. lb2 serves, and lb1 stands by.
+ * The scenes of {@link FirstUseIT} in which an operator mistypes. lb2 serves, and lb1 is the
+ * backup.
  */
 record Typos(Workstation shell, Machines machines) {
 
@@ -39,7 +40,7 @@ record Typos(Workstation shell, Machines machines) {
     shell.type("handoff apply cluster.yaml");
   }
 
-  /** {@code handoff enroll} and the Ansible play both stop at the standby, and change nothing. */
+  /** {@code handoff enroll} and the Ansible play both stop at the backup, and change nothing. */
   void wrongKeyInTheBeaconsSettings() throws Exception {
     List<String> before = beacons();
     Path variables = shell.directory.resolve("terraform.tfvars");
@@ -67,7 +68,7 @@ record Typos(Workstation shell, Machines machines) {
   }
 
   /** The play installs what is missing, exactly as {@code handoff enroll} does. */
-  void beaconRemovedFromTheStandby() throws Exception {
+  void beaconRemovedFromTheBackup() throws Exception {
     String configuration = machines.get("lb1").sh("cat /etc/handoff/beacon.yaml");
     String owner = beacons().getLast();
     shell.type("handoff enroll --remove lb1");

@@ -19,7 +19,7 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.BeatSpec;
-import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.Slow;
 import dev.handoff.testing.oci.Fault;
 import dev.handoff.testing.oci.OciRequest;
@@ -270,7 +270,7 @@ class BeaconByOciTest {
         TestNodes.CLUSTER,
         "n1",
         BeatSpec.DEFAULT,
-        Isolation.IGNORE,
+        SelfFencing.IGNORE,
         List.of(),
         List.of(),
         List.of(),

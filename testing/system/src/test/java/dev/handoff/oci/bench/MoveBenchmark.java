@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * jars. That command also runs this source file on the classes of other builds.
  *
  * <p>For each line of input, the owner loses its power. The output has a line for each request of
- * the function, from the standby's invocation to the call that moves the address: the milliseconds
+ * the function, from the backup's invocation to the call that moves the address: the milliseconds
  * since the invocation, the method and the path. An empty line ends each such list, and the start.
  */
 final class MoveBenchmark {
@@ -52,8 +52,8 @@ final class MoveBenchmark {
     site.oci.faults().always(this::note, new Fault.Delay(latency));
     for (int round = 0; ; round++) {
       String owner = NODES.get(round % 2);
-      String standby = NODES.get((round + 1) % 2);
-      site.awaitBeats(standby, 15);
+      String backup = NODES.get((round + 1) % 2);
+      site.awaitBeats(backup, 15);
       IO.println();
       if (IO.readln() == null) {
         return;
@@ -61,7 +61,7 @@ final class MoveBenchmark {
       failingOver = true;
       arrivals.clear();
       site.process(owner).losePower();
-      site.awaitSettled(standby);
+      site.awaitSettled(backup);
       failingOver = false;
       printRequests();
       site.process(owner).boot();

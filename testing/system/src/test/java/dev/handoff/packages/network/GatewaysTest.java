@@ -89,7 +89,7 @@ class GatewaysTest {
    * the hook does not see, which docs/recipes/nat.md names as a limit.
    */
   @Test
-  void natKeepsAllConnectionsThroughAPlannedMoveAndBack() throws Exception {
+  void natKeepsAllConnectionsThroughASwitchoverAndBack() throws Exception {
     bed.api().setDelays(new Delays(Duration.ofSeconds(2), Duration.ZERO));
     try (Traffic flows = nat(recipe("nat/cluster.yaml"))) {
       for (VirtualMachine node : List.of(b, a)) {
@@ -174,7 +174,7 @@ class GatewaysTest {
       String second = get(client);
       assertNotEquals(first, second);
       String table = "echo show table app | socat - /run/haproxy/admin.sock || :";
-      bed.await("the table on the standby", () -> b.sh(table).contains(client));
+      bed.await("the table on the backup", () -> b.sh(table).contains(client));
 
       a.cutPower();
       awaitGroupOn(b);
@@ -187,7 +187,7 @@ class GatewaysTest {
     return Files.readString(Path.of("../../infra/examples", file));
   }
 
-  /** Sets both nodes up, and returns flows of which the standby has a copy. */
+  /** Sets both nodes up, and returns flows of which the backup has a copy. */
   private Traffic nat(String spec) throws Exception {
     for (VirtualMachine node : bed.nodes()) {
       node.sh("systemctl stop conntrackd; conntrack -F; " + SETUP + NatCase.PAIR);

@@ -148,14 +148,14 @@ abstract class NatCase {
     return on(node, "conntrack -L -d " + SERVER + "; journalctl -u conntrackd -n 20 -o cat");
   }
 
-  /** Waits until a standby knows each open connection of its peer, apart from the lookups. */
-  void awaitCopiesOn(Host standby) throws Exception {
-    Host owner = standby.equals(A) ? B : A;
-    machine(standby)
+  /** Waits until a backup knows each open connection of its peer, apart from the lookups. */
+  void awaitCopiesOn(Host backup) throws Exception {
+    Host owner = backup.equals(A) ? B : A;
+    machine(backup)
         .await(
-            "the copies on " + standby.name(),
+            "the copies on " + backup.name(),
             () ->
-                connections(standby, CONNTRACKD + "-e")
+                connections(backup, CONNTRACKD + "-e")
                     .containsAll(connections(owner, "conntrack -L --src-nat 2>/dev/null")));
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the standby of a NAT gateway knows, and what it makes of that when it takes over. */
+/** What the backup of a NAT gateway knows, and what it makes of that when it takes over. */
 @Tag(Turn.ONE)
 class NatTakeoverTest extends NatCase {
 
@@ -101,7 +101,7 @@ class NatTakeoverTest extends NatCase {
     Traffic flows = gateway();
     flows.hold(40);
     awaitCopiesOn(B);
-    // The standby's own connection to the server has the port that a client's needs there.
+    // The backup's own connection to the server has the port that a client's needs there.
     String port =
         on(
             A,
@@ -151,7 +151,7 @@ class NatTakeoverTest extends NatCase {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void replacedStandbyGetsTheOlderConnections(boolean ownerFirst) throws Exception {
+  void replacedBackupGetsTheOlderConnections(boolean ownerFirst) throws Exception {
     on(A, SETUP + "10.0.0.0/16 10.0.1.10 10.0.3.10");
     moveTo(A);
     Traffic flows = open(SERVER);
@@ -164,7 +164,7 @@ class NatTakeoverTest extends NatCase {
   }
 
   @Test
-  void standbyWarnsWhileItHearsNothingAndThenCatchesUp() throws Exception {
+  void backupWarnsWhileItHearsNothingAndThenCatchesUp() throws Exception {
     Traffic flows = gateway();
     awaitCopiesOn(B);
     // It loses its copies, and does not hear the answer to its one request for them.

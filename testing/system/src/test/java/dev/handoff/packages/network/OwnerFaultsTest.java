@@ -150,7 +150,7 @@ class OwnerFaultsTest extends WebPairCase {
     Thread.sleep(MORE_THAN_TIMEOUT);
     assertNotMoved();
     assertEquals(before, List.of(web(holder), unit()));
-    assertEquals(List.of(), events(ClusterEvent.NodeSilent.class));
+    assertEquals(List.of(), events(ClusterEvent.NodeUnreachable.class));
   }
 
   @Test
@@ -166,7 +166,7 @@ class OwnerFaultsTest extends WebPairCase {
 
     holder.sh("systemctl start handoff-beacon");
 
-    awaitReturnAsStandby();
+    awaitReturnAsBackup();
     assertMoved();
   }
 
@@ -177,7 +177,7 @@ class OwnerFaultsTest extends WebPairCase {
 
     holder.sh(SIGNAL_BEACON + "CONT");
 
-    awaitReturnAsStandby();
+    awaitReturnAsBackup();
     assertMoved();
   }
 
@@ -192,7 +192,7 @@ class OwnerFaultsTest extends WebPairCase {
       awaitMove();
       assertFalse(holder.isOn(), this::seen);
       bed.startAll();
-      awaitReturnAsStandby();
+      awaitReturnAsBackup();
       assertMoved();
     } finally {
       bed.apply(spec());
@@ -208,7 +208,7 @@ class OwnerFaultsTest extends WebPairCase {
     assertEquals("", web(holder), this::seen);
     assertTrue(clients.servedSince(cut).contains(holder.name()), "the cut kept clients away too");
     bed.vpc().reconnect();
-    awaitReturnAsStandby();
+    awaitReturnAsBackup();
     assertMoved();
   }
 
@@ -229,7 +229,7 @@ class OwnerFaultsTest extends WebPairCase {
     bed.await("the restart", () -> hasFailedOnce() && cluster.isUp(GROUP, holder));
   }
 
-  private void awaitReturnAsStandby() throws Exception {
+  private void awaitReturnAsBackup() throws Exception {
     bed.await("the node's return", () -> cluster.isAtRest() && web(holder).isEmpty());
   }
 

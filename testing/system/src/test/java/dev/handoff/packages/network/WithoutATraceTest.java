@@ -57,7 +57,7 @@ class WithoutATraceTest {
           spec -> spec + "constraints: [{type: location, group: front, node: node-b, score: 50}]\n",
           spec -> spec + "probes: {disk: {type: disk}}\n",
           spec -> spec.replace("interval: 500ms", "interval: 400ms"),
-          spec -> spec + "isolation: {after: 20s, do: stop}\n",
+          spec -> spec + "self-fencing: {after: 20s, do: stop}\n",
           spec -> spec.replaceAll(" +exporter: .*\n", ""));
 
   @SuppressWarnings("InlineFormatString") // The script is too long to stand inside a call.

@@ -35,7 +35,7 @@ class YearOfUpkeepTest {
   private static final String REINSTALL =
       "DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1 apt-get install -y --reinstall ";
 
-  /** Each runs on the standby and then on the owner. */
+  /** Each runs on the backup and then on the owner. */
   private static final List<String> CHORES =
       List.of(
           "timeout 20 docker ps || :",
@@ -111,16 +111,16 @@ class YearOfUpkeepTest {
   void onlyARebootOfTheOwnerMovesTheGroupAndNothingRunsTwice() throws Exception {
     for (int i = 0; i < REBOOTS; i++) {
       VirtualMachine owner = owner();
-      VirtualMachine standby = bed.peerOf(owner);
+      VirtualMachine backup = bed.peerOf(owner);
       if (i < CHORES.size()) {
         String chore = CHORES.get(i);
-        withoutFailover("standby: " + chore, () -> standby.sh(chore));
+        withoutFailover("backup: " + chore, () -> backup.sh(chore));
         withoutFailover("owner: " + chore, () -> owner.sh(chore));
       }
       boolean hard = i % 3 == 2;
       String kind = hard ? "hard reboot" : "reboot";
       if (i % 2 == 0) {
-        withoutFailover("standby: " + kind, () -> reboot(standby, hard));
+        withoutFailover("backup: " + kind, () -> reboot(backup, hard));
       } else {
         advance("owner: " + kind, () -> reboot(owner, hard));
       }

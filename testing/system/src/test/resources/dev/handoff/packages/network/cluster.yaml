@@ -1,7 +1,7 @@
 # One group on two machines: an address, a web server that the beacon runs itself, and a unit.
 cluster: web
 beat: {interval: 500ms, timeout: 7s}
-isolation: {after: 3s, do: stop}
+self-fencing: {after: 3s, do: stop}
 fence: none
 limits: {max-moves: 100, window: 1h}
 defaults: {resource-stickiness: 200, migration-threshold: 2, failure-timeout: 0s}

@@ -1,7 +1,7 @@
 # Debian's servers in one group. A single counted failure would move it.
 cluster: web
 beat: {interval: 1s, timeout: 15s}
-isolation: {do: ignore}
+self-fencing: {do: ignore}
 fence: none
 limits: {max-moves: 100, window: 1h}
 defaults: {resource-stickiness: 200, migration-threshold: 1}

@@ -3,7 +3,7 @@ package dev.handoff.tools.acceptance;
 /** The checks of an acceptance run, in report order. */
 public enum AcceptanceCheck {
   START("The cluster starts", "Both beacons report, and one node serves every address."),
-  OPERATOR_MOVE("An operator moves the group", "The addresses follow a planned move."),
+  OPERATOR_MOVE("An operator moves the group", "The addresses follow a switchover."),
   SERVICE_KILLED("The service is killed", "A failed service moves the addresses."),
   STORE_CUT_OFF(
       "A node is cut off from the store",
@@ -12,7 +12,7 @@ public enum AcceptanceCheck {
   URGENT_HEARTBEAT(
       "Urgent heartbeats arrive within 2 s",
       "The controller decides at most 2 s after a node has noticed a failure."),
-  ALERTS("Alerts arrive", "A subscriber of the topic gets an alert for each unplanned failover."),
+  ALERTS("Alerts arrive", "A subscriber of the topic gets an alert for each failover."),
   DOCTOR(
       "'handoff doctor' reports no failure",
       "Permissions, tags, network and triggers are correct."),

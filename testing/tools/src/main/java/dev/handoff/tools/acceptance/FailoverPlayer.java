@@ -60,7 +60,7 @@ final class FailoverPlayer {
     if (group.state() != GroupState.ACTIVE || group.owner() == null) {
       return Poller.PollResult.missing(group.name() + " is " + group.state());
     }
-    if (group.standbyCandidates().isEmpty()) {
+    if (group.backups().isEmpty()) {
       return Poller.PollResult.missing("no other node could take over " + group.ineligible());
     }
     for (Warning warning : view.warnings()) {
@@ -117,8 +117,7 @@ final class FailoverPlayer {
     Instant now = time.now();
     testbed
         .controller()
-        .operate(
-            new OperatorCommand.Move(group.name(), group.standbyCandidates().getFirst(), MOVE));
+        .operate(new OperatorCommand.Move(group.name(), group.backups().getFirst(), MOVE));
     return now;
   }
 

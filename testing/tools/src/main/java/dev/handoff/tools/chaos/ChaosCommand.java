@@ -65,7 +65,7 @@ public final class ChaosCommand extends BaseCommand {
       paramLabel = "KIND",
       description =
           "Run only the seeds with one kind of settings: defaults, follows, groups, init,"
-              + " isolation, varied, slow or calm.")
+              + " self-fencing, varied, slow or calm.")
   private @Nullable SettingsKind settings;
 
   @Option(

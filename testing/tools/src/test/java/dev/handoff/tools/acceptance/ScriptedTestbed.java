@@ -47,7 +47,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   private final List<JournalEntry> journal = new ArrayList<>();
   private final List<ReceivedAlert> alerts = new ArrayList<>();
   private String owner = "node-a";
-  private String standby = "node-b";
+  private String backup = "node-b";
 
   AcceptanceReport run() {
     return new Checks(this, time, _ -> {}).run();
@@ -56,8 +56,8 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   private void move() {
     time.pause(SECOND);
     String from = owner;
-    owner = standby;
-    standby = from;
+    owner = backup;
+    backup = from;
     long number = journal.size() + 1L;
     var changed =
         new ClusterEvent.OwnerChanged(
@@ -65,7 +65,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
             from,
             owner,
             number,
-            new Cause.NodeSilent(from),
+            new Cause.NodeUnreachable(from),
             List.of("route"),
             detection,
             SECOND,
@@ -109,10 +109,10 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
         """
         {"cluster": "acceptance", "at": "2026-01-01T00:00:00Z", "maintenance": false,
          "groups": [{"name": "front", "state": "active", "owner": "%1$s", "epoch": 1, "managed": true,
-                     "standbyCandidates": ["%2$s"], "service": {"state": "served"}}],
+                     "backups": ["%2$s"], "service": {"state": "served"}}],
          "addresses": [{"name": "route", "kind": "route", "node": "%1$s", "place": "", "known": true}]}
         """
-            .formatted(owner, standby);
+            .formatted(owner, backup);
     try {
       return Json.read(json, ClusterView.class);
     } catch (MalformedMessageException e) {

@@ -53,7 +53,7 @@ final class AwsApiServerTest {
     return new ClusterSpec(
         withTopic.cluster(),
         withTopic.beat(),
-        withTopic.isolation(),
+        withTopic.selfFencing(),
         withTopic.fence(),
         withTopic.limits(),
         withTopic.symmetric(),

@@ -133,7 +133,7 @@ final class AwsChecks {
     String group = testbed.controller().status().groups().getFirst().name();
     long last = testbed.controller().history(1).getLast().number();
     try (OpenConnection connection = new OpenConnection(new InetSocketAddress(publicIp, 80))) {
-      testbed.controller().operate(new OperatorCommand.Move(group, standby(), MOVE));
+      testbed.controller().operate(new OperatorCommand.Move(group, backup(), MOVE));
       poller.until("the group has moved", MOVE_TIMEOUT, () -> moved(last));
       testbed.controller().operate(new OperatorCommand.Clear(group, null));
       installation.time().pause(PROPAGATION);
@@ -147,12 +147,12 @@ final class AwsChecks {
   }
 
   /** Waits for a node that can take over. After a move, the former owner needs a moment. */
-  private String standby() throws ClusterClientException {
+  private String backup() throws ClusterClientException {
     return poller.until(
         "another node can take over",
         MOVE_TIMEOUT,
         () ->
-            testbed.controller().status().groups().getFirst().standbyCandidates().stream()
+            testbed.controller().status().groups().getFirst().backups().stream()
                 .findFirst()
                 .map(PollResult::found)
                 .orElseGet(() -> PollResult.missing("none can")));
@@ -169,7 +169,7 @@ final class AwsChecks {
     Tag tag = Tag.builder().key("handoff").value(installation.deployment().tables()).build();
     GroupView group = testbed.controller().status().groups().getFirst();
     long last = testbed.controller().history(1).getLast().number();
-    String target = standby();
+    String target = backup();
     AwsApi.call(
         "DeleteTags", () -> api.ec2().deleteTags(r -> r.resources(address.allocation()).tags(tag)));
     OperatorCommand move = new OperatorCommand.Move(group.name(), target, MOVE);

@@ -9,8 +9,8 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.lab.net.ProbeClient;
-import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.lab.net.SteadyCaller;
+import dev.handoff.lab.net.UrlCall;
 import dev.handoff.tools.acceptance.AcceptanceCheck;
 import dev.handoff.tools.acceptance.CheckResult;
 import dev.handoff.tools.acceptance.Failover.AcceptedCalls;
@@ -53,7 +53,7 @@ public final class AwsTestbed implements Testbed {
   private final ClusterSpec spec;
   private final AlertQueue alerts;
   private final String publicIp;
-  private final ProbeClient publicClient;
+  private final SteadyCaller publicClient;
   private final Map<String, Client> clients = new LinkedHashMap<>();
   private final Instant begun;
 
@@ -100,7 +100,7 @@ public final class AwsTestbed implements Testbed {
     this.commands = new NodeCommands(api, time);
     this.alerts = new AlertQueue(api, queue);
     this.publicIp = publicIp;
-    this.publicClient = ProbeClient.start(new UrlProbe(URI.create(url(publicIp))));
+    this.publicClient = SteadyCaller.start(new UrlCall(URI.create(url(publicIp))));
     RemoteClient.Source file =
         () -> commands.run(clientInstance, "cat /run/handoff-acceptance/seen.json");
     spec.addresses()

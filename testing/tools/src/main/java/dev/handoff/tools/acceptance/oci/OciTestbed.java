@@ -15,8 +15,8 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.lab.net.ProbeClient;
-import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.lab.net.SteadyCaller;
+import dev.handoff.lab.net.UrlCall;
 import dev.handoff.tools.acceptance.AcceptanceCheck;
 import dev.handoff.tools.acceptance.CheckResult;
 import dev.handoff.tools.acceptance.Failover.AcceptedCalls;
@@ -54,7 +54,7 @@ public final class OciTestbed implements Testbed {
   private final ClusterSpec spec;
   private final Messages messages;
   private final Poller poller;
-  private final ProbeClient publicClient;
+  private final SteadyCaller publicClient;
   private final Map<String, Client> clients = new LinkedHashMap<>();
 
   /**
@@ -91,7 +91,7 @@ public final class OciTestbed implements Testbed {
     this.client = new InstallationClient(installation, spec.cluster());
     this.poller = new Poller(installation.time());
     this.messages = new Messages(urls, installation.time());
-    this.publicClient = ProbeClient.start(new UrlProbe(URI.create(url(publicIp))));
+    this.publicClient = SteadyCaller.start(new UrlCall(URI.create(url(publicIp))));
     spec.addresses().forEach(address -> clients.put(address.name(), client(address)));
   }
 

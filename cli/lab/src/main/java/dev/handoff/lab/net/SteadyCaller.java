@@ -1,0 +1,85 @@
+package dev.handoff.lab.net;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Sends a request every few milliseconds. Requests overlap, so a hung one does not hide a recovery.
+ *
+ * <p>Concurrency is limited to avoid overloading a slow server.
+ */
+public final class SteadyCaller implements AutoCloseable {
+
+  /** Connect timeout, and also read timeout. */
+  static final int TIMEOUT_MILLIS = 1_000;
+
+  private static final Duration INTERVAL = Duration.ofMillis(10);
+  private static final int MAX_CONCURRENT = 16;
+
+  private final Request request;
+  private final OutageLog gaps = new OutageLog(System.nanoTime());
+  private final Semaphore free = new Semaphore(MAX_CONCURRENT);
+  private volatile boolean closed;
+
+  private SteadyCaller(Request request) {
+    this.request = request;
+  }
+
+  /** One request on a new connection. */
+  @FunctionalInterface
+  public interface Request {
+
+    /**
+     * Sends the request.
+     *
+     * @return whether it succeeded
+     * @throws IOException if there was no response
+     */
+    boolean succeeds() throws IOException;
+  }
+
+  /** Starts probing. */
+  public static SteadyCaller start(Request request) {
+    SteadyCaller loop = new SteadyCaller(request);
+    Thread.ofVirtual().name("client of " + request).start(loop::run);
+    return loop;
+  }
+
+  /** Starts probing a loopback port. */
+  public static SteadyCaller start(int port) {
+    return start(new PortCall(port));
+  }
+
+  /** Returns the outages seen. */
+  public OutageLog gaps() {
+    return gaps;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+
+  private void run() {
+    while (!closed) {
+      if (free.tryAcquire()) {
+        Thread.ofVirtual().start(this::probe);
+      }
+      LockSupport.parkNanos(INTERVAL.toNanos());
+    }
+  }
+
+  private void probe() {
+    try {
+      if (request.succeeds()) {
+        gaps.recordSuccess(System.nanoTime());
+      }
+    } catch (IOException e) {
+      // The outage log shows a failed request as a gap.
+    } finally {
+      free.release();
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package dev.handoff.controller.change;
+
+import dev.handoff.controller.handover.Holders;
+import dev.handoff.controller.handover.Holders.ReportedState;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Services that are new to their group. They may already run on any node: started by hand, or left
+ * there by an earlier spec. The controller has every node inspect a service (Pacemaker says
+ * "probe") before its first start. The owner's plan omits it until each other node has reported it
+ * down, and no other node holds the group or shows a service that the spec lacks.
+ */
+public final class PendingInspections {
+
+  private PendingInspections() {}
+
+  /** Returns the assignment of a group that a new spec defines, given the record before it. */
+  public static Assignment afterApply(ClusterRecord before, GroupSpec group) {
+    Assignment now = before.group(group.name());
+    List<String> controlled =
+        before.spec().group(group.name()).map(g -> names(g, _ -> true)).orElse(List.of());
+    if (now.isNew()) {
+      return now; // FirstStart waits for the inspections of a new group.
+    }
+    Predicate<String> added =
+        service -> before.spec().group(group.name()).flatMap(g -> g.resource(service)).isEmpty();
+    Map<String, Holder> holders = new TreeMap<>(now.holders());
+    if (!controlled.containsAll(names(group, added.negate()))) {
+      // A service that was unmanaged may run on any node.
+      before
+          .nodes()
+          .forEach((name, node) -> {
+            if (node.presence() == Presence.ONLINE) {
+              holders.putIfAbsent(name, Holder.inferred(now.epoch() - 1));
+            }
+          });
+    }
+    return now.withHolders(holders)
+        .withAwaitingInspection(names(group, added.or(now.awaitingInspection()::contains)));
+  }
+
+  /** Returns the assignment with the services that still await an inspection. */
+  public static Assignment update(
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    Assignment now = record.group(group.name());
+    if (!now.otherHolders().isEmpty()
+        || heard(verdicts).anyMatch(beat -> beat.reportsUnknownService(record.spec()))) {
+      return now;
+    }
+    Predicate<String> elsewhere =
+        service ->
+            verdicts.entrySet().stream()
+                .filter(node -> !node.getKey().equals(now.owner()))
+                .anyMatch(node ->
+                    isDue(record.node(node.getKey()), node.getValue(), service)
+                        || runs(record, group, node.getKey(), node.getValue(), service));
+    return now.withAwaitingInspection(now.awaitingInspection().stream().filter(elsewhere).toList());
+  }
+
+  /** Whether a reachable node will soon report a new service. That beat is not urgent. */
+  public static boolean isReportExpected(Assignment now, Map<String, LivenessVerdict> verdicts) {
+    return heard(verdicts)
+        .filter(beat -> !beat.node().equals(now.owner()))
+        .anyMatch(
+            beat -> now.awaitingInspection().stream().anyMatch(s -> beat.resource(s).isEmpty()));
+  }
+
+  private static Stream<Beat> heard(Map<String, LivenessVerdict> verdicts) {
+    return verdicts.values().stream().flatMap(verdict -> verdict.heard().stream());
+  }
+
+  /** Whether a node has yet to report the state of a service. Offline nodes are not asked. */
+  public static boolean isDue(NodeRecord node, LivenessVerdict verdict, String service) {
+    return verdict instanceof LivenessVerdict.Unreadable
+        ? !node.isKnownToBeGone()
+        : verdict
+            .heard()
+            .filter(
+                beat -> beat.resource(service).filter(s -> s.state() != State.UNKNOWN).isEmpty())
+            .isPresent();
+  }
+
+  private static boolean runs(
+      ClusterRecord record, GroupSpec group, String node, LivenessVerdict verdict, String service) {
+    return (!verdict.isOffline()
+            || verdict.leaseMayLast()
+            || Holders.keepsRunning(record, group, node, verdict))
+        && verdict
+            .lastBeat()
+            .flatMap(beat -> beat.resource(service).filter(new ReportedState(beat, group)::isUp))
+            .isPresent();
+  }
+
+  private static List<String> names(GroupSpec group, Predicate<String> filter) {
+    return group.controlledServices().stream().map(Service::name).filter(filter).toList();
+  }
+}

@@ -1,0 +1,120 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.eligibility.SwitchoverGate;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fitness;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Keeps the {@link Fitness} of each node: since when it is ready, and which moves to it failed. */
+public final class FitnessUpdate {
+
+  private FitnessUpdate() {}
+
+  /**
+   * Returns the record with what the newest beats show.
+   *
+   * @param read the record before these beats
+   */
+  public static ClusterRecord update(
+      ClusterRecord read,
+      ClusterRecord record,
+      Map<String, LivenessVerdict> verdicts,
+      Instant now) {
+    if (record.spec().limits().failbackDelay().isZero()) {
+      return record;
+    }
+    Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
+    nodes.replaceAll((name, node) -> {
+      LivenessVerdict verdict = verdicts.get(name);
+      if (verdict == null || verdict instanceof LivenessVerdict.Unreadable) {
+        return node;
+      }
+      Beat beat = verdict.heard().orElse(null);
+      // A probe that comes and goes must not pull a group back each time.
+      boolean probesAreSteady = node.probes().equals(read.node(name).probes());
+      Map<String, Fitness> fitnessByGroup = new TreeMap<>();
+      for (GroupSpec group : record.spec().groups()) {
+        Fitness before = node.fitness(group.name());
+        Instant since =
+            probesAreSteady ? Objects.requireNonNullElse(before.readySince(), now) : now;
+        boolean ready =
+            beat != null && SwitchoverGate.isReady(new Eligibility(record, group, beat));
+        // A wrong clock may have written the time.
+        fitnessByGroup.put(
+            group.name(),
+            before.withReadySince(ready ? Collections.min(List.of(since, now)) : null));
+      }
+      return node.withFitnessByGroup(fitnessByGroup);
+    });
+    return record.withNodes(nodes);
+  }
+
+  /**
+   * Returns the record after an event of a group's step.
+   *
+   * @param before the group before that step
+   */
+  static ClusterRecord after(
+      ClusterEvent event, GroupSpec group, Assignment before, ClusterRecord record, Instant now) {
+    String name = group.name();
+    return switch (event) {
+      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.StartFailed(String node)) ->
+          setBack(record, name, node, now);
+      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.TakeoverFailed failed) ->
+          setBack(record, name, failed.node(), now);
+      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.ServiceFailed failed)
+          when isFailedStart(failed, group, before) ->
+          setBack(record, name, failed.node(), now);
+      case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
+          FailedMoves.withdrawn(record, name, to);
+      case ClusterEvent.OwnerChanged served -> arrived(served, group, record);
+      default -> record;
+    };
+  }
+
+  private static ClusterRecord arrived(
+      ClusterEvent.OwnerChanged served, GroupSpec group, ClusterRecord record) {
+    NodeRecord owner = record.node(served.to()).withoutSetbacks(group.name());
+    Cause cause = served.cause();
+    boolean mayReturn =
+        group.outside() != null && !cause.isFailure() && !cause.movesOnlyAddresses();
+    Fitness fitness = owner.fitness(group.name()).withCameFrom(mayReturn ? served.from() : null);
+    return record.withNode(served.to(), owner.withFitness(group.name(), fitness));
+  }
+
+  /**
+   * Returns whether an exclusive service has failed at its start. A service that runs everywhere
+   * needs no pause: the node shows by running it that it can.
+   */
+  private static boolean isFailedStart(
+      Cause.ServiceFailed failed, GroupSpec group, Assignment before) {
+    return (failed.failCount() >= ResourceReport.FATAL || before.phase() instanceof Phase.Starting)
+        && group.exclusiveServices().stream().anyMatch(s -> s.name().equals(failed.resource()));
+  }
+
+  private static ClusterRecord setBack(
+      ClusterRecord record, String group, String node, Instant now) {
+    if (record.spec().node(node).isEmpty()) {
+      return record;
+    }
+    NodeRecord known = record.node(node);
+    Fitness paused = known.fitness(group).withSetback(now, record.spec().limits().window());
+    return FailedMoves.withdrawn(
+        record.withNode(node, known.withFitness(group, paused)), group, node);
+  }
+}

@@ -1,0 +1,89 @@
+package dev.handoff.controller.eligibility;
+
+import dev.handoff.controller.record.Fitness;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.events.text.Durations;
+import dev.handoff.events.text.TimeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a node must have shown before a group that serves elsewhere is interrupted for it. A
+ * failover needs none of this: it has nothing to lose, and may try any node without an obstacle.
+ */
+public enum SwitchoverGate {
+  /**
+   * An operator asks for the move, or a probe fails on the owner and passes there. The node must
+   * have inspected each service since its boot.
+   */
+  INSPECTED,
+  /**
+   * The cloud is about to take the owner away, so a wait would end in a failover to the same node.
+   * In addition, no pause after a failed attempt may be running.
+   */
+  NOT_FAILED,
+  /**
+   * The cloud may take the owner away. In addition, the node must have been ready for {@code
+   * failback-delay}.
+   */
+  STEADY,
+
+  /**
+   * Any other move, such as a failback. In addition, the check from outside must pass on the node,
+   * if it ever has.
+   */
+  REACHED;
+
+  /** Whether the node's beat shows now all that has to last for the failback delay. */
+  public static boolean isReady(Eligibility node) {
+    return node.uninspected().isEmpty()
+        && node.obstacles().stream().noneMatch(Obstacle::isReported);
+  }
+
+  /** Returns what the node still has to show, as a sentence about it; empty: nothing. */
+  public Optional<String> missing(Eligibility node, Instant now) {
+    String name = node.beat().node();
+    return node.obstacles().stream()
+        .findFirst()
+        .map(obstacle -> name + " cannot take it: " + obstacle.reason())
+        .or(() ->
+            node.neverPassed().map(service -> "%s is unproven on %s".formatted(service, name)))
+        .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
+        .or(() -> this == INSPECTED ? Optional.empty() : pause(node, now))
+        .or(() -> compareTo(STEADY) >= 0 ? probation(node, now) : Optional.empty())
+        .or(() -> this == REACHED ? node.awaitedPass() : Optional.empty());
+  }
+
+  private static Optional<String> pause(Eligibility node, Instant now) {
+    String name = node.beat().node();
+    String group = node.group().name();
+    Fitness fitness = node.record().node(name).fitness(group);
+    return Optional.ofNullable(fitness.pausedUntil())
+        .filter(now::isBefore)
+        .map(until ->
+            "the last attempt on %s failed, so the next one waits until %s, or for 'handoff cleanup %s %s'"
+                .formatted(name, TimeText.moment(until), group, name));
+  }
+
+  private static Optional<String> probation(Eligibility node, Instant now) {
+    Duration delay = node.record().spec().limits().failbackDelay();
+    NodeRecord known = node.record().node(node.beat().node());
+    Instant ready =
+        Objects.requireNonNullElse(known.fitness(node.group().name()).readySince(), now);
+    // A service that crashes after each start may be up whenever an evaluation looks.
+    Stream<Instant> failures =
+        node.group().services().stream()
+            .flatMap(service -> Stream.ofNullable(known.failures(service.name()).last()));
+    Instant since =
+        Stream.concat(Stream.of(ready), failures).max(Comparator.naturalOrder()).orElseThrow();
+    return delay.isPositive() && now.isBefore(since.plus(delay))
+        ? Optional.of(
+            "%s has to be ready for %s first (limits.failback-delay)"
+                .formatted(node.beat().node(), Durations.format(delay)))
+        : Optional.empty();
+  }
+}

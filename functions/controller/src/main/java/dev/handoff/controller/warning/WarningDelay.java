@@ -1,0 +1,95 @@
+package dev.handoff.controller.warning;
+
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.eligibility.Obstacle;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningDefinition;
+import dev.handoff.events.WarningDefinition.Trait;
+import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Decides whether a condition has lasted for as long as its definition demands. */
+record WarningDelay(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+
+  private static final Duration REMINDER = Duration.ofDays(1);
+
+  /**
+   * Returns whether an alert is due: the first one, the daily reminder, or one because the
+   * condition has become more severe.
+   *
+   * @param warning the condition as it is now
+   */
+  boolean isOver(ActiveWarning active, Warning warning) {
+    if (active.raised() != null) {
+      return warning.severity().compareTo(active.warning().severity()) > 0
+          || !now.isBefore(active.raised().plus(REMINDER));
+    }
+    WarningDefinition definition = warning.kind().definition();
+    Duration delay =
+        definition.delay(warning.mild() || active.isAnnounced()).plus(restartTime(warning));
+    return active.occurrences().size() >= definition.occurrences()
+        && (delay.isZero() || !now.isBefore(active.since().plus(delay)));
+  }
+
+  /** Returns how long a restart may take, for a condition that one can cause; otherwise zero. */
+  private Duration restartTime(Warning warning) {
+    return Optional.ofNullable(warning.group())
+        .filter(_ -> warning.kind().has(Trait.ALLOWS_A_RESTART))
+        .flatMap(record.spec()::group)
+        .map(group -> group.stopTime().plus(group.startTime()))
+        .orElse(Duration.ZERO);
+  }
+
+  /** Returns whether a person has caused a condition, or has had another alert about its cause. */
+  boolean isAnnounced(Warning warning) {
+    GroupSpec group =
+        Optional.ofNullable(warning.group()).flatMap(record.spec()::group).orElse(null);
+    if (warning.kind() == WarningKind.NEVER_PASSED) {
+      return record.unproven().ranNowhere(Objects.requireNonNull(warning.resource()))
+          && record.constraints().stream()
+              .anyMatch(c ->
+                  c.kind() == RuntimeConstraint.Kind.START_FAILED
+                      && c.group().equals(warning.group()));
+    }
+    return warning.kind() == WarningKind.CANNOT_FAIL_OVER
+        && group != null
+        && record.spec().nodes().stream()
+            .map(NodeSpec::name)
+            .filter(node -> !node.equals(record.group(group.name()).owner()))
+            .allMatch(node -> isKnownToBeOut(group, node));
+  }
+
+  /**
+   * Returns whether a person knows that a node cannot take a group. The alert of a failover names
+   * the failure. One on a backup has no alert of its own.
+   */
+  private boolean isKnownToBeOut(GroupSpec group, String node) {
+    Beat beat =
+        Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);
+    if (beat == null
+        || record.isInTransit(node)
+        || record.warnings().stream()
+            .map(ActiveWarning::warning)
+            // That one has said that the node can still take over.
+            .filter(other -> other.kind() != WarningKind.CANNOT_RESTART)
+            .anyMatch(other -> node.equals(other.node()))) {
+      return true;
+    }
+    List<Obstacle.Kind> kinds =
+        new Eligibility(record, group, beat).obstacles().stream().map(Obstacle::kind).toList();
+    return kinds.contains(Obstacle.Kind.INTENDED)
+        || (kinds.contains(Obstacle.Kind.FAILED) && !kinds.contains(Obstacle.Kind.NOT_READY));
+  }
+}

@@ -1,0 +1,239 @@
+package dev.handoff.oci.network;
+
+import com.oracle.bmc.core.Compute;
+import com.oracle.bmc.core.VirtualNetwork;
+import com.oracle.bmc.core.model.PublicIp;
+import com.oracle.bmc.core.model.UpdatePublicIpDetails;
+import com.oracle.bmc.core.model.UpdateRouteTableDetails;
+import com.oracle.bmc.core.requests.GetInstanceRequest;
+import com.oracle.bmc.core.requests.GetPublicIpRequest;
+import com.oracle.bmc.core.requests.GetRouteTableRequest;
+import com.oracle.bmc.core.requests.GetVnicRequest;
+import com.oracle.bmc.core.requests.UpdatePublicIpRequest;
+import com.oracle.bmc.core.requests.UpdateRouteTableRequest;
+import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.Parallel;
+import dev.handoff.dispatch.Permission;
+import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the caller may make the calls that a spec needs. OCI has no dry run, so this sends
+ * updates with a bogus ETag. A permitted update fails on the ETag, and a forbidden one returns not
+ * found. Each update sets the current value, so it is harmless even if the ETag is ignored. Power
+ * actions cannot be tested this way, so the instance is only read.
+ */
+public final class DryRunUpdates {
+
+  private static final String NO_ETAG = "handoff-doctor-tries-without-changing";
+
+  private static final OciTimeouts ONE_TRY =
+      new OciTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
+
+  private final VirtualNetwork network;
+  private final Compute compute;
+  private final RetryPolicy retries;
+  private final Vnics vnics;
+
+  public DryRunUpdates(VirtualNetwork network, Compute compute, Time time) {
+    this.network = network;
+    this.compute = compute;
+    retries = new RetryPolicy(ONE_TRY, time);
+    vnics = new Vnics(() -> network);
+  }
+
+  /** Tries each call that the spec may need, without retries. */
+  public List<Permission> of(ClusterSpec spec) {
+    Stream<Supplier<List<Permission>>> ofNodes =
+        spec.nodes().stream().map(node -> () -> node(spec, node));
+    Stream<Supplier<List<Permission>>> ofAddresses =
+        spec.addresses().map(address -> () -> address(spec, address));
+    return Parallel.map(Stream.concat(ofNodes, ofAddresses).toList(), Supplier::get).stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  private List<Permission> node(ClusterSpec spec, NodeSpec node) {
+    String vnic = node.networkInterface();
+    String instance = node.instance();
+    Stream<Permission> reading =
+        vnic == null || spec.addresses().findAny().isEmpty()
+            ? Stream.of()
+            : Stream.of(
+                read(
+                    "GetVnic",
+                    vnic + " of " + node.name(),
+                    () -> network.getVnic(GetVnicRequest.builder().vnicId(vnic).build())));
+    return Stream.concat(
+            reading,
+            instance == null || spec.fence() != Fencing.STOP
+                ? Stream.of()
+                : power(node.name(), instance))
+        .toList();
+  }
+
+  private Stream<Permission> power(String node, String instance) {
+    return Stream.of(
+        read(
+            "GetInstance",
+            instance + " of " + node,
+            () -> compute.getInstance(GetInstanceRequest.builder().instanceId(instance).build())),
+        new Permission(
+            "InstanceAction",
+            instance + " of " + node,
+            Decision.UNCLEAR,
+            "InstanceAction: OCI has no way to try a power action without doing it; it needs"
+                + " 'use instances' or more"));
+  }
+
+  private List<Permission> address(ClusterSpec spec, Address address) {
+    return switch (address) {
+      case Address.PrivateIp ip -> privateIp(spec, ip);
+      case Address.PublicIp ip -> publicIp(spec, ip);
+      case Address.Route route -> route.tables().stream().flatMap(this::table).toList();
+      // AWS only. A move reports the error.
+      case Address.ElasticIp _ -> List.of();
+    };
+  }
+
+  private List<Permission> privateIp(ClusterSpec spec, Address.PrivateIp address) {
+    IpObjects objects =
+        address.address().contains(":")
+            ? new Ipv6Objects(() -> network)
+            : new Ipv4Objects(() -> network);
+    Optional<String> vnic =
+        spec.nodes().stream()
+            .map(NodeSpec::networkInterface)
+            .flatMap(Stream::ofNullable)
+            .findFirst();
+    if (vnic.isEmpty()) {
+      return List.of();
+    }
+    RetryScope scope = newScope();
+    OciResult<List<String>> found =
+        vnics
+            .subnet(vnic.get(), scope)
+            .then(subnet ->
+                scope.read(
+                    "List" + objects.kind() + "s", () -> objects.find(subnet, address.address())));
+    Permission listing =
+        toPermission("List" + objects.kind() + "s", address.displayName(), found, scope);
+    return found instanceof OciResult.Done<List<String>>(List<String> ids) && !ids.isEmpty()
+        ? Stream.concat(Stream.of(listing), object(objects, ids.getFirst(), address.displayName()))
+            .toList()
+        : List.of(listing);
+  }
+
+  private Stream<Permission> object(IpObjects objects, String id, String on) {
+    return readAndUpdate(
+        objects.kind(),
+        on,
+        () -> objects.get(id),
+        ip -> {
+          IpObject other =
+              new IpObject(id, ip.address(), ip.vnic(), NO_ETAG, ip.primary(), ip.reserved());
+          return other.vnic() == null
+              ? objects.reserve(other)
+              : objects.assign(other, other.vnic());
+        });
+  }
+
+  private List<Permission> publicIp(ClusterSpec spec, Address.PublicIp address) {
+    Stream<Permission> own =
+        readAndUpdate(
+            "PublicIp",
+            address.displayName(),
+            () ->
+                network
+                    .getPublicIp(GetPublicIpRequest.builder().publicIpId(address.id()).build())
+                    .getPublicIp(),
+            ip -> network.updatePublicIp(unchanged(ip)));
+    return Stream.concat(
+            own, address.carrier().stream().flatMap(ip -> privateIp(spec, ip).stream()))
+        .toList();
+  }
+
+  private static UpdatePublicIpRequest unchanged(PublicIp ip) {
+    UpdatePublicIpDetails.Builder details = UpdatePublicIpDetails.builder();
+    if (ip.getPrivateIpId() != null) {
+      details.privateIpId(ip.getPrivateIpId());
+    }
+    return UpdatePublicIpRequest.builder()
+        .publicIpId(ip.getId())
+        .updatePublicIpDetails(details.build())
+        .ifMatch(NO_ETAG)
+        .build();
+  }
+
+  private Stream<Permission> table(String id) {
+    return readAndUpdate(
+        "RouteTable",
+        id,
+        () -> network.getRouteTable(GetRouteTableRequest.builder().rtId(id).build()),
+        any ->
+            network.updateRouteTable(
+                UpdateRouteTableRequest.builder()
+                    .rtId(id)
+                    .updateRouteTableDetails(UpdateRouteTableDetails.builder().build())
+                    .ifMatch(NO_ETAG)
+                    .build()));
+  }
+
+  /** Skips the update if the read fails, because it would fail the same way. */
+  private <T> Stream<Permission> readAndUpdate(
+      String kind, String on, Supplier<T> get, Function<T, ?> update) {
+    RetryScope reading = newScope();
+    OciResult<T> got = reading.read("Get" + kind, get);
+    Permission read = toPermission("Get" + kind, on, got, reading);
+    if (!(got instanceof OciResult.Done<T>(T resource))) {
+      return Stream.of(read);
+    }
+    RetryScope changing = newScope();
+    OciResult<?> tried = changing.update("Update" + kind, () -> update.apply(resource));
+    return Stream.of(read, toPermission("Update" + kind, on, tried, changing));
+  }
+
+  private Permission read(String call, String on, Supplier<?> get) {
+    RetryScope scope = newScope();
+    return toPermission(call, on, scope.read(call, get), scope);
+  }
+
+  private RetryScope newScope() {
+    return retries.changing(() -> true);
+  }
+
+  private static Permission toPermission(
+      String call, String on, OciResult<?> outcome, RetryScope scope) {
+    return switch (outcome) {
+      case OciResult.Done<?> _ -> new Permission(call, on, Decision.PERMITTED, "");
+      case OciResult.Stale<?>(String detail) ->
+          scope.isOutcomeUnknown()
+              ? new Permission(call, on, Decision.UNCLEAR, detail)
+              : new Permission(call, on, Decision.PERMITTED, "");
+      case OciResult.Refused<?> refused ->
+          new Permission(
+              call,
+              on,
+              refused.isHidden() || refused.status() == 403 ? Decision.REFUSED : Decision.UNCLEAR,
+              refused.detail());
+      case OciResult.GivenUp<?>(String detail) ->
+          new Permission(call, on, Decision.UNCLEAR, detail);
+      case OciResult.NotCurrent<?> _ ->
+          throw new IllegalStateException("a dry run cannot be superseded");
+    };
+  }
+}

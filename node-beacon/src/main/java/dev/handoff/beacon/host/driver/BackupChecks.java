@@ -1,0 +1,133 @@
+package dev.handoff.beacon.host.driver;
+
+import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.exec.CommandRun;
+import dev.handoff.beacon.host.exec.Programs;
+import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.threads.Background;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whether a stopped service could be started, before a failover depends on it. */
+public final class BackupChecks {
+
+  /** How long a success is cached. A failure is checked again at every inspection. */
+  private static final Duration VALID_FOR = Duration.ofMinutes(1);
+
+  /** Half of the shortest inspection timeout. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** How long a check that was killed may take to end. */
+  private static final Duration KILL_TIME = Duration.ofSeconds(2);
+
+  private static final String TOO_SLOW =
+      "backup-check took longer than " + TIMEOUT.toSeconds() + " s";
+
+  private record Passed(Service definition, long atNanos, String warning) {}
+
+  private final Map<String, Passed> passed = new ConcurrentHashMap<>();
+  private final Map<String, Future<TaskResult>> running = new ConcurrentHashMap<>();
+  private final AllowedCommands commands;
+
+  public BackupChecks(AllowedCommands commands) {
+    this.commands = commands;
+  }
+
+  /**
+   * Returns why the service could not be started; null: no reason is known.
+   *
+   * @param nowNanos monotonic nanoseconds
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
+  public @Nullable String obstacle(Service service, ServiceDriver driver, long nowNanos)
+      throws InterruptedException {
+    Passed last = passed.get(service.name());
+    if (last != null
+        && last.definition().equals(service)
+        && nowNanos - last.atNanos() < VALID_FOR.toNanos()) {
+      return null;
+    }
+    passed.remove(service.name());
+    TaskResult result = checkInTime(service, driver);
+    if (result instanceof TaskResult.Ok(String warning)) {
+      passed.put(service.name(), new Passed(service, nowNanos, warning));
+      return null;
+    }
+    return result.detail();
+  }
+
+  /**
+   * A check writes to a disk that hangs, so not even a kill ends it. It has failed all the same,
+   * and no further one begins until it has ended.
+   */
+  private TaskResult checkInTime(Service service, ServiceDriver driver)
+      throws InterruptedException {
+    Future<TaskResult> check =
+        running.compute(
+            service.name(),
+            (_, earlier) ->
+                earlier != null && !earlier.isDone()
+                    ? earlier
+                    : Background.submit(
+                        () -> Task.within(TIMEOUT, task -> check(service, driver, task))));
+    try {
+      return check.get(TIMEOUT.plus(KILL_TIME).toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException _) {
+      return new TaskResult.Failed(TOO_SLOW + ", and cannot be killed");
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the backup check of " + service.name(), e.getCause());
+    }
+  }
+
+  private TaskResult check(Service service, ServiceDriver driver, Task task)
+      throws InterruptedException {
+    String forbidden = driver.forbidden(service);
+    if (forbidden != null) {
+      return new TaskResult.Failed(forbidden);
+    }
+    Optional<String> missing = driver.missing(service, task);
+    if (missing.isPresent()) {
+      return new TaskResult.Failed(missing.get());
+    }
+    return service.backupCheck().isEmpty() || unchecked(service) != null
+        ? TaskResult.OK
+        : run(service, task);
+  }
+
+  /** Returns the warning that the backup check printed when it last ran and passed, or null. */
+  public @Nullable String warning(Service service) {
+    Passed last = passed.get(service.name());
+    return last == null || last.warning().isEmpty() ? null : last.warning();
+  }
+
+  /**
+   * Returns why this machine does not allow the service's backup check; null: it does, or there is
+   * none. That says nothing about the service. A program that is missing does, and is an obstacle.
+   */
+  public @Nullable String unchecked(Service service) {
+    List<String> command = service.backupCheck();
+    return command.isEmpty() || Programs.find(command.getFirst(), null).isEmpty()
+        ? null
+        : commands.refusal(command, null);
+  }
+
+  private TaskResult run(Service service, Task task) throws InterruptedException {
+    return switch (commands.run(service.backupCheck(), task)) {
+      case CommandRun.Result.Exited r when r.code() == 0 -> new TaskResult.Ok(r.warning());
+      case CommandRun.Result.Exited _ when task.isKilled() -> new TaskResult.Failed(TOO_SLOW);
+      case CommandRun.Result.Exited r -> new TaskResult.Failed("backup-check " + r.describe());
+      case CommandRun.Result.NotRun r ->
+          new TaskResult.Failed("backup-check cannot be run: " + r.why());
+    };
+  }
+}
