@@ -40,7 +40,7 @@ theme:
 
 plugins:
   - search:
-      # The search box always splits 'all-silent' into two words, so the index must do so too.
+      # The search box always splits 'all-unreachable' into two words, so the index must do so too.
       separator: '[\s\-,:;!=\[\]()"`/#]+|\.(?!\d)'
       # The default would drop words such as 'all', 'not' and 'cannot', of which alerts consist.
       pipeline: [trimmer]
@@ -130,3 +130,4 @@ nav:
       - Settings of Terraform and SAM: reference/settings.md
       - Permissions: reference/permissions.md
       - Cost and limits: reference/cost-and-limits.md
+      - What is stable: reference/stability.md

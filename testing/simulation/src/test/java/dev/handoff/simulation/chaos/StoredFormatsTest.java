@@ -1,0 +1,217 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonParser;
+import dev.handoff.beacon.host.KillTimer;
+import dev.handoff.beacon.host.state.FailureFile;
+import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.FailureRecord;
+import dev.handoff.beacon.loop.message.SavedLease;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Beat;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Orders;
+import dev.handoff.events.Plan;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.simulation.fault.FaultKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.slf4j.helpers.NOPLogger;
+
+/**
+ * Every version reads what the releases before it have stored, as docs/reference/stability.md
+ * promises. Each release has a folder in {@code src/test/resources/stored}, which is never edited.
+ */
+class StoredFormatsTest extends ScriptedCluster {
+  private static final Path STORED = Path.of("src/test/resources/stored");
+  private static final String BOOT = "boot-1";
+
+  /** Each line of such a file is one message. */
+  private static final Map<String, Class<?>> MESSAGES =
+      Map.of(
+          "records.jsonl", ClusterRecord.class,
+          "journal.jsonl", JournalEntry.class,
+          "orders.jsonl", Orders.class,
+          "beats.jsonl", Beat.class);
+
+  private static final String SPEC =
+      """
+      cluster: c
+      beat: {interval: 2s, timeout: 12s}
+      link: {}
+      self-fencing: {after: 4s, do: stop}
+      alerts: {topic: "arn:aws:sns:eu-central-1:123456789012:c"}
+      nodes:
+        a: {instance: i-1, interface: eni-1}
+        b: {instance: i-2, interface: eni-2}
+      probes:
+        gateway: {type: ping, hosts: [10.0.0.1]}
+      groups:
+        web:
+          migration-threshold: 3
+          outside-check: {tcp: 80}
+          resources:
+            vip: {type: private-ip, address: 10.0.0.50, prefix: 24}
+            httpd:
+              type: systemd
+              unit: httpd
+              stop-timeout: 3s
+              backup-check: [/usr/sbin/httpd, -t]
+              monitor: {tcp: 80}
+      constraints:
+        - {type: location, group: web, rule: "gateway = 0", score: -INFINITY}
+      """;
+
+  static List<Path> releases() throws IOException {
+    try (Stream<Path> folders = Files.list(STORED)) {
+      return folders.sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void nothingThatAReleaseHasStoredInTheCloudIsLost(Path release)
+      throws IOException, MalformedMessageException {
+    for (Map.Entry<String, Class<?>> file : MESSAGES.entrySet()) {
+      for (String line : Files.readAllLines(release.resolve(file.getKey()))) {
+        assertKept(file.getKey(), line, Json.read(line, file.getValue()));
+      }
+    }
+  }
+
+  /** A beacon takes a file that it cannot read for a missing one, so nothing else would notice. */
+  @ParameterizedTest
+  @MethodSource("releases")
+  void anUpgradedBeaconFindsItsPlanItsFailuresAndItsLease(Path release, @TempDir Path folder)
+      throws IOException {
+    Path stored = release.resolve("beacon");
+    for (String file : List.of("plan.json", "failures.json", "lease")) {
+      Files.copy(stored.resolve(file), folder.resolve(file));
+    }
+
+    try (StateDirectory state = StateDirectory.open(folder)) {
+      assertKept("plan", Files.readString(stored.resolve("plan.json")), state.plan().orElseThrow());
+      assertKept(
+          "failures",
+          member(Files.readString(stored.resolve("failures.json")), "services"),
+          new FailureFile(folder, BOOT).read());
+      SavedLease lease = timer(state).saved();
+      assertNotNull(lease, "the lease is not read");
+      assertKept(
+          "lease", member(Files.readAllLines(stored.resolve("lease")).getLast(), "lease"), lease);
+    }
+  }
+
+  /** Adds the folder of a new release. See internals/release.md. */
+  @Test
+  @EnabledIfSystemProperty(named = "handoff.stored", matches = ".+")
+  void storeThisVersion(@TempDir Path folder) throws IOException {
+    Path release = Files.createDirectory(STORED.resolve(System.getProperty("handoff.stored")));
+    List<Object> messages = new ArrayList<>();
+    start(SPEC);
+    fault("a", FaultKind.SERVICE_CRASH).run();
+    operate(new OperatorCommand.Move("web", "b", Lifetime.of(Duration.ofHours(1))));
+    messages.add(record());
+    pass(Duration.ofMinutes(1));
+    messages.addAll(messagesNow());
+    begin("b", FaultKind.NODE_CRASH);
+    pass(Duration.ofSeconds(8));
+    messages.addAll(messagesNow());
+    pass(Duration.ofMinutes(5));
+    messages.addAll(messagesNow());
+    messages.addAll(cloud.journal("c"));
+    for (Map.Entry<String, Class<?>> file : MESSAGES.entrySet()) {
+      Files.write(
+          release.resolve(file.getKey()),
+          messages.stream()
+              .filter(file.getValue()::isInstance)
+              .map(Json::write)
+              .distinct()
+              .toList());
+    }
+
+    try (StateDirectory state = StateDirectory.open(folder)) {
+      Plan plan = Objects.requireNonNull(cloud.mailbox("c/a").plan());
+      state.savePlan(plan);
+      var failures = new FailureRecord(2, 1, Monitor.OnFail.STOP, 2, "exited with 1", false, "1");
+      new FailureFile(folder, BOOT).save(Map.of("httpd", failures));
+      var lease =
+          new SavedLease(4, 9, true, Map.of("web", 3L), Map.of("web", 2L), List.of("httpd"));
+      timer(state).save(new Action.SaveLease(lease, List.of()), Set.of());
+    }
+    Path beacon = Files.createDirectory(release.resolve("beacon"));
+    for (String file : List.of("plan.json", "failures.json", "lease")) {
+      Files.copy(folder.resolve(file), beacon.resolve(file));
+    }
+  }
+
+  private List<Object> messagesNow() {
+    List<Object> messages = new ArrayList<>(List.of(record()));
+    readings()
+        .forEach((node, reading) -> {
+          messages.add(assertInstanceOf(NodeReading.Heard.class, reading).beat());
+          messages.add(Objects.requireNonNull(cloud.mailbox("c/" + node).orders()));
+        });
+    return messages;
+  }
+
+  private static KillTimer timer(StateDirectory state) {
+    return new KillTimer(state, BOOT, Map.of(), nanos -> nanos, NOPLogger.NOP_LOGGER);
+  }
+
+  private static String member(String json, String name) {
+    return JsonParser.parseString(json).getAsJsonObject().get(name).toString();
+  }
+
+  /**
+   * Reading alone proves little: a reader ignores unknown members, and takes a missing list for an
+   * empty one. So what was read is written again, and must have all that was stored.
+   */
+  private static void assertKept(String what, String stored, Object read) {
+    assertContains(what, JsonParser.parseString(stored), JsonParser.parseString(Json.write(read)));
+  }
+
+  private static void assertContains(String path, JsonElement stored, JsonElement now) {
+    if (stored.isJsonObject() && now.isJsonObject()) {
+      Map<String, JsonElement> members = now.getAsJsonObject().asMap();
+      stored
+          .getAsJsonObject()
+          .asMap()
+          .forEach((name, value) ->
+              assertContains(
+                  path + "." + name, value, members.getOrDefault(name, JsonNull.INSTANCE)));
+    } else if (stored.isJsonArray() && now.isJsonArray()) {
+      assertEquals(stored.getAsJsonArray().size(), now.getAsJsonArray().size(), path);
+      for (int i = 0; i < stored.getAsJsonArray().size(); i++) {
+        assertContains(
+            path + "[" + i + "]", stored.getAsJsonArray().get(i), now.getAsJsonArray().get(i));
+      }
+    } else {
+      assertEquals(stored, now, path);
+    }
+  }
+}
