@@ -61,6 +61,7 @@ markdown_extensions:
 nav:
   - Home: README.md
   - I was paged: guides/paged.md
+  - Common questions: questions.md
   - What do you run?:
       - All recipes: recipes/README.md
       - HAProxy: recipes/haproxy.md
