@@ -49,7 +49,7 @@ public sealed interface ClusterEvent {
    * @param addresses what happened to each address, by display name
    */
   record ClusterDestroyed(
-      DeletionPolicy disposal, Map<String, String> addresses, @Nullable String by)
+      DeletionPolicy deletionPolicy, Map<String, String> addresses, @Nullable String by)
       implements ClusterEvent {
     public ClusterDestroyed {
       addresses = SortedCopy.of(addresses);
@@ -79,12 +79,12 @@ public sealed interface ClusterEvent {
   }
 
   /** The check that a group follows has another result on a node. */
-  record PrimaryChanged(String group, String node, Probe.Primary.Answer answer)
+  record PrimaryChanged(String group, String node, Probe.Primary.Result result)
       implements ClusterEvent {
 
     /** Returns the new fact, such as {@code db2 is the primary of writer}. */
     public String describe() {
-      return node + " is " + answer.describe(group);
+      return node + " is " + result.describe(group);
     }
   }
 

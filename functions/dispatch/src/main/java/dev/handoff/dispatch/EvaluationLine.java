@@ -35,7 +35,7 @@ final class EvaluationLine {
         }
       }
       case Outcome.Destroyed destroyed -> {
-        members.put("disposal", destroyed.disposal().describe());
+        members.put("disposal", destroyed.deletionPolicy().describe());
         log.info("destroyed", members);
       }
       case Outcome.NoCluster _ -> log.info("no-such-cluster", members);

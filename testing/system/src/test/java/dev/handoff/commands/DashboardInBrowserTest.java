@@ -75,10 +75,11 @@ final class DashboardInBrowserTest {
 
   private static void showsANodeThatWasNeverHeardAndThenIs(Browser browser, ScenarioTarget target)
       throws ScenarioTarget.ActionFailedException {
-    browser.await("document.querySelector('.node.unseen')?.getBoundingClientRect().width > 100");
+    browser.await(
+        "document.querySelector('.node.never-seen')?.getBoundingClientRect().width > 100");
     browser.await("document.querySelector('#nodes').textContent.includes('never seen')");
     target.perform(new ScenarioStep.StartNode("node-b"));
-    browser.await("document.querySelectorAll('.node.present').length === 2");
+    browser.await("document.querySelectorAll('.node.online').length === 2");
   }
 
   private static void shows(Browser browser) {
@@ -215,7 +216,7 @@ final class DashboardInBrowserTest {
         """
         import('./picture.js').then(({draw}) => {
           const member = (name, zone, ip, more) =>
-            ({name, presence: 'present', attributes: {pool: 'edge', zone, ip}, ...more});
+            ({name, presence: 'online', attributes: {pool: 'edge', zone, ip}, ...more});
           const pool = Object.assign(document.querySelector('#picture').cloneNode(), {id: 'pool'});
           document.querySelector('#picture').before(pool);
           draw(pool, {nodes: [

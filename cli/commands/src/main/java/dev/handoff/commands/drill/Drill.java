@@ -187,7 +187,7 @@ public final class Drill {
 
   private static @Nullable URI url(ClusterView view, GroupView group) {
     return view.addresses().stream()
-        .filter(address -> group.members().contains(address.name()))
+        .filter(address -> group.resources().contains(address.name()))
         .map(AddressView::url)
         .filter(Objects::nonNull)
         .map(URI::create)

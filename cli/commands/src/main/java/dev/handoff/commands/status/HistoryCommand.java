@@ -139,7 +139,7 @@ public final class HistoryCommand extends BaseCommand {
     Set<String> names = new HashSet<>(Set.of(group));
     for (GroupView view : controller.status().groups()) {
       if (view.name().equals(group)) {
-        names.addAll(view.members());
+        names.addAll(view.resources());
       }
     }
     return names;

@@ -269,7 +269,7 @@ class DrillTest {
               epoch,
               null,
               List.of(),
-              web.members(),
+              web.resources(),
               web.services(),
               true,
               reserve,

@@ -32,7 +32,7 @@ public sealed interface Expectation {
       implements Expectation {}
 
   /** The check that a group follows gives this answer on a node. */
-  record Follows(String group, String node, Probe.Primary.Answer answer, Duration within)
+  record Follows(String group, String node, Probe.Primary.Result result, Duration within)
       implements Expectation {}
 
   /** A node publishes this value of an attribute. */
@@ -81,7 +81,7 @@ public sealed interface Expectation {
           e.resource + " is " + Kebab.of(e.state) + " on " + e.node + within(e.within);
       case LinkIs e ->
           "the peer link of " + e.node + " " + (e.up ? "up" : "down") + within(e.within);
-      case Follows e -> e.node + " is " + e.answer.describe(e.group) + within(e.within);
+      case Follows e -> e.node + " is " + e.result.describe(e.group) + within(e.within);
       case AttributeIs e -> e.attribute + " of " + e.node + " is " + e.value + within(e.within);
       case TakenOver e -> e.group + " active on a node other than " + e.from + within(e.within);
       case NeverTwo e -> e.resource + " never ran on two nodes at once";

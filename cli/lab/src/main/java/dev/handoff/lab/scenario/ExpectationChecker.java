@@ -202,15 +202,15 @@ final class ExpectationChecker {
   }
 
   private StepResult follows(Expectation.Follows expected) {
-    Probe.Primary.Answer answer =
+    Probe.Primary.Result result =
         target.view().stream()
             .flatMap(view -> view.nodes().stream())
             .filter(node -> node.name().equals(expected.node()))
             .flatMap(node -> Stream.ofNullable(node.follows().get(expected.group())))
             .findFirst()
-            .orElse(Probe.Primary.Answer.UNKNOWN);
+            .orElse(Probe.Primary.Result.UNKNOWN);
     return new StepResult(
-        answer == expected.answer(), "it is " + answer.describe(expected.group()));
+        result == expected.result(), "it is " + result.describe(expected.group()));
   }
 
   private StepResult link(Expectation.LinkIs expected) {

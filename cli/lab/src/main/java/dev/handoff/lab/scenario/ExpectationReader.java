@@ -61,7 +61,7 @@ final class ExpectationReader {
       return new Expectation.Follows(
           names.followingGroup(fields),
           names.node(fields),
-          fields.choice("follows", Probe.Primary.Answer.PRIMARY),
+          fields.choice("follows", Probe.Primary.Result.PRIMARY),
           within(fields));
     }
     if (fields.has("link")) {

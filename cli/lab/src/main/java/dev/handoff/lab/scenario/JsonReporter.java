@@ -67,7 +67,7 @@ public final class JsonReporter implements LabReporter {
           line.with("node", h.node()).with("unreachable-ms", h.unreachableFor().toMillis());
       case ClusterEvent.NodeReturned h -> line.with("node", h.node());
       case ClusterEvent.Held h -> line.with("group", h.group()).with("reason", h.hold().describe());
-      case ClusterEvent.ClusterDestroyed h -> line.with("disposal", h.disposal().describe());
+      case ClusterEvent.ClusterDestroyed h -> line.with("disposal", h.deletionPolicy().describe());
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,

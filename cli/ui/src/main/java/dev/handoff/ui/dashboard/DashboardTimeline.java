@@ -274,7 +274,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
 
     private Optional<String> groupOf(String resource) {
       return view.groups().stream()
-          .filter(group -> group.members().contains(resource))
+          .filter(group -> group.resources().contains(resource))
           .map(GroupView::name)
           .findFirst();
     }

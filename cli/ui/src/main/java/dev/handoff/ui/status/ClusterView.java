@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold why the whole cluster is on hold; null if it is not
  * @param deletionPolicy the deletion policy; null unless the cluster is being destroyed
  * @param constraints the spec's constraints, one per line
- * @param runtimeConstraints manual moves and bans, and what failed moves have left
+ * @param runtimeConstraints manual moves and bans, and the marks that failures have left
  * @param incidents open incidents
  * @param warnings conditions that need an operator, except those that other members show
  * @param maintenanceUntil when maintenance expires; null if never, or if it is off
@@ -71,7 +71,7 @@ public record ClusterView(
       NodeState presence,
       boolean standby,
       Map<String, String> attributes,
-      Map<String, Probe.Primary.Answer> follows,
+      Map<String, Probe.Primary.Result> follows,
       @Nullable Instant lastHeard,
       @Nullable Map<String, LinkReport.State> link,
       @Nullable String member,
@@ -90,7 +90,7 @@ public record ClusterView(
    * @param detail what it waits for, or why it is stopped or held; may be null
    * @param reasons why each node may not run the stopped group, or why a newly added service has
    *     not started
-   * @param members names of its addresses and services, in start order
+   * @param resources names of its addresses and services, in start order
    * @param managed whether the controller moves it
    * @param backups the other nodes that can take over the whole group now
    * @param lastResort for each of those that a switchover may not use, a sentence that says so
@@ -105,7 +105,7 @@ public record ClusterView(
       long epoch,
       @Nullable String detail,
       List<String> reasons,
-      List<String> members,
+      List<String> resources,
       List<ServiceView> services,
       boolean managed,
       List<String> backups,
@@ -116,7 +116,7 @@ public record ClusterView(
     public GroupView {
       unready = SortedCopy.of(unready);
       reasons = List.copyOf(reasons);
-      members = List.copyOf(members);
+      resources = List.copyOf(resources);
       services = List.copyOf(services);
       backups = List.copyOf(backups);
       lastResort = SortedCopy.of(lastResort);
@@ -137,7 +137,7 @@ public record ClusterView(
           epoch,
           state == GroupState.HELD ? null : detail,
           reasons,
-          members,
+          resources,
           services,
           managed,
           backups,
@@ -172,7 +172,7 @@ public record ClusterView(
   /**
    * A service on one node.
    *
-   * @param kind for example {@code systemd httpd}
+   * @param description for example {@code systemd httpd}
    * @param threshold fail-count at which its group leaves the node
    * @param lastFailure null if no failure counts
    * @param lastDetail cause of that failure; null if there is none or it is unknown
@@ -181,7 +181,7 @@ public record ClusterView(
    */
   public record ServiceView(
       String name,
-      String kind,
+      String description,
       String node,
       State state,
       int failCount,
@@ -194,7 +194,7 @@ public record ClusterView(
   /**
    * An address.
    *
-   * @param kind for example {@code elastic-ip 203.0.113.10}
+   * @param description for example {@code elastic-ip 203.0.113.10}
    * @param node the node it points to; null if none of this cluster
    * @param place its location, for display
    * @param known false if the location could not be read
@@ -202,14 +202,14 @@ public record ClusterView(
    */
   public record AddressView(
       String name,
-      String kind,
+      String description,
       @Nullable String node,
       String place,
       boolean known,
       @Nullable String url) {}
 
   /**
-   * A constraint that is not in the spec: a manual move or ban, or the mark of a failed move.
+   * A constraint that is not in the spec: a manual move or ban, or the mark of a failure.
    *
    * @param until when it expires; null if never
    * @param undo the command that removes it

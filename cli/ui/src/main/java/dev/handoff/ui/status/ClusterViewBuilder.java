@@ -145,10 +145,10 @@ final class ClusterViewBuilder {
     if (isPresent(node.name())) {
       beat(node.name()).ifPresent(beat -> attributes.putAll(beat.attributes()));
     }
-    Map<String, Probe.Primary.Answer> follows = new TreeMap<>();
+    Map<String, Probe.Primary.Result> follows = new TreeMap<>();
     for (Probe probe : record.spec().probes()) {
       if (probe instanceof Probe.Primary primary && attributes.containsKey(primary.name())) {
-        follows.put(primary.group(), Probe.Primary.Answer.of(attributes.remove(primary.name())));
+        follows.put(primary.group(), Probe.Primary.Result.of(attributes.remove(primary.name())));
       }
     }
     if (serving.isOverdue(node.name())) {

@@ -28,7 +28,7 @@ public final class JournalMessages {
       case ClusterEvent.OperatorActed h ->
           (h.by() == null ? "the operator" : h.by()) + " asked for: " + h.command().describe();
       case ClusterEvent.ClusterDestroyed h ->
-          "the cluster is deleted: " + h.disposal().describe() + addresses(h);
+          "the cluster is deleted: " + h.deletionPolicy().describe() + addresses(h);
       case ClusterEvent.NodeReturned h -> h.node() + " is online";
       case ClusterEvent.NodeUnreachable h ->
           h.node() + " is unreachable: no heartbeat for " + TimeText.span(h.unreachableFor());

@@ -32,10 +32,11 @@ final class MemberText {
     if (address.isPresent()) {
       AddressView found = address.get();
       String url = found.url() == null ? "" : "  " + found.url();
-      return "%s  (%s)%s%s".formatted(found.place(), found.kind(), url, onMachine(group, name));
+      return "%s  (%s)%s%s"
+          .formatted(found.place(), found.description(), url, onMachine(group, name));
     }
     List<ServiceView> all = services(group, name);
-    String kind = all.stream().map(ServiceView::kind).findFirst().orElse("");
+    String kind = all.stream().map(ServiceView::description).findFirst().orElse("");
     return "%s  (%s)".formatted(location(group, all), kind);
   }
 

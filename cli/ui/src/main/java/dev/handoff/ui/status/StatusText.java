@@ -48,7 +48,7 @@ public final class StatusText {
         Stream.concat(
             view.nodes().stream().map(NodeView::name),
             view.groups().stream()
-                .flatMap(g -> Stream.concat(Stream.of(g.name()), indented(g.members()))));
+                .flatMap(g -> Stream.concat(Stream.of(g.name()), indented(g.resources()))));
     this.width = Math.max(names.mapToInt(String::length).max().orElse(0), "  backup".length()) + 2;
   }
 
@@ -91,7 +91,7 @@ public final class StatusText {
     section("Warnings", services().filter(StatusText::hasWarning).map(this::warning));
     section("Constraints", view.constraints().stream().map(line -> row(Mark.NONE, 0, line)));
     section("Manual moves and bans", runtimeConstraints(kind -> !kind.isFailure()));
-    section("Failed moves", runtimeConstraints(Kind::isFailure));
+    section("Marks after failures", runtimeConstraints(Kind::isFailure));
     return rows;
   }
 
@@ -212,7 +212,7 @@ public final class StatusText {
       all.add(named(mark, "", service.describe() + since));
     }
     group.reasons().forEach(reason -> all.add(row(Mark.NONE, 2, "- " + reason)));
-    for (String member : group.members()) {
+    for (String member : group.resources()) {
       all.add(named(members.mark(group, member), "  " + member, members.describe(group, member)));
     }
     all.addAll(reserve(group));
@@ -310,7 +310,7 @@ public final class StatusText {
         .map(this::runtimeConstraint);
   }
 
-  /** Describes a move, a ban or a failed move, its remaining time and how to remove it. */
+  /** Describes a move, a ban or the mark of a failure, its remaining time and how to remove it. */
   private Row runtimeConstraint(ConstraintView constraint) {
     String description =
         switch (constraint.kind()) {

@@ -84,15 +84,16 @@ function legend(kind) {
 
 function showTables() {
   const {view} = state;
-  const inGroup = (name) => (view.groups ?? []).find((g) => (g.members ?? []).includes(name))?.name ?? "";
+  const inGroup = (name) => (view.groups ?? []).find((g) => (g.resources ?? []).includes(name))?.name ?? "";
   rows(byId("resources"), [
     ...(view.groups ?? []).map((g) => [g.name, "group", "", `${picture.SERVICE[g.service.state]}; ` + g.state + (g.owner ? ` on ${g.owner}` : "")]),
-    ...(view.addresses ?? []).map((a) => [a.name, a.kind, inGroup(a.name), a.place]),
+    ...(view.addresses ?? []).map((a) => [a.name, a.description, inGroup(a.name), a.place]),
     ...(view.groups ?? []).flatMap((g) => (g.services ?? []).map((s) =>
-      [s.name, s.kind, g.name, `${s.state} on ${s.node}` + (s.failCount ? `, failed ${picture.count(s)}` : "")])),
+      [s.name, s.description, g.name, `${s.state} on ${s.node}` + (s.failCount ? `, failed ${picture.count(s)}` : "")])),
   ]);
   rows(byId("nodes"), (view.nodes ?? []).map((n) => [
     n.name, picture.PRESENCE[n.presence] + (n.standby ? ", standby" : "")
+      + Object.entries(n.follows ?? {}).map(([group, result]) => `, ${result.replace("-", " ")} of ${group}`).join("")
       + picture.links(n).map((link) => `; link to ${link}`).join(""),
     Object.entries(n.attributes ?? {}).map(([k, v]) => `${k}: ${v}`).join(", ")]));
   rows(byId("handovers"), (state.handovers ?? []).map(({handover, text: words}) => {

@@ -52,14 +52,14 @@ export function node(name, state, now) {
     title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}${found.member ? `, ${found.member}` : ""}`,
     body: [
       facts(Object.entries(found.attributes ?? {})),
-      ...list("Groups that follow a primary", Object.entries(found.follows ?? {}).map(([group, answer]) => `${group}: ${answer.replace("-", " ")}`)),
+      ...list("Groups that follow a primary", Object.entries(found.follows ?? {}).map(([group, result]) => `${group}: ${result.replace("-", " ")}`)),
       ...list("Peer link", links(found)),
       ...list("Services", services.map((s) =>
         `${s.name} (${s.group}): ${s.state}` + (s.failCount ? `, failed ${count(s)}` : "")
         + (s.lastFailure ? `, last ${ago(now - at(s.lastFailure))}` : "")
         + (s.lastDetail ? `: ${s.lastDetail}` : s.detail ? `: ${s.detail}` : ""))),
       ...list("Manual moves and bans", constraints(true)),
-      ...list("Failed moves", constraints(false)),
+      ...list("Marks after failures", constraints(false)),
       ...(found.standby ? [html("p", {}, html("code", {}, `handoff online ${name}`), " ends standby.")] : []),
     ],
   };

@@ -54,7 +54,7 @@ export function layout(view, width) {
     const inRow = Math.min(perRow, addresses.length - row * perRow);
     const x = (width - pill * inRow - GAP * (inRow - 1)) / 2 + (i % perRow) * (pill + GAP);
     const top = row * (PILL + 10);
-    const group = groups.find((g) => (g.members ?? []).includes(address.name));
+    const group = groups.find((g) => (g.resources ?? []).includes(address.name));
     const home = placed.nodes.find((n) => n.node.name === address.node);
     placed.addresses.push({
       address, x, y: top, width: pill,
@@ -76,7 +76,7 @@ function evenly(count, width, smallest) {
 }
 
 function members(group) {
-  return (group.members ?? []).filter((name) => (group.services ?? []).some((s) => s.name === name));
+  return (group.resources ?? []).filter((name) => (group.services ?? []).some((s) => s.name === name));
 }
 
 const height = (group) => 34 + LINE * members(group).length + (members(group).length ? 6 : 0);
@@ -244,13 +244,13 @@ function createAddress() {
 
 function drawAddress(element, {address, x, y, width, state}) {
   set(element, {class: `address ${state}`, transform: `translate(${x} ${y})`, role: "img",
-    "aria-label": `address ${address.name}, ${address.kind}: ${address.place}`});
+    "aria-label": `address ${address.name}, ${address.description}: ${address.place}`});
   const [frame, name, kind, title] = element.children;
   set(frame, {width});
   set(name, {x: width / 2});
   set(kind, {x: width / 2});
-  const where = state === "home" ? address.kind : address.place;
+  const where = state === "home" ? address.description : address.place;
   text(name, fit(address.name, width - 30, 14));
   text(kind, fit(where, width - 30, 11.5));
-  text(title, `${address.name}: ${address.kind}, ${address.place}`);
+  text(title, `${address.name}: ${address.description}, ${address.place}`);
 }

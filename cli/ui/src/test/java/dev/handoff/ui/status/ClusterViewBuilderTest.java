@@ -80,7 +80,7 @@ class ClusterViewBuilderTest {
 
     assertFalse(lines.contains("Manual moves and bans:"), lines::toString);
     assertTrue(
-        lines.get(lines.indexOf("Failed moves:") + 1).contains("the cloud refused"),
+        lines.get(lines.indexOf("Marks after failures:") + 1).contains("the cloud refused"),
         lines::toString);
   }
 

@@ -246,7 +246,7 @@ public enum Views {
         group.epoch(),
         group.detail(),
         group.reasons(),
-        group.members(),
+        group.resources(),
         group.services().stream().map(Views::forgiven).toList(),
         group.managed(),
         group.backups(),
@@ -259,7 +259,7 @@ public enum Views {
   private static ServiceView forgiven(ServiceView service) {
     return new ServiceView(
         service.name(),
-        service.kind(),
+        service.description(),
         service.node(),
         service.state(),
         0,
@@ -273,7 +273,7 @@ public enum Views {
   private static ServiceView stopped(ServiceView service) {
     return new ServiceView(
         service.name(),
-        service.kind(),
+        service.description(),
         service.node(),
         State.STOPPED,
         service.failCount(),

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often nodes send beats, and how long they may be unreachable.
+ * How often nodes send beats, and how long they may send none.
  *
  * @param interval between two ordinary beats, at least 100 ms
  * @param timeout silence after which a node counts as lost, at least two intervals

@@ -160,13 +160,13 @@ public sealed interface Probe {
     public static final int FAILURES_IN_A_TIE = 3;
 
     /** What a node's check says about that node. */
-    public enum Answer {
+    public enum Result {
       PRIMARY,
       NOT_PRIMARY,
       UNKNOWN;
 
       /** Returns the meaning of a value that a beat has; null: it has none. */
-      public static Answer of(@Nullable String published) {
+      public static Result of(@Nullable String published) {
         return switch (published) {
           case PASSES -> PRIMARY;
           case FAILS -> NOT_PRIMARY;

@@ -216,7 +216,7 @@ final class ClusterAlerts {
             "%s has run 'handoff destroy': %s."
                 .formatted(
                     destroyed.by() == null ? "An operator" : destroyed.by(),
-                    destroyed.disposal().describe()),
+                    destroyed.deletionPolicy().describe()),
             new SuggestedCommand(
                 "apply cluster.yaml", "creates the cluster again, if this was a mistake"))
         .withWhy(addresses);

@@ -220,16 +220,16 @@ final class GroupAlerts {
   static AlertContent incomplete(ClusterEvent.GroupPartiallyActive incomplete) {
     String group = incomplete.group();
     boolean wanted = incomplete.cause() instanceof Cause.TargetRoleStopped;
-    String left =
+    String shutDown =
         ClusterEvent.GroupPartiallyActive.describe(incomplete.stopped(), incomplete.blocked());
     String why = " (" + incomplete.cause().describe() + ")";
     String parts = "Only a part of the group is in place (" + incomplete.parts() + "), because ";
     AlertContent content =
         wanted
-            ? AlertContent.of(Severity.INFO, left + why, parts + "the spec asks for that.")
+            ? AlertContent.of(Severity.INFO, shutDown + why, parts + "the spec asks for that.")
             : AlertContent.of(
                 Severity.WARNING,
-                "it runs only in part: " + left + why,
+                "it runs only in part: " + shutDown + why,
                 parts
                     + "no node may run all of it. The rest starts by itself as soon as a node may.",
                 new SuggestedCommand("explain " + group, "shows what keeps it off each node"),
@@ -252,7 +252,7 @@ final class GroupAlerts {
       case Cause.NodeSelfFenced selfFenced ->
           selfFenced.node()
               + " gets no replies from the store in time, so self-fencing has stopped its services";
-      case Cause.NodeShutDown left -> left.node() + " announced its shutdown";
+      case Cause.NodeShutDown shutDown -> shutDown.node() + " announced its shutdown";
       case Cause.Drift _ -> "something other than this cluster moved the address";
       default -> cause.describe();
     };

@@ -61,9 +61,8 @@ public final class NewDefinitions {
                 && !passed.contains(digest(service));
         boolean replaces =
             spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacing::contains);
-        // A volume is replaced by one that fails. The former one is gone, so excusing it would
-        // protect
-        // nothing. It would only let the database start without a volume, and page nobody.
+        // A volume is replaced by one that fails. The former one is gone, so an excuse would
+        // protect nothing. It would only let the database start without a volume, and page nobody.
         if (isNew
             && replaces
             && (former.isEmpty() || earlier.isAdded(name) || restarts(former.get(), service))) {

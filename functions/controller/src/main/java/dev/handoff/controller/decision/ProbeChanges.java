@@ -63,7 +63,7 @@ public final class ProbeChanges {
       if (each instanceof Probe.Primary primary && primary.name().equals(probe)) {
         event =
             new ClusterEvent.PrimaryChanged(
-                primary.group(), beat.node(), Probe.Primary.Answer.of(value));
+                primary.group(), beat.node(), Probe.Primary.Result.of(value));
       }
     }
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());

@@ -27,14 +27,14 @@ public sealed interface Outcome {
   }
 
   /** This evaluation removed the cluster, as an operator requested. */
-  record Destroyed(String cluster, DeletionPolicy disposal) implements Outcome {
+  record Destroyed(String cluster, DeletionPolicy deletionPolicy) implements Outcome {
 
     /** Returns the message for the operator. */
     public String describe() {
       return "cluster "
           + cluster
           + " is destroyed: "
-          + switch (disposal) {
+          + switch (deletionPolicy) {
             case DeletionPolicy.Keep _ -> "services keep running, addresses stay where they are";
             case DeletionPolicy.Release _ -> "groups are stopped and addresses are unassigned";
             case DeletionPolicy.MoveTo to -> "everything is on " + to.node() + ", and stays there";

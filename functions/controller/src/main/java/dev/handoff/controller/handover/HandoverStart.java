@@ -270,8 +270,8 @@ final class HandoverStart {
                   .lastBeat()
                   .flatMap(beat -> beat.resource(failed.resource()))
                   .map(ResourceReport::failingFor);
-          case Cause.NodeShutDown left ->
-              c.verdict(left.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
+          case Cause.NodeShutDown shutDown ->
+              c.verdict(shutDown.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
           case Cause.NotReached(String node) ->
               Optional.ofNullable(c.record().node(node).fitness(c.group().name()).unreachedSince())
                   .filter(c.now()::isAfter)

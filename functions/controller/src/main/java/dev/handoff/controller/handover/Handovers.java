@@ -155,8 +155,7 @@ public final class Handovers {
       if (AddressCheck.awaitsRead(c, now.withPhase(phase))) {
         return new Step.NoChange(now.withPhase(phase));
       }
-      // All nodes are unreachable, and this function's clock is behind, so their last beats look
-      // fresh.
+      // No node sends beats, and this function's clock is behind, so their last ones look fresh.
       if (!c.hasNewBeat()) {
         return new Step.RequeueAfter(now.withPhase(phase), c.cluster().beat().interval());
       }

@@ -165,8 +165,7 @@ public final class Holders {
     if (state == STOPPING && mayTakeMoreTime(c, assignment, node, holder)) {
       return STOPPING;
     }
-    // With neither self-fencing nor fencing, the spec prefers running twice to waiting for a
-    // person.
+    // Without fencing of either kind, the spec prefers running twice to waiting for a person.
     boolean mayRunTwice = !promisesSelfFencing(c.cluster()) && c.cluster().fence() == Fencing.NONE;
     if (state != STOPPED && !mayRunTwice) {
       return UNCLEAN;
@@ -280,8 +279,7 @@ public final class Holders {
       case LivenessVerdict.Unreachable unreachable when c.cluster().fence() != Fencing.NONE ->
           unreachable.isOnlyAccused() ? STOPPED : UNCLEAN;
       // Self-fencing was turned on while this node was cut off, or it refuses that plan. It may
-      // have
-      // carried out a start order after its last beat, and nothing stops it.
+      // have carried out a start order after its last beat, and nothing stops it.
       case LivenessVerdict.Unreachable _
           when holder.boot() != null && missesSelfFencing(c.record(), node) ->
           STOPPING;

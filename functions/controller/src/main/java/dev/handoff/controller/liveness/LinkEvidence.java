@@ -73,9 +73,8 @@ final class LinkEvidence {
       return verdict;
     }
     // Release: promises postpone self-fencing, so a silence in the store does not show that the
-    // node
-    // has stopped. Its last beat need not show the link: that beat may be malformed, or may have
-    // landed after a later one.
+    // node has stopped. Its last beat need not show the link: that beat may be malformed, or may
+    // have landed after a later one.
     boolean linked = own != null || record.timingOf(node).link() != null;
     boolean selfFences = record.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
     Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);

@@ -103,7 +103,7 @@ public sealed interface LivenessVerdict {
   default Optional<Beat> lastBeat() {
     return switch (this) {
       case Unreachable unreachable -> Optional.ofNullable(unreachable.beat());
-      case ShutDown left -> Optional.of(left.beat());
+      case ShutDown shutDown -> Optional.of(shutDown.beat());
       case Alive _, Suspect _, NeverHeard _, Unreadable _ -> heard();
     };
   }

@@ -135,11 +135,11 @@ public final class NodeStatusUpdate {
     return switch (verdict) {
       case LivenessVerdict.Alive alive -> heard(known, alive.beat(), Presence.ONLINE);
       case LivenessVerdict.Suspect suspect -> heard(known, suspect.beat(), Presence.ONLINE);
-      case LivenessVerdict.ShutDown left -> {
+      case LivenessVerdict.ShutDown shutDown -> {
         if (known.presence() == Presence.ONLINE) {
-          events.add(new ClusterEvent.NodeShutDown(left.beat().node()));
+          events.add(new ClusterEvent.NodeShutDown(shutDown.beat().node()));
         }
-        yield heard(known, left.beat(), Presence.SHUT_DOWN);
+        yield heard(known, shutDown.beat(), Presence.SHUT_DOWN);
       }
       case LivenessVerdict.Unreachable unreachable -> {
         if (known.presence() != Presence.UNREACHABLE) {

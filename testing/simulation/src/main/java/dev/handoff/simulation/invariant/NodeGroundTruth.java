@@ -123,7 +123,7 @@ public final class NodeGroundTruth {
     stored(ofBoot, ofSequence, atNanos);
   }
 
-  /** The store holds a new beat. If it is forged, the beacon is as unreachable as before. */
+  /** The store holds a new beat. A forged one does not count as heard. */
   public void stored(String ofBoot, long ofSequence, long atNanos) {
     lastArrivalNanos = atNanos;
     reportLost = false;

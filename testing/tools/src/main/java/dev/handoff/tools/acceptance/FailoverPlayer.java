@@ -210,7 +210,7 @@ final class FailoverPlayer {
       arrivals.add(
           new Arrival(
               address.name(),
-              address.kind(),
+              address.description(),
               null,
               since(at, shown),
               client.resumed().map(answer -> since(shown, answer)).orElse(null),

@@ -110,7 +110,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
         {"cluster": "acceptance", "at": "2026-01-01T00:00:00Z", "maintenance": false,
          "groups": [{"name": "front", "state": "active", "owner": "%1$s", "epoch": 1, "managed": true,
                      "backups": ["%2$s"], "service": {"state": "served"}}],
-         "addresses": [{"name": "route", "kind": "route", "node": "%1$s", "place": "", "known": true}]}
+         "addresses": [{"name": "route", "description": "route", "node": "%1$s", "place": "", "known": true}]}
         """
             .formatted(owner, backup);
     try {
