@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.Orders;
+import dev.handoff.events.Plan;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.status.ClusterView;
 import java.io.IOException;
@@ -14,16 +17,20 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The names that users' files and scripts depend on, as docs/reference/stability.md promises them.
- * {@code stable-names.txt} has those of all releases. Lines are added to it, and never removed.
+ * The names that docs/reference/stability.md promises to keep. {@code stable-names.txt} has those
+ * of all releases. Lines are added to it, and never removed. Only the name of a Java type, before a
+ * dot or an equals sign, may be changed there: no JSON contains it.
+ *
+ * <p>Not checked are the labels of metrics, and the JSON of commands other than status and history.
  */
 class StableNamesTest {
   private static final Path ROOT = Path.of("../..");
@@ -31,21 +38,26 @@ class StableNamesTest {
   private static final Path SCHEMAS =
       ROOT.resolve("events/config/src/main/resources/dev/handoff/config");
 
-  /** The first cell of a table's row, if it begins with a name. */
-  private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| (`[^|]+)\\|");
-
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
   private final Set<String> names = new TreeSet<>();
+  private final Set<Class<?>> visited = new HashSet<>();
 
   @Test
   void noPromisedNameHasGone() throws IOException {
-    addKeys("cluster.yaml", schema("cluster-spec.schema.json"));
-    addKeys("beacon.yaml", schema("beacon.schema.json"));
-    addMembers("status", ClusterView.class);
-    addMembers("history", JournalEntry.class);
-    addDocumented("alerts");
-    addDocumented("metrics");
+    addKeys("cluster.yaml", "cluster-spec.schema.json");
+    addKeys("beacon.yaml", "beacon.schema.json");
+    List.of(
+            ClusterView.class,
+            JournalEntry.class,
+            ClusterRecord.class,
+            Orders.class,
+            Plan.class,
+            Beat.class)
+        .forEach(this::addMembers);
+    for (String page : List.of("alerts", "commands", "metrics", "settings", "status")) {
+      addDocumented(page);
+    }
     List<String> promised = Files.readAllLines(PROMISED);
 
     assertEquals(List.of(), promised.stream().filter(name -> !names.contains(name)).toList());
@@ -55,54 +67,74 @@ class StableNamesTest {
     }
   }
 
-  private static JsonElement schema(String file) throws IOException {
-    return JsonParser.parseString(Files.readString(SCHEMAS.resolve(file)));
+  /** Adds the keys of a schema, each with the mapping that it is in, and their fixed values. */
+  private void addKeys(String file, String schema) throws IOException {
+    addKeys(file + " ", JsonParser.parseString(Files.readString(SCHEMAS.resolve(schema))));
   }
 
-  private void addKeys(String file, JsonElement schema) {
+  private void addKeys(String path, JsonElement schema) {
     if (schema.isJsonArray()) {
-      schema.getAsJsonArray().forEach(each -> addKeys(file, each));
+      schema.getAsJsonArray().forEach(each -> addKeys(path, each));
     } else if (schema.isJsonObject()) {
-      Map<String, JsonElement> members = schema.getAsJsonObject().asMap();
-      members.forEach((keyword, value) -> {
-        if (keyword.equals("properties")) {
-          value.getAsJsonObject().keySet().forEach(key -> names.add(file + " key " + key));
-        } else if (keyword.equals("enum")) {
-          value.getAsJsonArray().forEach(word -> names.add(file + " value " + word.getAsString()));
-        }
-        addKeys(file, value);
-      });
+      schema
+          .getAsJsonObject()
+          .asMap()
+          .forEach((keyword, value) -> {
+            switch (keyword) {
+              case "properties", "$defs" ->
+                  value
+                      .getAsJsonObject()
+                      .asMap()
+                      .forEach((key, inner) -> {
+                        if (keyword.equals("properties")) {
+                          names.add(path + "/" + key);
+                        }
+                        addKeys(path + "/" + key, inner);
+                      });
+              case "enum" -> value.getAsJsonArray().forEach(word -> names.add(path + ": " + word));
+              case "const" -> names.add(path + ": " + value);
+              default -> addKeys(path, value);
+            }
+          });
     }
   }
 
-  /** Adds the JSON members and the words of a type. A spec in the journal is a stored format. */
-  private void addMembers(String path, Type type) {
-    names.add(path);
+  /** Adds the JSON members, variants and words of a type, and of all types in it. */
+  private void addMembers(Type type) {
     if (type instanceof ParameterizedType collection) {
-      addMembers(path, List.of(collection.getActualTypeArguments()).getLast());
-    } else if (type instanceof Class<?> known && known != ClusterSpec.class) {
+      List.of(collection.getActualTypeArguments()).forEach(this::addMembers);
+    } else if (type instanceof Class<?> known && visited.add(known)) {
+      String name = known.getName().substring(known.getName().lastIndexOf('.') + 1);
       if (known.isEnum()) {
         for (Object word : known.getEnumConstants()) {
-          names.add(path + "=" + Kebab.of((Enum<?>) word));
+          names.add(name + "=" + Kebab.of((Enum<?>) word));
         }
       } else if (known.isSealed()) {
         for (Class<?> variant : known.getPermittedSubclasses()) {
-          addMembers(path + "(" + Kebab.of(variant) + ")", variant);
+          names.add(name + "=" + Kebab.of(variant));
+          addMembers(variant);
         }
       } else if (known.isRecord()) {
         for (RecordComponent member : known.getRecordComponents()) {
-          addMembers(path + "." + member.getName(), member.getGenericType());
+          names.add(name + "." + member.getName());
+          addMembers(member.getGenericType());
         }
       }
     }
   }
 
-  /** Adds the names in the tables of a reference page: alerts, alarms, metrics and log lines. */
+  /** Adds the names in the first column of a reference page, and a command before its options. */
   private void addDocumented(String page) throws IOException {
-    FIRST_CELL
-        .matcher(Files.readString(ROOT.resolve("docs/reference/" + page + ".md")))
-        .results()
-        .flatMap(cell -> NAME.matcher(cell.group(1)).results())
-        .forEach(name -> names.add(page + " " + name.group(1)));
+    String place = page;
+    for (String line : Files.readAllLines(ROOT.resolve("docs/reference/" + page + ".md"))) {
+      if (line.startsWith("## ")) {
+        place = line.startsWith("## handoff ") ? line.substring("## ".length()) : page;
+        names.add(place);
+      } else if (line.startsWith("| `")) {
+        for (Matcher name = NAME.matcher(line.substring(0, line.indexOf(" |", 1))); name.find(); ) {
+          names.add(place + " " + name.group(1));
+        }
+      }
+    }
   }
 }

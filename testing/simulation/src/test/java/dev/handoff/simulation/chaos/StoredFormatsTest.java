@@ -45,6 +45,7 @@ import org.slf4j.helpers.NOPLogger;
 /**
  * Every version reads what the releases before it have stored, as docs/reference/stability.md
  * promises. Each release has a folder in {@code src/test/resources/stored}, which is never edited.
+ * These samples show that values still fit. {@code StableNamesTest} has the names of all members.
  */
 class StoredFormatsTest extends ScriptedCluster {
   private static final Path STORED = Path.of("src/test/resources/stored");
