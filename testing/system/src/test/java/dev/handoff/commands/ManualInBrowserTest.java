@@ -126,7 +126,10 @@ final class ManualInBrowserTest {
     "stop flapping, failback",
     "grafana dashboard, prometheus",
     "amazon linux 2023, beacon",
-    "use a third server, replace-node"
+    "use a third server, replace-node",
+    "how long does a failover take, architecture",
+    "IP moved but no traffic, questions",
+    "known limitations, questions"
   })
   void searchFindsTheUsefulPageFirst(String words, String pages) throws IOException {
     search(words);
