@@ -11,7 +11,6 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
-import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,7 +105,7 @@ record NodeService(
     SelfFencing selfFencing = record.spec().selfFencing();
     Instant heard = now.minus(age.reported());
     String silence = "no heartbeat from " + node() + " for " + TimeText.age(age.reported());
-    String rule = "; with self-fencing: " + Kebab.of(selfFencing.action());
+    String rule = "; with self-fencing";
     Duration stopped = selfFencing.stoppedAfter(group.stopTime());
     if (selfFences()
         && (isLinked() ? peers.isReleased(node()) : age.certain().compareTo(stopped) >= 0)) {
