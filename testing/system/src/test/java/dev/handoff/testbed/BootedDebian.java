@@ -80,7 +80,8 @@ public final class BootedDebian implements Machine {
           .failFast(() -> !outside.isAlive())
           .until(this::isUp);
     } catch (ConditionTimeoutException | TerminalFailureException e) {
-      String output = Files.readString(console);
+      String jobs = outside.isAlive() ? run("systemctl", "list-jobs").output() : "";
+      String output = Files.readString(console) + jobs;
       close();
       throw new AssertionError("systemd does not boot here: " + output, e);
     }
