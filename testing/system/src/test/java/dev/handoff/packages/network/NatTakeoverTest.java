@@ -123,6 +123,11 @@ class NatTakeoverTest extends NatCase {
     gateway();
     awaitCopiesOn(B);
     awaitNoWarning();
+    // The message has the count of the last round of upkeep, which may be older than the copies.
+    machine(B)
+        .await(
+            "the count",
+            () -> on(B, "head -n 1 /run/handoff-nat/copies").matches("\\d+ [1-9]\\d*\\s*"));
     on(B, "systemctl stop conntrackd");
 
     String said = moveTo(B);
