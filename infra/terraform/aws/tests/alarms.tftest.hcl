@@ -51,7 +51,7 @@ run "each_trouble_has_its_alarm" {
       beats-flood          = "AWS/DynamoDB ConsumedWriteCapacityUnits"
       groups-down          = "Handoff/duty GroupsDown"
       clusters-held        = "Handoff/duty ClustersHeld"
-      evaluation-errors             = "Handoff/duty EvaluationErrors"
+      evaluation-errors    = "Handoff/duty EvaluationErrors"
     }
     error_message = "An alarm is missing, or watches the wrong metric."
   }
@@ -83,9 +83,9 @@ run "metrics_are_taken_from_the_log_where_their_alarms_look" {
       for name, filter in aws_cloudwatch_log_metric_filter.taken :
       name => "${filter.pattern} -> ${one(filter.metric_transformation).value}"
       } == {
-      GroupsDown   = "{ $.event = \"schedule\" } -> $.down"
-      ClustersHeld = "{ $.event = \"schedule\" } -> $.held"
-      EvaluationErrors     = "{ ($.event = \"evaluated\") && ($.errors[0] = \"*\") } -> 1"
+      GroupsDown       = "{ $.event = \"schedule\" } -> $.down"
+      ClustersHeld     = "{ $.event = \"schedule\" } -> $.held"
+      EvaluationErrors = "{ ($.event = \"evaluated\") && ($.errors[0] = \"*\") } -> 1"
     }
     error_message = "Responder and EvaluationLine in functions/aws write these members."
   }
