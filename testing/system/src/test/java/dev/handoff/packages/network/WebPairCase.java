@@ -69,7 +69,7 @@ abstract class WebPairCase {
       node.sh(PREPARE);
     }
     bed.deploy(Build.OWN);
-    bed.enroll(CLUSTER, "allow: {commands: [[/usr/sbin/nginx, -t]]}\n");
+    bed.enroll(CLUSTER, "allow: {commands: [[/usr/sbin/nginx, -c, /srv/web.conf]]}\n");
     cluster = bed.stored(CLUSTER);
     bed.apply(spec());
   }
