@@ -46,6 +46,7 @@ final class ServedInLabTest {
         web:
           migration-threshold: 2
           resource-stickiness: 200
+          when-all-fail: stop
           resources:
             address: {type: elastic-ip, allocation: eipalloc-0cccccccccccccccc}
             httpd:
