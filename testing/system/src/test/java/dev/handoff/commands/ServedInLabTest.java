@@ -39,6 +39,7 @@ final class ServedInLabTest {
       cluster: shop
       beat: {interval: 500ms, timeout: 4s}
       self-fencing: {after: 2s, do: stop}
+      defaults: {when-all-fail: stop}
       nodes:
         node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
         node-b: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}
@@ -46,7 +47,6 @@ final class ServedInLabTest {
         web:
           migration-threshold: 2
           resource-stickiness: 200
-          when-all-fail: stop
           resources:
             address: {type: elastic-ip, allocation: eipalloc-0cccccccccccccccc}
             httpd:
