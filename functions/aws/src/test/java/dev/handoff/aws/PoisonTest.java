@@ -43,7 +43,8 @@ class PoisonTest {
 
   private static final Lifetime FIVE_MINUTES = Lifetime.of(Duration.ofMinutes(5));
 
-  private static final String REPLY = "\\{\"type\":\"(done|refused|unavailable)\".*";
+  // A reply may quote U+0085, which is valid in JSON, but ends a line for a pattern without (?d).
+  private static final String REPLY = "(?d)\\{\"type\":\"(done|refused|unavailable)\".*";
 
   /** A function with a simulated cluster, small enough to create per input. */
   private static final class World {
