@@ -36,7 +36,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -127,11 +126,21 @@ class StoredFormatsTest extends ScriptedCluster {
     }
   }
 
-  /** Adds the folder of a new release. See internals/release.md. */
+  /** With {@code -Dhandoff.stored=VERSION}, the samples are kept. See internals/release.md. */
   @Test
-  @EnabledIfSystemProperty(named = "handoff.stored", matches = ".+")
-  void storeThisVersion(@TempDir Path folder) throws IOException {
-    Path release = Files.createDirectory(STORED.resolve(System.getProperty("handoff.stored")));
+  void thisVersionReadsTheSamplesThatItWouldAdd(
+      @TempDir Path scratch, @TempDir Path writer, @TempDir Path reader)
+      throws IOException, MalformedMessageException {
+    String version = System.getProperty("handoff.stored");
+    Path release = version == null ? scratch : Files.createDirectory(STORED.resolve(version));
+
+    storeSamples(release, writer);
+
+    nothingThatAReleaseHasStoredInTheCloudIsLost(release);
+    anUpgradedBeaconFindsItsPlanItsFailuresAndItsLease(release, reader);
+  }
+
+  private void storeSamples(Path release, Path folder) throws IOException {
     List<Object> messages = new ArrayList<>();
     start(SPEC);
     fault("a", FaultKind.SERVICE_CRASH).run();
