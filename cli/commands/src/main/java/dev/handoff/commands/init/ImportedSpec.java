@@ -3,9 +3,7 @@ package dev.handoff.commands.init;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Kind;
-import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.Service;
 import dev.handoff.importer.Importer;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.TargetCloud;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Imports a configuration and fills in its placeholders. Comments and line numbers are kept. */
@@ -60,20 +59,20 @@ final class ImportedSpec {
     }
     if (spec.groups().stream()
         .flatMap(group -> group.services().stream())
-        .anyMatch(ImportedSpec::runsAProgram)) {
-      notes.add("The spec runs agents or commands. Allow them in beacon_settings.");
+        .anyMatch(service -> service.kind() instanceof Kind.Ocf)) {
+      notes.add("The spec runs resource agents. Allow them in beacon_settings.");
+    }
+    List<List<String>> commands = Draft.commandsOf(spec);
+    if (!commands.isEmpty()) {
+      notes.add(
+          "Check these imported commands. With their entries in beacon_settings, the nodes run them as root:"
+              + commands.stream()
+                  .map(command -> "\n    " + String.join(" ", command))
+                  .collect(Collectors.joining()));
     }
     notes.add(
         "Stop the old cluster manager before 'handoff apply', or both will move the address.");
     return Draft.of(String.join("\n", lines) + "\n", notes, imported.complete());
-  }
-
-  private static boolean runsAProgram(Service service) {
-    return service.kind() instanceof Kind.Ocf
-        || service.kind() instanceof Kind.Command
-        || service.kind() instanceof Kind.Supervised
-        || service.monitors().stream()
-            .anyMatch(monitor -> monitor.check() instanceof Monitor.Check.Command);
   }
 
   private void nodes(ClusterSpec spec) throws InvalidInputException, IOException {

@@ -203,6 +203,18 @@ final class InitCommandTest {
   }
 
   @Test
+  void anImportNamesTheCommandsThatItAllows(@TempDir Path elsewhere) throws Exception {
+    String sample = Files.readString(Path.of("../../docs/samples/crm.txt"));
+    Path crm = Files.writeString(elsewhere.resolve("crm.txt"), sample + "primitive app lsb:app\n");
+
+    init("--cloud aws --from-pacemaker " + crm);
+
+    assertTrue(
+        out.toString().contains("as root:\n    /etc/init.d/app start\n    /etc/init.d/app stop\n"),
+        out::toString);
+  }
+
+  @Test
   void theGuideShowsTheCommandsThatArePrinted() throws Exception {
     init("--cloud aws --node lb1,lb2 --service haproxy --address elastic-ip");
     String[] parts =
