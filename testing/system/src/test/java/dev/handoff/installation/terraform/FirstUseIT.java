@@ -130,7 +130,9 @@ class FirstUseIT extends ProxyPairCase {
     String table =
         ec2.createRouteTable(r -> r.vpcId(instance("lb1").vpcId())).routeTable().routeTableId();
     String route =
-        Workstation.block("guides/add-address.md", "## A route or a private IP", "yaml").stream()
+        Workstation.block(
+                "guides/add-address.md", "## Add a route or a secondary private IP", "yaml")
+            .stream()
             .filter(line -> line.contains("type: route"))
             .findFirst()
             .orElseThrow()
