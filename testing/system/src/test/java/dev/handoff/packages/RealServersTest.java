@@ -192,9 +192,10 @@ class RealServersTest extends SingleNodeCase {
 
     node.sh("ip -4 addr flush dev lan; sleep 2; " + lease);
 
+    // The group counts as active while its address is put back, so no heartbeat says when that is.
+    node.sh("timeout 5 sh -c 'until ip addr show lan | grep 10.9.0.100; do sleep 0.1; done'");
     await(Progress.ACTIVE);
     assertEquals(0, failures());
-    node.sh("ip addr show lan | grep 10.9.0.100");
   }
 
   @Test
