@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the interfaces that hold a floating address. <em>A copy on another interface that is down
@@ -25,6 +26,11 @@ final class Holders {
   /** Notes the interface of an address, which counts from now on even if it goes down. */
   static void choose(InetAddress address, Nic nic) {
     CHOSEN.put(address, nic.name());
+  }
+
+  /** Returns the name of the interface that an address was last on; null: none yet. */
+  static @Nullable String chosen(InetAddress address) {
+    return CHOSEN.get(address);
   }
 
   /** Returns the interface that holds an address, the chosen one if it does. */

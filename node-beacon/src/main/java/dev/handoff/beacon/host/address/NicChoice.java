@@ -95,6 +95,9 @@ record NicChoice(@Nullable String configured, @Nullable LocalAddresses cloud) {
   }
 
   private Optional<Nic> guess(InetAddress address, List<Nic> nics) throws IOException {
-    return Nic.forAddress(address, nics, configured == null ? Nic.ofDefaultRoute() : configured);
+    // A second interface has lost its lease, and with it the address and its network. On the
+    // interface of the default route the address would pass its monitor, and get no traffic.
+    String usual = configured == null ? Holders.chosen(address) : configured;
+    return Nic.forAddress(address, nics, usual == null ? Nic.ofDefaultRoute() : usual);
   }
 }

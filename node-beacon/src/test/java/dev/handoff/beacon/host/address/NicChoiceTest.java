@@ -7,7 +7,9 @@ import dev.handoff.beacon.transport.LocalAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -94,6 +96,21 @@ class NicChoiceTest {
         };
 
     assertEquals(Optional.empty(), choose(cloud, FLOATING, FIRST));
+  }
+
+  @Test
+  void anAddressWaitsForItsInterfaceInsteadOfTakingThatOfTheDefaultRoute() throws Exception {
+    InetAddress address = InetAddress.ofLiteral("10.0.7.200");
+    Nic outward = nic(Objects.requireNonNullElse(Nic.ofDefaultRoute(), "ens5"), "10.0.1.7");
+    Nic leased = nic("lan", "10.0.7.7");
+    Holders.choose(address, leased);
+    Iterator<Nic> lan = List.of(nic("lan", "fe80::1"), leased).iterator();
+
+    Optional<Nic> chosen =
+        new NicChoice(null, null)
+            .await(address, () -> List.of(outward, lan.next()), Duration.ofMinutes(1), task);
+
+    assertEquals(Optional.of(leased), chosen);
   }
 
   @Test
