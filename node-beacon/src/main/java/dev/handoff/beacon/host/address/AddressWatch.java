@@ -49,9 +49,9 @@ final class AddressWatch {
     try {
       KernelEvents removals = KernelEvents.ofAddressRemovals();
       while (true) {
-        removals.await();
-
+        // The first address may have been removed before this thread began to listen.
         checkAddresses();
+        removals.await();
       }
     } catch (IOException _) {
       // The monitors still check every few seconds.
