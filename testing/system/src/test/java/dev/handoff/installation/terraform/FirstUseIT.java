@@ -141,7 +141,7 @@ class FirstUseIT extends ProxyPairCase {
     configure(
         "guides/add-address.md",
         "## Add it",
-        spec -> spec.replace(" runs: everywhere\n", " runs: everywhere\n" + route + "\n"));
+        spec -> spec.replaceFirst(" resources:\n( {6}.*\n)+", "$0" + route + "\n"));
 
     await("the route")
         .until(() ->
