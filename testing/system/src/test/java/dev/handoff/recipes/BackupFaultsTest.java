@@ -57,10 +57,11 @@ final class BackupFaultsTest extends RecipeCase {
     trial.bed.handoff("online --wait " + backup().name()).orFail();
   }
 
-  /** Returns the page's first block of code in a language. */
+  /** Returns the first block of code in a language from the page's section about the options. */
   private static String block(String language) throws Exception {
     String page = Files.readString(Build.OWN.checkout().resolve("docs/recipes/haproxy.md"));
-    return page.split("```" + language + "\n", -1)[1].split("```", -1)[0];
+    String section = page.substring(page.indexOf("## Notice a broken or different configuration"));
+    return section.split("```" + language + "\n", -1)[1].split("```", -1)[0];
   }
 
   @Test
