@@ -165,7 +165,10 @@ public final class Conditions {
         .findFirst();
   }
 
-  /** A node on which the probe cannot run differs too: its certificate may be missing. */
+  /**
+   * A node on which the probe cannot run differs from every other: its certificate may be missing.
+   * If it runs on none, for example because its script is broken, nothing is being compared.
+   */
   private void ofDifferences(String probe, Map<String, LivenessVerdict> verdicts) {
     List<Beat> measured =
         verdicts.values().stream()
@@ -188,7 +191,8 @@ public final class Conditions {
             .map(same -> same.getKey() + " on " + String.join(" and ", same.getValue()))
             .collect(Collectors.joining(", "));
     var warning = new Warning(WarningKind.NODES_DIFFER, null, probe, null, detail);
-    if (nodes.size() > 1) {
+    boolean lacksAValue = measured.stream().anyMatch(beat -> !beat.attributes().containsKey(probe));
+    if (nodes.size() > 1 || (lacksAValue && measured.size() > 1)) {
       found.add(warning);
     } else if (measured.size() < Math.min(2, record.spec().nodes().size())) {
       keepIfRaised(warning); // One node of a pair reboots. That does not make them alike.

@@ -287,6 +287,21 @@ class TestedBackupTest extends ScriptedCluster {
   }
 
   @Test
+  void aProbeThatRunsOnNoNodeDoesNotMakeThemAlike() {
+    serve(COMPARED);
+
+    List<Runnable> repairs =
+        List.of(begin("a", FaultKind.PROBE_BLIND), begin("b", FaultKind.PROBE_BLIND));
+    pass(Duration.ofMinutes(25));
+    List<String> listed = listed();
+    repairs.forEach(Runnable::run);
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(List.of("the nodes differ in certificate: no value on a and b"), listed);
+    assertMailedAndCleared("the nodes differ in certificate");
+  }
+
+  @Test
   void aChangeThatReachesBothNodesWithinFiveMinutesShowsNowhere() {
     serve(COMPARED);
 
