@@ -54,11 +54,12 @@ class YearOfUpkeepTest {
           "systemctl restart handoff-beacon",
           "systemctl kill --kill-who=main --signal=KILL handoff-beacon");
 
+  /** It describes the address to systemd-networkd exactly as the test bed has set it. */
   private static final String SET_UP =
       """
       echo 'server { listen 127.0.0.1:8080; return 200 NAME; }' >/etc/nginx/sites-enabled/default
       printf 'listen web\\n bind :80\\n no log\\n server nginx 127.0.0.1:8080\\n' >>/etc/haproxy/haproxy.cfg
-      printf '[Match]\\nName=eth0\\n[Network]\\nAddress=PRIMARY/24\\nGateway=10.0.1.1\\nLinkLocalAddressing=no\\n' >/etc/systemd/network/eth0.network
+      printf '[Match]\\nName=eth0\\n[Network]\\nGateway=10.0.1.1\\nLinkLocalAddressing=no\\n[Address]\\nAddress=PRIMARY/24\\nBroadcast=no\\n' >/etc/systemd/network/eth0.network
       systemctl enable --now systemd-networkd
       systemctl stop postgresql 'postgresql@*' mariadb redis-server docker nginx haproxy
       """;
