@@ -13,6 +13,7 @@ import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,6 @@ public final class FakeCloud implements AutoCloseable {
 
   public static final String TOKEN = "t0ken";
 
-  private static final long TIMEOUT_SECONDS = 30;
-
   private final LoopbackServer server;
   private final List<Beat> beats = new ArrayList<>();
   private @Nullable Plan plan;
@@ -36,6 +35,7 @@ public final class FakeCloud implements AutoCloseable {
   private @Nullable Orders orders;
   private long revision;
   private boolean refusing;
+  private Duration patience = Duration.ofSeconds(30);
   private volatile Predicate<String> unanswered = _ -> false;
   private final AtomicInteger ignored = new AtomicInteger();
 
@@ -94,9 +94,14 @@ public final class FakeCloud implements AutoCloseable {
     return List.copyOf(beats);
   }
 
+  /** Sets how long {@link #await} waits. */
+  public synchronized void setPatience(Duration limit) {
+    patience = limit;
+  }
+
   /** Waits until the newest beat is as wanted; fails with that beat when it never is. */
   public synchronized Beat await(String what, Predicate<Beat> wanted) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+    long end = System.nanoTime() + patience.toNanos();
     while (beats.isEmpty() || !wanted.test(beats.getLast())) {
       long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
       if (left <= 0) {

@@ -13,6 +13,7 @@ import dev.handoff.testbed.Machine;
 import dev.handoff.testing.Program.Result;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,11 @@ final class LiveBeacon {
           Plans.service(unit, new Kind.Systemd(unit), Plans.monitor(new Monitor.Check.Own())));
     }
     cloud.plan(Plans.of("1", services.toArray(Resource[]::new)));
+  }
+
+  /** Sets how long each wait for a heartbeat may take. */
+  void setPatience(Duration limit) {
+    cloud.setPatience(limit);
   }
 
   /** Fills its configuration in, starts it, and waits until its service runs. */

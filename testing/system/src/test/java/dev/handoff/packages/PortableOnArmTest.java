@@ -11,6 +11,7 @@ import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -58,6 +59,8 @@ class PortableOnArmTest {
     tree.run("sh", "-ec", INSTALL_ARM_JAVA, DebianTree.mirror(), deb).orFail();
     tree.installFakeSystemctl();
     LiveBeacon beacon = new LiveBeacon(tree);
+    // Under QEMU, and without the class archive, the beacon takes half a minute to start.
+    beacon.setPatience(Duration.ofMinutes(3));
 
     try {
       beacon.start();
