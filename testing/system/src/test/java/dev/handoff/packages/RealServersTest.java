@@ -103,6 +103,25 @@ class RealServersTest extends SingleNodeCase {
   }
 
   @Test
+  void aStartBySocketThatAnUpgradeInterruptsIsNoCrash() throws Exception {
+    String slow = "/run/systemd/system/mariadb.service.d/slow.conf";
+    node.sh("systemctl stop mariadb; systemctl start mariadb.socket");
+    serve(unit("mariadb"));
+    node.sh("printf '[Service]\\nExecStartPost=/bin/sleep 15\\n' >" + slow);
+    node.sh("systemctl daemon-reload");
+    node.sh("systemd-run -u client sh -c 'while :; do mariadb-admin ping; sleep 0.02; done'");
+    try {
+      node.sh("DEBIAN_FRONTEND=noninteractive dpkg -i /var/cache/apt/archives/mariadb-server_*");
+
+      await(Progress.ACTIVE);
+      await(Progress.ACTIVE);
+      assertEquals(0, failures());
+    } finally {
+      node.sh("systemctl stop client mariadb.socket; rm " + slow + "; systemctl daemon-reload");
+    }
+  }
+
+  @Test
   void aNetworkMountOutlastsItsUserInAShutdown() throws Exception {
     Map<String, String> mount =
         Map.of("device", "tmpfs", "directory", "/srv", "fstype", "tmpfs", "options", "_netdev");

@@ -13,6 +13,7 @@ final class PlannedRestart {
   private final long watchedSinceNanos;
   private final BooleanSupplier installing;
   private @Nullable Long downSince;
+  private boolean upgrading;
 
   /**
    * Starts tracking a running unit.
@@ -25,17 +26,41 @@ final class PlannedRestart {
     this.installing = installing;
   }
 
-  /** Takes an observation, and returns whether a failed check is to be expected now. */
-  synchronized boolean observe(Service service, UnitProperties unit, long nowNanos) {
+  /**
+   * Takes an observation, and returns whether a failed check is to be expected now.
+   *
+   * @param crashed whether a run has failed, although the unit's state may no longer show that
+   */
+  synchronized boolean observe(
+      Service service, UnitProperties unit, boolean crashed, long nowNanos) {
     if (unit.isActive()) {
       downSince = null;
-      return unit.activeSince() > watchedSinceNanos
+      upgrading = false;
+      return !crashed
+          && unit.activeSince() > watchedSinceNanos
           && nowNanos - unit.activeSince() < service.startTimeout().toNanos();
     }
-    long sinceNanos = downSince == null ? nowNanos : downSince;
-    downSince = sinceNanos;
-    return nowNanos - sinceNanos < service.stopTimeout().plus(service.startTimeout()).toNanos()
-        && (unit.hasJob() || (unit.text("Result").equals("success") && installing.getAsBoolean()));
+    downSince = downSince == null ? nowNanos : downSince;
+    boolean byPackage =
+        !crashed
+            && (upgrading || unit.text("Result").equals("success"))
+            && installing.getAsBoolean();
+    upgrading = byPackage && !unit.triggers().isEmpty();
+    return isInTime(service, nowNanos) && (byPackage || (unit.hasJob() && !crashed));
+  }
+
+  /**
+   * Returns whether a failed run says nothing about the service. A client makes {@code
+   * mariadb.socket} start MariaDB in the middle of its upgrade, and the package's next script
+   * interrupts that start. systemd takes this for a failure.
+   */
+  synchronized boolean excusesFailedStarts(Service service, long nowNanos) {
+    return upgrading && isInTime(service, nowNanos);
+  }
+
+  private boolean isInTime(Service service, long nowNanos) {
+    return downSince != null
+        && nowNanos - downSince < service.stopTimeout().plus(service.startTimeout()).toNanos();
   }
 
   /**

@@ -286,7 +286,7 @@ public final class SystemdDriver implements ServiceDriver {
     }
     UnitProperties unit = shown.unit();
     boolean planned = isPlannedRestart(service, unit);
-    if (!unit.isDown() && unit.restartsByItself() && units.flags().takeFailure(unit(service))) {
+    if (!unit.isDown() && hidesCrash(service, unit) && units.flags().takeFailure(unit(service))) {
       String by = unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggers());
       return new TaskResult.Failed("unit crashed, and " + by + " starts it again");
     }
@@ -370,11 +370,15 @@ public final class SystemdDriver implements ServiceDriver {
   private boolean isPlannedRestart(Service service, UnitProperties unit) {
     Run run = runs.get(service.name());
     return run != null
-        && run.restart().observe(service, unit, System.nanoTime())
-        && !hidesCrash(service, unit);
+        && run.restart().observe(service, unit, hidesCrash(service, unit), System.nanoTime());
   }
 
   private boolean hidesCrash(Service service, UnitProperties unit) {
+    Run run = runs.get(service.name());
+    if (run != null && run.restart().excusesFailedStarts(service, System.nanoTime())) {
+      units.flags().takeFailure(unit(service));
+      return false;
+    }
     return unit.restartsByItself() && units.flags().hasFailed(unit(service));
   }
 

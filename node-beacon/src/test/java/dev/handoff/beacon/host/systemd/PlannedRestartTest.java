@@ -30,9 +30,29 @@ class PlannedRestartTest {
       String properties, boolean installing, int seconds, boolean excused) {
     PlannedRestart restart = new PlannedRestart(0, () -> installing);
     UnitProperties unit = UnitProperties.parse(properties);
-    restart.observe(WEB, unit, 0);
+    restart.observe(WEB, unit, false, 0);
 
-    assertEquals(excused, restart.observe(WEB, unit, Duration.ofSeconds(seconds).toNanos()));
+    assertEquals(excused, restart.observe(WEB, unit, false, Duration.ofSeconds(seconds).toNanos()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "web.socket, true, false, 12, true",
+    "web.socket, true, false, 13, false",
+    "web.socket, true, true, 1, false",
+    "web.socket, false, false, 1, false",
+    "'', true, false, 1, false"
+  })
+  void excusesAFailedStartOnlyIfATriggerMayHaveCausedItDuringAnUpgrade(
+      String trigger, boolean installing, boolean crashed, int seconds, boolean excused) {
+    PlannedRestart restart = new PlannedRestart(0, () -> installing);
+    String by = "|TriggeredBy=" + trigger;
+    restart.observe(
+        WEB, UnitProperties.parse("ActiveState=activating|Result=success" + by), crashed, 0);
+    UnitProperties failed = UnitProperties.parse("ActiveState=failed|Result=signal" + by);
+
+    assertEquals(
+        excused, restart.observe(WEB, failed, false, Duration.ofSeconds(seconds).toNanos()));
   }
 
   @ParameterizedTest
@@ -41,8 +61,8 @@ class PlannedRestartTest {
     PlannedRestart restart = new PlannedRestart(0, () -> false);
     UnitProperties unit = UnitProperties.parse("ActiveState=" + state);
     long nowNanos = Duration.ofSeconds(seconds).toNanos();
-    restart.observe(WEB, unit, 0);
-    restart.observe(WEB, unit, nowNanos);
+    restart.observe(WEB, unit, false, 0);
+    restart.observe(WEB, unit, false, nowNanos);
 
     assertEquals(expected, restart.hasJustStopped(WEB, nowNanos));
   }
