@@ -135,8 +135,9 @@ abstract class NatCase {
   /** Moves the gateway, and demands that no connection is lost or reported as lost. */
   void assertSurvivesAMoveTo(Host node, Traffic flows) throws Exception {
     awaitCopiesOn(node);
-    assertEquals("", moveTo(node));
+    String loss = moveTo(node);
     try {
+      assertEquals("", loss);
       flows.assertAlive("after a move to " + node.name());
     } catch (AssertionError e) {
       throw new AssertionError(e.getMessage() + "\n" + diagnosis(node), e);
@@ -145,7 +146,8 @@ abstract class NatCase {
 
   /** Returns a node's entries for the server, and what conntrackd has logged. */
   String diagnosis(Host node) throws Exception {
-    return on(node, "conntrack -L -d " + SERVER + "; journalctl -u conntrackd -n 20 -o cat");
+    return on(
+        node, "journalctl -u conntrackd -n 20 -o cat; conntrack -S; conntrack -L -d " + SERVER);
   }
 
   /** Waits until a backup knows each open connection of its peer, apart from the lookups. */
