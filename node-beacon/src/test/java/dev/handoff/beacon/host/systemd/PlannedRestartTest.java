@@ -1,11 +1,14 @@
 package dev.handoff.beacon.host.systemd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +56,31 @@ class PlannedRestartTest {
 
     assertEquals(
         excused, restart.observe(WEB, failed, false, Duration.ofSeconds(seconds).toNanos()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"activating, 12, true", "activating, 13, false", "active, 0, false"})
+  void crashesCountAgainOnceTheUpgradedUnitIsActiveOrLate(
+      String state, int seconds, boolean excused) {
+    PlannedRestart restart = new PlannedRestart(0, () -> true);
+    String rest = "|Result=success|TriggeredBy=web.socket";
+    restart.observe(WEB, UnitProperties.parse("ActiveState=inactive" + rest), false, 0);
+    restart.observe(WEB, UnitProperties.parse("ActiveState=" + state + rest), false, 0);
+
+    assertEquals(excused, restart.excusesFailedStarts(WEB, Duration.ofSeconds(seconds).toNanos()));
+  }
+
+  @Test
+  void anEarlierUpgradeDoesNotExcuseACrashDuringTheNextOne() {
+    PlannedRestart restart = new PlannedRestart(0, () -> true);
+    String socket = "|TriggeredBy=web.socket";
+    for (String state : List.of("inactive|Result=success", "active|Result=success")) {
+      restart.observe(WEB, UnitProperties.parse("ActiveState=" + state + socket), false, 0);
+    }
+    UnitProperties crashed =
+        UnitProperties.parse("ActiveState=deactivating|Result=signal" + socket);
+
+    assertFalse(restart.observe(WEB, crashed, false, 0));
   }
 
   @ParameterizedTest
