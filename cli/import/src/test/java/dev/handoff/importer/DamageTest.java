@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.importer.draft.ImportResult.Refused;
 import dev.handoff.testing.Level;
-import dev.handoff.testing.Sampled;
 import dev.handoff.testing.Slow;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Corrupt input must yield a valid spec or one message, in bounded time. */
-@Sampled
 final class DamageTest {
 
   /** Much longer than any case takes. A hang must not block the build. */

@@ -3,7 +3,6 @@ package dev.handoff.config;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testing.Level;
-import dev.handoff.testing.Sampled;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -12,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** For any damaged file, the reader returns a result whose positions are in the file. */
-@Sampled
 class SpecDamageTest {
 
   private static final int SEEDS = Level.cases(15, 150);

@@ -25,7 +25,6 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.Lifetime;
-import dev.handoff.testing.Sampled;
 import dev.handoff.testing.fuzz.Fuzz;
 import dev.handoff.testing.fuzz.Nasty;
 import java.time.Duration;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
  * Sends malformed input through the function's entry point. A healthy cluster is still evaluated,
  * and the input gets its expected result.
  */
-@Sampled
 class PoisonTest {
 
   private static final Lifetime FIVE_MINUTES = Lifetime.of(Duration.ofMinutes(5));

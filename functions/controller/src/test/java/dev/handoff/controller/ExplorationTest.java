@@ -6,7 +6,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.Level;
-import dev.handoff.testing.Sampled;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every state of a two-node cluster that a few events can reach keeps the invariants and recovers.
  * Tries all faults to a small depth; {@code -Dhandoff.depth=4} goes further.
  */
-@Sampled
 class ExplorationTest {
 
   private static final int DEPTH = Integer.getInteger("handoff.depth", Level.cases(1, 2));

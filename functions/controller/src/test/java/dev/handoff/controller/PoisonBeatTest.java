@@ -24,7 +24,6 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Service;
-import dev.handoff.testing.Sampled;
 import dev.handoff.testing.fuzz.Fuzz;
 import dev.handoff.testing.fuzz.Nasty;
 import java.time.Duration;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a node writes under its own key, the cluster keeps working and sizes stay bounded. */
-@Sampled
 class PoisonBeatTest {
 
   /** A record of two nodes and one group has two kilobytes. */

@@ -10,7 +10,6 @@ import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.testing.Level;
-import dev.handoff.testing.Sampled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.TestFactory;
  * calls are refused, lost or late; evaluations are killed; operators interfere; clocks jump. Safety
  * is checked at every step. When the faults end, the group must be served again.
  */
-@Sampled
 class RandomScenesTest {
 
   /** More for a longer run: {@code ./mvnw verify -Dhandoff.seeds=10000}. */

@@ -9,7 +9,6 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.JsonSamples;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.testing.Sampled;
 import dev.handoff.testing.fuzz.Fuzz;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@Sampled
 class FuzzTest {
 
   private static final List<String> RULES =
