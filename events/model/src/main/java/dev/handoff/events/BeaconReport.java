@@ -97,8 +97,4 @@ public record BeaconReport(
   public boolean isSelfFenced() {
     return selfFencing != null;
   }
-
-  public BeaconReport withShutdown(boolean asksForRelief, @Nullable Duration took) {
-    return withShuttingDown(asksForRelief).withShutdownTook(took);
-  }
 }
