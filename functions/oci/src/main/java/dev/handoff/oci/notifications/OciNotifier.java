@@ -13,6 +13,9 @@ import com.oracle.bmc.ons.requests.PublishMessageRequest;
 import dev.handoff.controller.port.Notifier;
 import dev.handoff.events.Alert;
 import dev.handoff.oci.client.OciClients;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -122,10 +125,12 @@ public final class OciNotifier implements Notifier {
 
   /** Truncates text at a character boundary. */
   private static String truncate(String text, int maxBytes) {
-    int end = Math.min(text.length(), maxBytes);
-    while (bytes(text.substring(0, end)) > maxBytes) {
-      end = text.offsetByCodePoints(end, -1);
-    }
-    return text.substring(0, end);
+    CharBuffer characters = CharBuffer.wrap(text);
+    // The encoder stops before the first character that does not fit.
+    StandardCharsets.UTF_8
+        .newEncoder()
+        .onMalformedInput(CodingErrorAction.REPLACE)
+        .encode(characters, ByteBuffer.allocate(maxBytes), true);
+    return text.substring(0, characters.position());
   }
 }
