@@ -59,7 +59,7 @@ public final class Handoff implements CommandIndex {
       System.out.print(HelpText.of(new Handoff(subcommands).overview()));
       return;
     }
-    Commands.runAndExit(() -> build(subcommands, subcommands.neededFor(List.of(args))), args);
+    Commands.runAndExit(() -> commandLineFor(subcommands, args), args);
   }
 
   @Override
@@ -96,6 +96,11 @@ public final class Handoff implements CommandIndex {
   /** Builds the tree of all these commands. */
   public static CommandLine commandLine(Subcommands subcommands) {
     return build(subcommands, subcommands.all());
+  }
+
+  /** Builds only the part of the tree that these arguments need, which is much faster. */
+  public static CommandLine commandLineFor(Subcommands subcommands, String... args) {
+    return build(subcommands, subcommands.neededFor(List.of(args)));
   }
 
   private static CommandLine build(Subcommands subcommands, List<Subcommands.Entry> needed) {

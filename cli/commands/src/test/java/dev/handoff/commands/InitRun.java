@@ -34,7 +34,7 @@ record InitRun(int code, String output, Path folder) {
         answers.length == 0
             ? Optional.empty()
             : Optional.of(new BufferedReader(new StringReader(String.join("\n", answers) + "\n")));
-    CommandLine line = Handoff.commandLine(environment);
+    CommandLine line = Handoff.commandLineFor(new Subcommands(environment), "init");
     line.getCommandSpec().removeSubcommand("init");
     line.addSubcommand(
         new InitCommand(new UserAccounts(environment), Path.of("../.."), () -> terminal));

@@ -21,7 +21,7 @@ final class Terminal {
   int run(String... args) {
     StringWriter reported = new StringWriter();
     StringWriter wrong = new StringWriter();
-    CommandLine line = Handoff.commandLine(System.getenv());
+    CommandLine line = Handoff.commandLineFor(new Subcommands(System.getenv()), args);
     line.setOut(new PrintWriter(reported, true));
     line.setErr(new PrintWriter(wrong, true));
     int code = line.execute(args);

@@ -136,7 +136,8 @@ final class TestInstallation implements AutoCloseable {
     StringWriter reported = new StringWriter();
     StringWriter wrong = new StringWriter();
     CommandLine line =
-        Handoff.commandLine(new Subcommands(environment, time, LabCommand::new, List.of()));
+        Handoff.commandLineFor(
+            new Subcommands(environment, time, LabCommand::new, List.of()), args);
     line.setOut(new PrintWriter(reported, true));
     line.setErr(new PrintWriter(wrong, true));
     int code = line.execute(args);

@@ -27,7 +27,7 @@ public final class Tools {
     return Handoff.commandLine(subcommands(environment));
   }
 
-  private static Subcommands subcommands(Map<String, String> environment) {
+  static Subcommands subcommands(Map<String, String> environment) {
     List<Entry> tools =
         List.of(
             new Entry(ChaosCommand.class, () -> new ChaosCommand()),

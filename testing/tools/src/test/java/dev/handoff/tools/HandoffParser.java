@@ -1,5 +1,6 @@
 package dev.handoff.tools;
 
+import dev.handoff.commands.Handoff;
 import java.util.Map;
 import picocli.CommandLine;
 
@@ -14,6 +15,6 @@ public final class HandoffParser {
    * @throws CommandLine.ParameterException if they are invalid
    */
   public static void parse(String... arguments) {
-    Tools.commandLine(Map.of()).parseArgs(arguments);
+    Handoff.commandLineFor(Tools.subcommands(Map.of()), arguments).parseArgs(arguments);
   }
 }
