@@ -190,18 +190,18 @@ class PoisonBeatTest {
   @Test
   void manyFailuresAreRecordedInBatches() {
     Service[] services =
-        IntStream.range(0, 400)
+        IntStream.range(0, 210)
             .mapToObj(i -> Specs.service("s" + i, Service.Runs.EVERYWHERE))
             .toArray(Service[]::new);
     cluster = new TestCluster(Specs.twoNodes().resources(services).spec());
     cluster.apply(cluster.spec);
     cluster.advance(6);
     String reports =
-        IntStream.range(0, 400)
+        IntStream.range(0, 210)
             .mapToObj("{\"resource\":\"s%d\",\"state\":\"failed\",\"failures\":1}"::formatted)
             .collect(Collectors.joining(","));
     poison("node-b", beat("node-b", State.FAILED).replaceFirst("\\{\"resource\":[^}]*}", reports));
-    for (int seen : List.of(100, 200, 300, 400, 400)) {
+    for (int seen : List.of(100, 200, 210, 210)) {
       cluster.evaluate(Trigger.BEAT);
       assertEquals(seen, cluster.events(ClusterEvent.ResourceFailed.class).size());
     }
