@@ -14,10 +14,13 @@ import dev.handoff.beacon.loop.service.Recheck;
 import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests services that are started outside the cluster, in transition or slow to answer. */
@@ -53,10 +56,16 @@ class InspectionTest {
 
   @Test
   void forgetsAForeignStartAfterADay() {
-    LoopHarness world = LoopHarness.backup(PLAN);
-
+    // A day of beats at every second would take long to simulate.
+    BeatSpec slow = new BeatSpec(Recheck.INTERVAL, ofSeconds(40));
+    LoopHarness world =
+        LoopHarness.backup(
+            Plans.of("1", slow, SelfFencing.IGNORE, List.of(Plans.group("front", 3, DB))));
     world.service("db").runs = true;
-    world.run(Recheck.REPORTED_FOR.plusMinutes(1));
+    world.run(ofMinutes(1));
+    assertEquals("was started outside the cluster", world.report("db").detail());
+
+    world.run(Recheck.REPORTED_FOR);
 
     assertNull(world.report("db").detail());
   }
