@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.importer.draft.ImportResult.Refused;
+import dev.handoff.testing.Level;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -262,7 +263,7 @@ final class KeepalivedTest {
   @ParameterizedTest
   @CsvSource({"nginx-private-ip, notify.sh", "sync-group-vpn, vpn.sh", "nat-routes, ha/routes.sh"})
   void damagedFilesGiveAValidSpecOrARefusal(String sample, String script) throws IOException {
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < Level.cases(30, 300); seed++) {
       boolean ofConf = seed % 2 == 0;
       byte[] whole =
           Files.readAllBytes(

@@ -14,6 +14,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.testing.Level;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -57,7 +58,7 @@ class DeletionKillPointTest {
   Stream<DynamicTest> clusterIsDeletedAfterAKillAtAnyCall() {
     return Stream.of(Scene.values())
         .flatMap(scenario ->
-            KillPoint.all(callsOf(scenario)).stream()
+            Level.sample(KillPoint.all(callsOf(scenario)), 5).stream()
                 .map(point ->
                     DynamicTest.dynamicTest(
                         point.name(scenario), () -> killedAt(scenario, point))));

@@ -12,6 +12,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Level;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +69,7 @@ class KillPointTest {
   Stream<DynamicTest> nextEvaluationFinishesTheHandoverAfterAKillAtAnyCall() {
     return Stream.of(Scene.values())
         .flatMap(scenario ->
-            KillPoint.all(callsOf(scenario)).stream()
+            Level.sample(KillPoint.all(callsOf(scenario)), 5).stream()
                 .map(point ->
                     DynamicTest.dynamicTest(
                         point.name(scenario), () -> killedAt(scenario, point))));

@@ -29,7 +29,7 @@ class RandomScenesTest {
   /** More for a longer run: {@code ./mvnw verify -Dhandoff.seeds=10000}. */
   private static final OnFail[] DEMANDS = {OnFail.STOP, OnFail.BLOCK, OnFail.STANDBY};
 
-  private static final int SEEDS = Integer.getInteger("handoff.seeds", Level.cases(20, 200));
+  private static final int SEEDS = Integer.getInteger("handoff.seeds", Level.cases(8, 200));
 
   private static final int TROUBLES = 40;
 

@@ -14,6 +14,7 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -147,7 +148,7 @@ class AddressLeasesTest {
   @Test
   void leaseExpiresBetweenSelfFencingAndTimeout() {
     Random random = new Random(4711);
-    for (int i = 0; i < 300; i++) {
+    for (int i = 0; i < Level.cases(60, 300); i++) {
       int interval = random.nextInt(100, 1_000);
       int after = random.nextInt(2 * interval + 800, 20_000);
       cutOff(interval, after, random.nextInt(20_000), random.nextInt(10, 400));

@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Level;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs a day of virtual time: a beacon runs for years and must not leak memory. */
+/**
+ * Runs a day of virtual time, or its first hours at the default level: a beacon runs for years and
+ * must not leak memory.
+ */
 class EnduranceTest {
 
-  private static final int HOURS = 24;
+  private static final int HOURS = Level.cases(4, 24);
 
   /** By then everything has happened once. */
   private static final int WARM = 2;

@@ -14,6 +14,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.testing.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class LoopPropertyTest {
 
-  private static final int LIVES = 100;
+  private static final int LIVES = Level.cases(10, 100);
   private static final int STEPS = 60;
 
   @ParameterizedTest

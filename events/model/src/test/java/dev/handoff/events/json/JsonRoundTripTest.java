@@ -22,6 +22,7 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
+import dev.handoff.testing.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Properties of all message types. A failure names the seed that reproduces it. */
 class JsonRoundTripTest {
 
-  private static final int SEEDS = 100;
+  private static final int SEEDS = Level.cases(15, 100);
 
   static Stream<Class<?>> types() {
     return Stream.of(

@@ -11,6 +11,7 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.NodeChannel.Sent;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.testing.Level;
 import dev.handoff.testing.oci.Fault;
 import dev.handoff.testing.oci.OciRequest;
 import java.time.Duration;
@@ -165,7 +166,7 @@ class NewestBeatsTest {
   void findsNewestAtAnyPosition() {
     long seed = 20_261_122;
     Random random = new Random(seed);
-    for (int round = 0; round < 12; round++) {
+    for (int round = 0; round < Level.cases(3, 12); round++) {
       ClusterSpec spec = test.cluster(1);
       long sequence = 0;
       for (int i = random.nextInt(6); i >= 0; i--) {

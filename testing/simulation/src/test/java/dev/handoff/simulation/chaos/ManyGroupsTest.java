@@ -8,6 +8,7 @@ import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.testing.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +16,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Groups that leave one node move at the same time. Each call of the cloud takes a second. */
 final class ManyGroupsTest {
@@ -94,15 +96,20 @@ final class ManyGroupsTest {
         .get(ROUNDS / 2);
   }
 
+  static List<Arguments> losses() {
+    return Level.sample(
+        List.of(
+            Arguments.of(Provider.AWS, 1, FaultKind.NODE_CRASH),
+            Arguments.of(Provider.AWS, 2, FaultKind.NODE_CRASH),
+            Arguments.of(Provider.OCI, 1, FaultKind.NODE_CRASH),
+            Arguments.of(Provider.OCI, 2, FaultKind.NODE_CRASH),
+            Arguments.of(Provider.AWS, 1, FaultKind.SERVICE_HANGS)),
+        3);
+  }
+
   /** It prints its figures, which are virtual time. */
   @ParameterizedTest
-  @CsvSource({
-    "AWS, 1, NODE_CRASH",
-    "AWS, 2, NODE_CRASH",
-    "OCI, 1, NODE_CRASH",
-    "OCI, 2, NODE_CRASH",
-    "AWS, 1, SERVICE_HANGS"
-  })
+  @MethodSource("losses")
   void sixGroupsWaitLittleLongerThanOne(Provider provider, int backups, FaultKind fault) {
     Duration one = medianWait(provider, spec(1, backups), fault);
     Duration six = medianWait(provider, spec(6, backups), fault);

@@ -11,6 +11,7 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.testing.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -174,7 +175,7 @@ final class PreviewPromiseTest extends ScriptedCluster {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("handoff.edits", 60));
+    return IntStream.range(0, Integer.getInteger("handoff.edits", Level.cases(8, 60)));
   }
 
   @Override

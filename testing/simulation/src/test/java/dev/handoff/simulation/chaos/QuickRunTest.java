@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
+import dev.handoff.testing.Level;
 import dev.handoff.testing.Slow;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class QuickRunTest {
 
   private static final long FIRST = 1;
-  private static final int SAMPLE = 12;
+  private static final int SAMPLE = Level.cases(3, 12);
   private static final int SEEDS = 100;
   private static final int ORACLE_SEEDS = 60;
   private static final int WORKERS = Runtime.getRuntime().availableProcessors();

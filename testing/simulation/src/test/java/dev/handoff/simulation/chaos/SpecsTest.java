@@ -9,13 +9,14 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.Provider;
+import dev.handoff.testing.Level;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SpecsTest {
 
-  private static final int SEEDS = 2_000;
+  private static final int SEEDS = Level.cases(100, 2_000);
 
   @ParameterizedTest
   @EnumSource

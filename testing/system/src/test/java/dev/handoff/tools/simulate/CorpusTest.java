@@ -10,6 +10,7 @@ import dev.handoff.placement.Explanation.NodeScore;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.Term;
+import dev.handoff.testing.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ class CorpusTest {
 
   @Test
   void explanationMatchesPlacement() {
-    for (Corpus.Case saved : CASES) {
+    for (Corpus.Case saved : Level.sample(CASES, 5)) {
       Map<String, String> explained = new TreeMap<>();
       for (Explanation unit : Placement.explain(problem(saved))) {
         for (MemberExplanation member : unit.members()) {
@@ -61,7 +62,7 @@ class CorpusTest {
 
   @Test
   void scoreTermsAddUp() {
-    for (Corpus.Case saved : CASES) {
+    for (Corpus.Case saved : Level.sample(CASES, 5)) {
       for (Explanation unit : Placement.explain(problem(saved))) {
         for (MemberExplanation member : unit.members()) {
           for (NodeScore node : member.nodes()) {
