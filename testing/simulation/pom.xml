@@ -14,8 +14,6 @@
   <description>A deterministic simulation around the production code: faults, invariants, and their checkers.</description>
 
   <properties>
-    <!-- Long runs of hot code: here the optimizing compiler pays. -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=4</test.jvm.flags>
     <test.sources>src/test/java</test.sources>
   </properties>
 
@@ -48,6 +46,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <!-- The optimizing compiler pays for all seeds. For the default level's samples it costs more than it saves. -->
+        <test.jvm.flags>-XX:TieredStopAtLevel=4</test.jvm.flags>
+      </properties>
+    </profile>
     <profile>
       <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
