@@ -15,6 +15,8 @@
 
   <properties>
     <artifact.name>handoff-command-line</artifact.name>
+    <!-- Maven has no other module to build meanwhile, so the tests use both cores. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

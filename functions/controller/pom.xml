@@ -13,6 +13,11 @@
   <name>Handoff: controller</name>
   <description>The pure core: liveness, handover; and the ports that it needs.</description>
 
+  <properties>
+    <!-- Most other modules wait for this one, so its tests use both cores. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>

@@ -13,6 +13,11 @@
   <name>Handoff: system</name>
   <description>The tests that need built packages, outside tools, booted machines or real time.</description>
 
+  <properties>
+    <!-- Maven has no other module to build meanwhile, so the tests use both cores. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <build>
     <testResources>
       <testResource>

@@ -13,6 +13,11 @@
   <name>Handoff: tools</name>
   <description>The commands that test Handoff itself. They run in a clone and are not installed.</description>
 
+  <properties>
+    <!-- Maven has no other module to build meanwhile, so the tests use both cores. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
