@@ -8,8 +8,11 @@ import dev.handoff.testbed.Host;
 import dev.handoff.testing.OnDemand;
 import dev.handoff.testing.Turn;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,18 +26,26 @@ class NatTakeoverTest extends NatCase {
   private static final String DEAF =
       "nft 'table inet site { chain wall { type filter hook input priority 9; udp dport 3780 drop; }; }'";
 
+  private static final String OUT_OF_TIME = "needs more than 2 s to delete its own UDP entries";
+
   @Test
   void keepsAllConnectionsWhileOthersExpireAndAppear() throws Exception {
     String timeout = "sysctl -q net.netfilter.nf_conntrack_udp_timeout=";
     onBoth(timeout + 3);
     try {
-      movesUnderLoad(4, 2500);
+      Traffic flows = gatewayUnderLoad(2500);
+      for (Host to : List.of(B, A, B, A)) {
+        assertSurvivesAMoveTo(to, flows);
+      }
     } finally {
       onBoth(timeout + 30);
     }
   }
 
-  /** With the kernel's own timeouts, the table holds 30,000 short flows. */
+  /**
+   * With the kernel's own timeouts, the table holds 30,000 short flows. Each failback comes before
+   * the upkeep has deleted the node's old entries, so it may cost a few of these flows.
+   */
   @Test
   @OnDemand
   void keepsAllConnectionsThroughTwentyMovesOnABusyMachine() throws Exception {
@@ -43,27 +54,105 @@ class NatTakeoverTest extends NatCase {
       for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
         spinning.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
       }
-      movesUnderLoad(20, 28_000);
+      Traffic flows = gatewayUnderLoad(28_000);
+      assertSurvivesAMoveTo(B, flows);
+      for (int move = 2; move <= 20; move++) {
+        assertFailbackCostsAtMostAFewUdpFlows(move % 2 == 0 ? A : B, flows);
+      }
     } finally {
       spinning.forEach(Process::destroyForcibly);
     }
   }
 
-  private void movesUnderLoad(int moves, int entries) throws Exception {
+  private Traffic gatewayUnderLoad(int entries) throws Exception {
     Traffic flows = gateway();
     flows.hold(40);
     flows.lookUp(1000);
     machine(A).await("the load", () -> entriesOf(A) > entries);
+    return flows;
+  }
 
-    for (int move = 1; move <= moves; move++) {
-      Host to = move % 2 == 1 ? B : A;
-      assertSurvivesAMoveTo(to, flows);
-      System.out.printf("move %d: no connection lost, %d entries%n", move, entriesOf(to));
+  /**
+   * Demands the recipe's limit: the kernel refuses nothing, unless the start reports that its
+   * deletion ran out of time. Then it refuses at most 1 % of the copies, and only UDP flows whose
+   * port is taken. The start's own count is a lower bound, so this reads conntrackd's log.
+   */
+  private void assertFailbackCostsAtMostAFewUdpFlows(Host node, Traffic flows) throws Exception {
+    awaitCopiesOn(node);
+    String journal =
+        "journalctl -t conntrack-tools -o cat --since @" + Instant.now().getEpochSecond();
+
+    String said = moveTo(node);
+
+    machine(node).await("the commit's log", () -> on(node, journal).contains("commit has taken"));
+    String log = on(node, journal);
+    String evidence = said + "\n" + log;
+    int committed = number("Committed (\\d+) new entries", log);
+    int refused = number("(\\d+) entries can't be committed", log);
+    System.out.printf("%s: %d committed, %d refused; %s%n", node.name(), committed, refused, said);
+    if (said.contains(OUT_OF_TIME)) {
+      assertEquals(refused, log.lines().filter(line -> line.startsWith("udp ")).count(), evidence);
+      assertEquals(refused, log.lines().filter(line -> line.endsWith("exists")).count(), evidence);
+      assertTrue(refused <= committed / 100, evidence);
+      assertTrue(number("(\\d+) of the peer's", said) <= refused, evidence);
+    } else {
+      assertEquals("", said, evidence);
+      assertEquals(0, refused, evidence);
     }
+    // The lookups go to another server, so they cannot take the ports of these UDP flows.
+    flows.assertAlive("after a move to " + node.name());
+  }
+
+  /** Returns the number that a pattern captures, or 0 if the text has no match. */
+  private static int number(String pattern, String text) {
+    Matcher found = Pattern.compile(pattern).matcher(text);
+    return found.find() ? Integer.parseInt(found.group(1)) : 0;
   }
 
   private int entriesOf(Host node) throws Exception {
     return Integer.parseInt(on(node, "conntrack -C"));
+  }
+
+  @Test
+  void udpFlowGetsItsPortBackFromOneThatBeganBeforeTheStart() throws Exception {
+    gateway();
+    giveOneUdpPortToAClientOnEachNode();
+
+    assertEquals("", moveTo(B));
+
+    assertContains("src=10.0.9.77", on(B, "conntrack -L -p udp --reply-port-dst 9077"));
+  }
+
+  @Test
+  void deletionThatRunsOutOfTimeCostsOnlyTheUdpFlowAndIsReported() throws Exception {
+    Traffic flows = gateway();
+    giveOneUdpPortToAClientOnEachNode();
+    // This stands for the thousands of old entries that the deletion meets first on a busy node.
+    on(
+        B,
+        """
+        mkdir -p /opt/slow
+        printf '#!/bin/sh\\n[ "$1" != -D ] || sleep 9\\nexec /usr/sbin/conntrack "$@"' >/opt/slow/conntrack
+        chmod +x /opt/slow/conntrack
+        """);
+
+    // The route moves last here, so that no other flow takes a port on the backup.
+    String said = on(B, "PATH=/opt/slow:$PATH " + FLOWS + "start");
+    pointTo(B);
+
+    assertContains("src=10.0.9.78", on(B, "conntrack -L -p udp --reply-port-dst 9077"));
+    assertTrue(said.startsWith("1 of the peer's "), said);
+    assertContains(OUT_OF_TIME, said);
+    assertContains(OUT_OF_TIME, on(B, FLOWS + "monitor"));
+    flows.assertAlive("after a deletion that ran out of time");
+  }
+
+  /** The backup's flow is one whose first packet arrives between the move and the start. */
+  private void giveOneUdpPortToAClientOnEachNode() throws Exception {
+    String flow = "conntrack -I -t 120 -u SEEN_REPLY -p udp -d 198.51.100.77 --sport 77 --dport 77";
+    on(A, flow + " -s 10.0.9.77 -n 10.0.1.10:9077");
+    on(B, flow + " -s 10.0.9.78 -n 10.0.2.10:9077");
+    awaitCopiesOn(B);
   }
 
   @Test
