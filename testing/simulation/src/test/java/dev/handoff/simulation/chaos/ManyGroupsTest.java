@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -96,15 +97,16 @@ final class ManyGroupsTest {
         .get(ROUNDS / 2);
   }
 
-  static List<Arguments> losses() {
-    return Level.sample(
+  static Stream<Arguments> losses() {
+    List<Arguments> crashes =
         List.of(
             Arguments.of(Provider.AWS, 1, FaultKind.NODE_CRASH),
             Arguments.of(Provider.AWS, 2, FaultKind.NODE_CRASH),
             Arguments.of(Provider.OCI, 1, FaultKind.NODE_CRASH),
-            Arguments.of(Provider.OCI, 2, FaultKind.NODE_CRASH),
-            Arguments.of(Provider.AWS, 1, FaultKind.SERVICE_HANGS)),
-        3);
+            Arguments.of(Provider.OCI, 2, FaultKind.NODE_CRASH));
+    return Stream.concat(
+        Level.sample(crashes, 3).stream(),
+        Stream.of(Arguments.of(Provider.AWS, 1, FaultKind.SERVICE_HANGS)));
   }
 
   /** It prints its figures, which are virtual time. */
