@@ -21,7 +21,10 @@ class EnduranceTest {
   /** By then everything has happened once. */
   private static final int WARM = 2;
 
-  /** Allows for fields that are set late. A leak per beat or check exceeds it. */
+  /**
+   * Allows for fields that are set late. In a whole day, any leak per beat or check exceeds it. The
+   * default level finds only one of more than 36 bytes per second.
+   */
   private static final long TOLERANCE = 256 * 1024;
 
   @Test
