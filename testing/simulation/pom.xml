@@ -48,6 +48,12 @@
   <profiles>
     <profile>
       <id>full</id>
+      <activation>
+        <property>
+          <name>test.level</name>
+          <value>full</value>
+        </property>
+      </activation>
       <properties>
         <!-- The optimizing compiler pays for all seeds. For the default level's samples it costs more than it saves. -->
         <test.jvm.flags>-XX:TieredStopAtLevel=4</test.jvm.flags>
@@ -132,6 +138,7 @@
                   <classpathScope>test</classpathScope>
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
+                    <argument>-Dhandoff.level=${test.level}</argument>
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>dev.handoff.simulation.mutation.MutationRun</argument>

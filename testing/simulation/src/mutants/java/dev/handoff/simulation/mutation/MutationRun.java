@@ -172,6 +172,7 @@ final class MutationRun {
     path.addAll(arguments.stream().filter(argument -> argument.contains(File.separator)).toList());
     path.add(classPath);
     command.addAll(List.of(HOST_HEADERS, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.add("-Dhandoff.level=" + System.getProperty("handoff.level", "default"));
     command.addAll(List.of("-cp", String.join(File.pathSeparator, path), trial.getName()));
     command.addAll(arguments);
     Path output = broken.resolve("output.txt");
