@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import dev.handoff.commands.browser.Browser;
+import dev.handoff.manual.AlertSearch;
 import dev.handoff.testing.HostNetwork;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -78,21 +79,13 @@ final class ManualInBrowserTest {
 
   @Test
   void searchLeadsFromAMailToItsEntry() throws IOException {
-    for (List<String> words :
-        List.of(
-            List.of("all-unreachable", "every node is unreachable"),
-            List.of("fence-refused", "could not be powered off"),
-            List.of("controller-silent", "controller-silent"),
-            List.of("keeps failing", "keeps failing, and no other node can take over"),
-            List.of(
-                "shop: 203.0.113.10 is served, but the cloud would deny a failover",
-                "the cloud would deny a failover"))) {
-      search(words.getFirst());
+    for (AlertSearch alert : AlertSearch.ALL) {
+      search(alert.words());
       // The first result is the page, and the second is its best section.
       browser.await(
           "document.querySelectorAll('.md-search-result__link')[1]?.textContent.includes('%s')"
-              .formatted(words.getLast()));
-      assertTrue(browser.text(".md-search-result__link").contains("I was paged"));
+              .formatted(alert.heading()));
+      assertTrue(browser.text(".md-search-result__link").contains(AlertSearch.TITLE));
     }
     browser.screenshot(OUTPUT.resolve("search.png"));
   }

@@ -3,6 +3,7 @@ package dev.handoff.installation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Built;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
@@ -31,8 +32,7 @@ final class ContinuousIntegrationTest {
   @Test
   @Requires(Tool.ACTIONLINT)
   void actionlintFindsNothingInTheWorkflowOfTheGuide(@TempDir Path folder) throws IOException {
-    Files.writeString(
-        folder.resolve("cluster.yaml"), block("docs/guides/pipeline.md", "yaml github"));
+    Files.writeString(folder.resolve("cluster.yaml"), Excerpt.GITHUB_WORKFLOW.text());
 
     Program lint =
         Program.of(Tool.ACTIONLINT, "-shellcheck=" + Tool.SHELLCHECK.path(), "cluster.yaml");
@@ -57,7 +57,7 @@ final class ContinuousIntegrationTest {
   @Requires({Tool.GPG, Tool.RPM})
   void theDocumentedCheckAcceptsOnlyASignedFileAndTheRightKey(@TempDir Path folder)
       throws IOException {
-    Files.writeString(folder.resolve("check"), block("SECURITY.md", "sh"));
+    Files.writeString(folder.resolve("check"), Excerpt.VERIFY_A_RELEASE.text());
     String script =
         """
         set -e
@@ -89,12 +89,5 @@ final class ContinuousIntegrationTest {
             .output(folder);
 
     assertTrue(output.contains("_all.deb: OK") && output.contains("digests signatures OK"), output);
-  }
-
-  /** Returns the first code block of a page in this language. */
-  private static String block(String page, String language) throws IOException {
-    String text = Files.readString(Policies.root().resolve(page));
-    int start = text.indexOf("```" + language + "\n") + language.length() + 4;
-    return text.substring(start, text.indexOf("```", start));
   }
 }

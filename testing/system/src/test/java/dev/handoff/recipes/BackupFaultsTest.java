@@ -3,12 +3,11 @@ package dev.handoff.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.WarningKind;
-import dev.handoff.testbed.Build;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Mail;
 import dev.handoff.testbed.StoredCluster;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.OnDemand;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +42,7 @@ final class BackupFaultsTest extends RecipeCase {
   @BeforeAll
   void addsTheOptionsOfThePage() throws Exception {
     for (VirtualMachine node : trial.bed.nodes()) {
-      node.write(DIGEST, block("sh"));
+      node.write(DIGEST, Excerpt.HAPROXY_DIGEST_SCRIPT.text());
       node.sh("chmod +x " + DIGEST + "; mkdir /etc/haproxy/certs; " + RENEW.formatted("first"));
       node.sh(
           "echo 'allow: {commands: [/usr/sbin/haproxy, %s]}' >>/etc/handoff/beacon.yaml"
@@ -52,16 +51,11 @@ final class BackupFaultsTest extends RecipeCase {
     }
     String spec = new RecipeFiles(Recipe.HAPROXY).specText();
     trial.bed.apply(
-        spec.replace("runs: everywhere\n", "runs: everywhere\n" + block("text").indent(8))
-            + block("yaml"));
+        spec.replace(
+                "runs: everywhere\n",
+                "runs: everywhere\n" + Excerpt.HAPROXY_BACKUP_CHECK.text().indent(8))
+            + Excerpt.HAPROXY_DIGEST_PROBE.text());
     trial.bed.handoff("online --wait " + backup().name()).orFail();
-  }
-
-  /** Returns the first block of code in a language from the page's section about the options. */
-  private static String block(String language) throws Exception {
-    String page = Files.readString(Build.OWN.checkout().resolve("docs/recipes/haproxy.md"));
-    String section = page.substring(page.indexOf("## Notice a broken or different configuration"));
-    return section.split("```" + language + "\n", -1)[1].split("```", -1)[0];
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.sns.SubscribedQueue;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Turn;
 import java.io.IOException;
@@ -26,8 +27,6 @@ import org.junit.jupiter.api.Test;
 @Tag(Turn.FOUR)
 class FirstUseIT extends ProxyPairCase {
 
-  private static final String GUIDE = "get-started/init.md";
-
   @Test
   void thePrintedCommandsAndTheGuidesWork() throws Exception {
     String printed = install();
@@ -44,9 +43,9 @@ class FirstUseIT extends ProxyPairCase {
 
   private String install() throws Exception {
     String process = haproxy("lb2");
-    String printed = typeAsShown(Workstation.block(GUIDE, "## In a script", "sh").getFirst());
+    String printed = typeAsShown(Excerpt.INIT_COMMAND.lines().getFirst());
     List<String> commands = commandsIn(printed);
-    assertEquals(Workstation.block(GUIDE, "## Run the commands", "sh"), commands);
+    assertEquals(Excerpt.INIT_NEXT_COMMANDS.lines(), commands);
     assertTrue(1 + commands.size() <= 5, printed);
     startTheFunction("terraform.tfvars");
 
@@ -64,7 +63,7 @@ class FirstUseIT extends ProxyPairCase {
 
   private String typeAsShown(String command) throws IOException {
     String output = shell.type(command);
-    ShownOutput.check(GUIDE, command, output);
+    ShownOutput.check(Excerpt.INIT_COMMAND.outputOf(command), command, output);
     return output;
   }
 
@@ -130,17 +129,14 @@ class FirstUseIT extends ProxyPairCase {
     String table =
         ec2.createRouteTable(r -> r.vpcId(instance("lb1").vpcId())).routeTable().routeTableId();
     String route =
-        Workstation.block(
-                "guides/add-address.md", "## Add a route or a secondary private IP", "yaml")
-            .stream()
+        Excerpt.SPEC_WITH_A_ROUTE.lines().stream()
             .filter(line -> line.contains("type: route"))
             .findFirst()
             .orElseThrow()
             .replace("rtb-0aaa", table);
 
     configure(
-        "guides/add-address.md",
-        "## Add it",
+        Excerpt.ADD_ADDRESS,
         spec -> spec.replaceFirst(" resources:\n( {6}.*\n)+", "$0" + route + "\n"));
 
     await("the route")
@@ -160,14 +156,8 @@ class FirstUseIT extends ProxyPairCase {
         "  lb3: {instance: %s, interface: %s}\n"
             .formatted(instance("lb3").instanceId(), interfaceOf("lb3"));
 
-    configure(
-        "guides/replace-node.md",
-        "## Add the new node",
-        spec -> spec.replace("\nnodes:\n", "\nnodes:\n" + entry));
-    configure(
-        "guides/replace-node.md",
-        "## Remove the old node",
-        spec -> spec.replaceFirst("  lb2:\n.*\n.*\n", ""));
+    configure(Excerpt.ADD_NODE, spec -> spec.replace("\nnodes:\n", "\nnodes:\n" + entry));
+    configure(Excerpt.REMOVE_NODE, spec -> spec.replaceFirst("  lb2:\n.*\n.*\n", ""));
 
     assertNotEquals("lb2", holder());
     awaitReady(holder());
@@ -177,8 +167,8 @@ class FirstUseIT extends ProxyPairCase {
     String holder = holder();
     String process = haproxy(holder);
 
-    configure("guides/uninstall.md", "## 1. Stop managing the cluster", UnaryOperator.identity());
-    configure("guides/uninstall.md", "### On AWS", UnaryOperator.identity());
+    configure(Excerpt.STOP_MANAGING, UnaryOperator.identity());
+    configure(Excerpt.UNINSTALL_WITH_TERRAFORM, UnaryOperator.identity());
 
     assertEquals(holder, machines.ask(holder()));
     assertEquals(process, haproxy(holder), "the service was restarted");

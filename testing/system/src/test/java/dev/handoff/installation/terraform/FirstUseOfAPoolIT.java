@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -65,7 +66,6 @@ import software.amazon.awssdk.services.ec2.model.ResponseLaunchTemplateData;
 @Tag(Turn.ONE)
 class FirstUseOfAPoolIT {
 
-  private static final String GUIDE = "guides/auto-scaling.md";
   private static final String STEPS = "Run these commands in that directory:\n\n";
   private static final String OWN_USER_DATA =
       "#cloud-config\n# Gr\u00fc\u00dfe\nruncmd: [touch /root/own]\n";
@@ -180,14 +180,14 @@ class FirstUseOfAPoolIT {
 
   private void install() throws Exception {
     String process = haproxy("lb2");
-    String printed = shell.type(Workstation.block(GUIDE, "## Write the files", "sh").getFirst());
+    String printed = shell.type(Excerpt.POOL_INIT.lines().getFirst());
     List<String> commands =
         printed
             .substring(printed.indexOf(STEPS) + STEPS.length())
             .lines()
             .map(String::strip)
             .toList();
-    assertEquals(Workstation.block(GUIDE, "## Run the commands", "sh"), commands);
+    assertEquals(Excerpt.POOL_NEXT_COMMANDS.lines(), commands);
     startTheFunction();
 
     commands.forEach(shell::type);
@@ -216,9 +216,7 @@ class FirstUseOfAPoolIT {
   private void replaceBothMembers() throws Exception {
     shell.type(
         "AWS_ENDPOINT_URL_AUTO_SCALING=%s %s"
-            .formatted(
-                group.endpoint(),
-                String.join("\n", Workstation.block(GUIDE, "## Replace the members", "sh"))));
+            .formatted(group.endpoint(), String.join("\n", Excerpt.POOL_REFRESH.lines())));
 
     group.replace("lb1", "lb3", services::schedule);
     group.replace("lb2", "lb4", services::schedule);
@@ -230,7 +228,7 @@ class FirstUseOfAPoolIT {
   private void removeEverything() throws Exception {
     String holder = holder();
     String process = haproxy(holder);
-    List<String> commands = Workstation.block(GUIDE, "## Remove Handoff", "sh");
+    List<String> commands = Excerpt.POOL_REMOVAL.lines();
 
     shell.type(commands.getFirst());
     assertEquals(List.of(), group.hooks(), "a hook would abandon new instances");

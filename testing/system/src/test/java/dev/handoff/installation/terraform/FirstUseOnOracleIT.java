@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.gson.JsonObject;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Turn;
 import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.testing.oci.Records;
@@ -48,7 +49,7 @@ class FirstUseOnOracleIT extends OraclePairCase {
 
   private void install() throws Exception {
     String process = haproxy("lb2");
-    List<String> tutorial = Workstation.block(GUIDE, "## 3. Run `init` and its commands", "sh");
+    List<String> tutorial = Excerpt.OCI_COMMANDS.lines();
     String printed = shell.type(tutorial.getFirst());
     List<String> commands = ProxyPairCase.commandsIn(printed);
     assertEquals(tutorial.subList(1, tutorial.size()), commands);
@@ -113,7 +114,7 @@ class FirstUseOnOracleIT extends OraclePairCase {
     try (ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor()) {
       Future<?> asking =
           client.scheduleWithFixedDelay(() -> served.set(!ask().isEmpty()), 0, 1, TimeUnit.SECONDS);
-      for (String line : Workstation.block(GUIDE, "## 4. Watch a failover", "sh")) {
+      for (String line : Excerpt.OCI_FAILOVER.lines()) {
         shell.type(line.replace("203.0.113.10:8080", played));
       }
       assertFalse(asking.isDone(), "the client has ended early");

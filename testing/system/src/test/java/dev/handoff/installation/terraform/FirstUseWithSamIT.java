@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -29,7 +30,6 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 @Tag(Turn.THREE)
 final class FirstUseWithSamIT extends ProxyPairCase {
 
-  private static final String GUIDE = "get-started/sam.md";
   private static final String POLICIES = "aws iam list-attached-role-policies --role-name proxy";
 
   @Test
@@ -42,7 +42,7 @@ final class FirstUseWithSamIT extends ProxyPairCase {
     removeTheBackupAndEnrollItAgain();
     try (SteadyClient client = machines.client("lb1")) {
       addAnAddress();
-      configure("guides/upgrade.md", "### With SAM", UnaryOperator.identity());
+      configure(Excerpt.UPGRADE_WITH_SAM, UnaryOperator.identity());
       remove();
       client.assertAllAnswersAre("lb1");
     }
@@ -50,7 +50,7 @@ final class FirstUseWithSamIT extends ProxyPairCase {
   }
 
   private void install() throws Exception {
-    List<String> guide = Workstation.block(GUIDE, "## Run four commands", "sh");
+    List<String> guide = Excerpt.SAM_COMMANDS.lines();
     List<String> commands = commandsIn(shell.type(guide.getFirst()));
     assertEquals(guide.subList(1, 4), commands);
     startTheFunction("samconfig.toml");
@@ -122,14 +122,14 @@ final class FirstUseWithSamIT extends ProxyPairCase {
 
   private void remove() throws Exception {
     String link = linkGroup();
-    configure("guides/uninstall.md", "## 1. Stop managing the cluster", UnaryOperator.identity());
+    configure(Excerpt.STOP_MANAGING, UnaryOperator.identity());
 
     // Each of these would make CloudFormation fail to delete the stack.
     assertFalse(tablesAreProtected());
     assertFalse(shell.type(POLICIES).contains(name));
     machines.names().forEach(node -> assertFalse(securityGroupsOf(node).contains(link), node));
 
-    configure("guides/uninstall.md", "### With SAM", UnaryOperator.identity());
+    configure(Excerpt.UNINSTALL_WITH_SAM, UnaryOperator.identity());
     assertFalse(shell.type("aws dynamodb list-tables").contains(name));
     assertNothingIsLeft();
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.installation.Policies;
 import dev.handoff.installation.oci.TenancyIam;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import dev.handoff.testing.oci.InstanceKeys;
@@ -54,7 +55,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("has real timeouts")
 abstract class OraclePairCase {
 
-  static final String GUIDE = "get-started/oci.md";
   static final String NETWORK = "ocid1.compartment.oc1..network";
   static final String RESERVED = "203.0.113.10";
   static final String CARRIER = "10.251.0.254";
@@ -98,9 +98,7 @@ abstract class OraclePairCase {
     }
     publicIp = vcn.reservedPublicIp(RESERVED, vcn.primaryIp(vnic("lb2")));
     vcn.moveTo(NETWORK);
-    iam =
-        new TenancyIam(
-            tenancy, Workstation.block(GUIDE, "## 1. Check your rights and your network", "text"));
+    iam = new TenancyIam(tenancy, Excerpt.OCI_RIGHTS.lines());
     tenancy.oci.policy(request -> hasARoute(request) && iam.test(request));
     tenancy.run(image.get());
     shell = new Workstation(folder, tenancy, machines.ssh(Tool.SSH.path()));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.sns.SubscribedQueue;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -116,8 +117,8 @@ abstract class ProxyPairCase {
   }
 
   /** Types the commands of a guide. Where it opens an editor, the spec is changed. */
-  void configure(String page, String heading, UnaryOperator<String> edit) throws IOException {
-    for (String line : Workstation.steps(page, heading)) {
+  void configure(Excerpt steps, UnaryOperator<String> edit) throws IOException {
+    for (String line : steps.lines()) {
       if (line.startsWith("editor cluster.yaml")) {
         Path spec = shell.directory.resolve("cluster.yaml");
         Files.writeString(spec, edit.apply(Files.readString(spec)));

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.OnDemand;
 import dev.handoff.testing.Requires;
@@ -56,7 +57,8 @@ final class RunningRedisIT extends ProxyPairCase {
     List<String> before = processesAndFiles();
 
     String init =
-        Workstation.block("recipes/redis.md", "## If it runs already", "sh")
+        Excerpt.RUNNING_REDIS
+            .lines()
             .getFirst()
             .replace("node-a,node-b", "lb1,lb2")
             .replace("10.0.1.50", FLOATING);

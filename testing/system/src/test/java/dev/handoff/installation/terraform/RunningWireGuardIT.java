@@ -3,6 +3,7 @@ package dev.handoff.installation.terraform;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Host;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;
@@ -64,10 +65,8 @@ final class RunningWireGuardIT extends OraclePairCase {
   }
 
   private void install() throws Exception {
-    String tutorial =
-        Workstation.block(GUIDE, "## 3. Run `init` and its commands", "sh").getFirst();
-    String recipe =
-        Workstation.block("recipes/wireguard.md", "## If it runs already", "sh").getFirst();
+    String tutorial = Excerpt.OCI_COMMANDS.lines().getFirst();
+    String recipe = Excerpt.RUNNING_WIREGUARD.lines().getFirst();
     String printed =
         shell.type(
             tutorial.replaceFirst(

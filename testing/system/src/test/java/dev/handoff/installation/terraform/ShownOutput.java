@@ -1,11 +1,7 @@
 package dev.handoff.installation.terraform;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.installation.Policies;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,28 +16,14 @@ final class ShownOutput {
 
   private ShownOutput() {}
 
-  /**
-   * Fails unless the page shows this command, and the output has all lines that it shows.
-   *
-   * @param page its path below docs
-   * @param command may end in a comment
-   */
-  static void check(String page, String command, String output) throws IOException {
-    String prompt = "$ " + command.replaceFirst(" +#.*", "");
-    List<String> shown =
-        Files.readAllLines(Policies.root().resolve("docs/" + page)).stream()
-            .dropWhile(line -> !line.equals(prompt))
-            .skip(1)
-            .takeWhile(line -> !line.equals("```"))
-            .filter(line -> !line.isEmpty() && !line.equals("..."))
-            .toList();
-    assertFalse(shown.isEmpty(), page + " does not show the output of " + prompt);
-
+  /** Fails unless the output of a command has all lines that the manual shows of it. */
+  static void check(List<String> shown, String command, String output) {
     List<String> rest = new ArrayList<>(output.lines().map(ShownOutput::general).toList());
     for (String line : shown) {
       int at = rest.indexOf(general(line));
       assertTrue(
-          at >= 0, () -> "%s shows '%s', but this was printed:%n%s".formatted(page, line, output));
+          at >= 0,
+          () -> "The manual shows '%s', but %s printed:%n%s".formatted(line, command, output));
       rest.subList(0, at + 1).clear();
     }
   }

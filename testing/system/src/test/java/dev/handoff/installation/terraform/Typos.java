@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.sns.SubscribedQueue;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Built;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Tool;
@@ -81,9 +82,7 @@ record Typos(Workstation shell, Machines machines) {
 
   /** Saves the play of the guide, and returns its command. The inventory begins with the owner. */
   private String play() throws IOException {
-    Files.write(
-        shell.directory.resolve("beacon.yml"),
-        Workstation.block("guides/ansible.md", "# Set nodes up with Ansible", "yaml ansible"));
+    Files.write(shell.directory.resolve("beacon.yml"), Excerpt.ANSIBLE_PLAY.lines());
     Files.writeString(shell.directory.resolve("hosts"), "[handoff]\nlb2\nlb1\n");
     // Only the program 'ssh' of this shell reaches the machines.
     Files.writeString(

@@ -1,6 +1,5 @@
 package dev.handoff.installation.terraform;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
@@ -15,10 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An operator's shell in an empty directory, with the real handoff, terraform, ssh and aws. */
@@ -117,44 +113,6 @@ final class Workstation implements AutoCloseable {
         (System.nanoTime() - began) / 1_000_000_000,
         line.startsWith("handoff") ? result.output() : "");
     return result;
-  }
-
-  /**
-   * Returns the lines of the first code block below a heading.
-   *
-   * @param page its path below docs
-   */
-  static List<String> block(String page, String heading, String language) throws IOException {
-    List<String> lines = Files.readAllLines(Policies.root().resolve("docs/" + page));
-    assertTrue(lines.contains(heading), page + " has no " + heading);
-    return lines.stream()
-        .dropWhile(line -> !line.equals(heading))
-        .dropWhile(line -> !line.equals("```" + language))
-        .skip(1)
-        .takeWhile(line -> !line.equals("```"))
-        .toList();
-  }
-
-  /**
-   * Returns the commands of all numbered steps between a heading and the next one.
-   *
-   * @param page its path below docs
-   */
-  static List<String> steps(String page, String heading) throws IOException {
-    String section =
-        Files.readAllLines(Policies.root().resolve("docs/" + page)).stream()
-            .dropWhile(line -> !line.equals(heading))
-            .skip(1)
-            .takeWhile(line -> !line.startsWith("#"))
-            .collect(Collectors.joining("\n"));
-    List<String> commands =
-        Pattern.compile("(?s)\n {4}```sh\n(.*?)\n {4}```")
-            .matcher(section)
-            .results()
-            .flatMap(block -> block.group(1).lines().map(String::strip))
-            .toList();
-    assertFalse(commands.isEmpty(), page + " has no steps below " + heading);
-    return commands;
   }
 
   @Override

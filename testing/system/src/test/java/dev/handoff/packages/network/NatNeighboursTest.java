@@ -1,15 +1,12 @@
 package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Host;
 import dev.handoff.testing.Turn;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,7 +125,8 @@ class NatNeighboursTest extends NatCase {
   @Test
   void ufwIsNamedAndTheGuideOpensIt() throws Exception {
     try {
-      isNamedAndOpened("ufw", "ufw --force enable", "chain FORWARD of table ip filter");
+      isNamedAndOpened(
+          Excerpt.NAT_BESIDE_UFW, "ufw --force enable", "chain FORWARD of table ip filter");
     } finally {
       on(B, "ufw --force disable; nft flush ruleset");
     }
@@ -139,7 +137,7 @@ class NatNeighboursTest extends NatCase {
   void dockersPolicyIsNamedAndTheGuideOpensIt() throws Exception {
     try {
       isNamedAndOpened(
-          "Docker",
+          Excerpt.NAT_BESIDE_DOCKER,
           "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -P FORWARD DROP",
           "chain FORWARD of table ip filter");
     } finally {
@@ -152,7 +150,7 @@ class NatNeighboursTest extends NatCase {
     try {
       Traffic flows =
           isNamedAndOpened(
-              "firewalld",
+              Excerpt.NAT_BESIDE_FIREWALLD,
               "systemctl enable --now --quiet firewalld; firewall-cmd --state",
               "of table inet firewalld");
       assertSurvivesAMoveTo(A, flows);
@@ -169,30 +167,20 @@ class NatNeighboursTest extends NatCase {
   /**
    * Turns a firewall on on the second node, and opens it as the guide says. That node then serves.
    */
-  private Traffic isNamedAndOpened(String firewall, String enable, String chain) throws Exception {
+  private Traffic isNamedAndOpened(Excerpt guide, String enable, String chain) throws Exception {
     on(B, enable);
     on(A, SETUP + PAIR);
     assertContains("no client would get out", on(B, "! " + SETUP + PAIR));
     awaitCheck(B, chain + " drops");
 
-    on(B, commandsOfTheGuide(firewall).replace("ens5", "eth0").replace("10.0.2.10", "10.0.1.10"));
+    String commands = guide.text().replaceAll("(?m)^sudo ", "");
+    on(B, commands.replace("ens5", "eth0").replace("10.0.2.10", "10.0.1.10"));
 
     awaitNoWarning();
     moveTo(A);
     Traffic flows = open(SERVER);
     assertSurvivesAMoveTo(B, flows);
     return flows;
-  }
-
-  private static String commandsOfTheGuide(String firewall) throws Exception {
-    String commands =
-        Files.readAllLines(Path.of("../../docs/recipes/nat.md")).stream()
-            .dropWhile(line -> !line.startsWith("# " + firewall))
-            .takeWhile(line -> !line.isEmpty() && !line.startsWith("```"))
-            .map(line -> line.replaceFirst("^sudo ", ""))
-            .collect(Collectors.joining("\n"));
-    assertNotEquals("", commands);
-    return commands;
   }
 
   @ParameterizedTest
