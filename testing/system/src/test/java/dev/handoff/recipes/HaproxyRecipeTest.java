@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.handoff.recipes.LongConnection.Fate;
+import dev.handoff.testbed.OfRecipe;
 import dev.handoff.testbed.VirtualMachine;
 import org.junit.jupiter.api.Test;
 
+@OfRecipe("haproxy")
 final class HaproxyRecipeTest extends RecipeCase {
 
   HaproxyRecipeTest() {

@@ -3,11 +3,10 @@ package dev.handoff.recipes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.recipes.LongConnection.Fate;
-import dev.handoff.testing.Turn;
-import org.junit.jupiter.api.Tag;
+import dev.handoff.testbed.OfRecipe;
 import org.junit.jupiter.api.Test;
 
-@Tag(Turn.FOUR)
+@OfRecipe("nginx")
 final class NginxRecipeTest extends RecipeCase {
 
   NginxRecipeTest() {

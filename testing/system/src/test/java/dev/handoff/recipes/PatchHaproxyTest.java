@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.VirtualMachine;
-import dev.handoff.testing.Turn;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The play patches the HAProxy recipe, and refuses what it cannot patch safely. */
-@Tag(Turn.ONE)
 final class PatchHaproxyTest extends PatchCase {
 
   /** Installs version 1 of a package, and leaves version 2 in the node's only repository. */

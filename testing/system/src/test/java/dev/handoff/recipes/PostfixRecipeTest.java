@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.Host;
+import dev.handoff.testbed.OfRecipe;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;
-import dev.handoff.testing.Turn;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The Postfix recipe, and the routes and rules of a node that sends from its floating address. */
-@Tag(Turn.THREE)
+@OfRecipe("postfix")
 final class PostfixRecipeTest extends RecipeCase {
   private static final String FLOATING = "10.0.1.50";
 

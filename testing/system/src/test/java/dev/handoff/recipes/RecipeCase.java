@@ -39,12 +39,12 @@ abstract class RecipeCase {
   /** The time until the packets follow a call that moves an address. */
   static final Duration MOVE = Delays.USUAL.answer().plus(Delays.USUAL.packets());
 
-  private final Recipe recipe;
-  private final boolean takesTurns;
+  final Recipe recipe;
+  private final boolean onEitherRelease;
   private final String morePackages;
   Trial trial;
 
-  /** Prepares nodes with today's release of Debian. */
+  /** Prepares nodes with the release of Debian that was chosen for the recipes. */
   RecipeCase(Recipe recipe) {
     this(recipe, "", true);
   }
@@ -54,15 +54,16 @@ abstract class RecipeCase {
     this(recipe, morePackages, false);
   }
 
-  private RecipeCase(Recipe recipe, String morePackages, boolean takesTurns) {
+  private RecipeCase(Recipe recipe, String morePackages, boolean onEitherRelease) {
     this.recipe = recipe;
     this.morePackages = morePackages;
-    this.takesTurns = takesTurns;
+    this.onEitherRelease = onEitherRelease;
   }
 
   @BeforeAll
   void boots() throws Exception {
-    RecipeFiles files = takesTurns ? RecipeFiles.onTodaysRelease(recipe) : new RecipeFiles(recipe);
+    RecipeFiles files =
+        onEitherRelease ? RecipeFiles.onTheChosenRelease(recipe) : new RecipeFiles(recipe);
     trial = Trial.withHandoff(files, morePackages, Start.COLD);
   }
 

@@ -9,8 +9,6 @@ import dev.handoff.testbed.VirtualMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,10 +34,12 @@ record RecipeFiles(Recipe recipe, Build build, String suite) {
     this(recipe, build, DebianTree.suite());
   }
 
-  /** Returns the files on Debian 12 and 13 in turn, for as many days as other recipes rotate. */
-  static RecipeFiles onTodaysRelease(Recipe recipe) {
-    int period = LocalDate.now(ZoneOffset.UTC).getDayOfYear() / 4;
-    String suite = System.getProperty("handoff.suite", period % 2 == 0 ? DEBIAN_12 : DEBIAN_13);
+  /**
+   * Returns the files on the release of Debian that the property {@code handoff.recipe-suite}
+   * names, or else on that of all other tests. {@code .ci/run} sets the property by the commit.
+   */
+  static RecipeFiles onTheChosenRelease(Recipe recipe) throws IOException {
+    String suite = System.getProperty("handoff.recipe-suite", DebianTree.suite());
     return new RecipeFiles(recipe, Build.OWN, suite);
   }
 

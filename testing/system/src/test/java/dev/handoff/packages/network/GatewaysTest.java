@@ -8,12 +8,12 @@ import dev.handoff.testbed.AwsAccount;
 import dev.handoff.testbed.Build;
 import dev.handoff.testbed.Delays;
 import dev.handoff.testbed.Host;
+import dev.handoff.testbed.OfRecipe;
 import dev.handoff.testbed.StoredCluster;
 import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.TestInstance;
   Tool.CURL,
   Tool.MOTO
 })
-@Tag(Turn.TWO)
+@OfRecipe("nat")
 class GatewaysTest {
 
   private static final String CLUSTER = "nat";

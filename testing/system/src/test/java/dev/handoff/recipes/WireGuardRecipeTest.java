@@ -1,0 +1,11 @@
+package dev.handoff.recipes;
+
+import dev.handoff.testbed.OfRecipe;
+
+@OfRecipe("wireguard")
+final class WireGuardRecipeTest extends ServerRecipeCase {
+
+  WireGuardRecipeTest() {
+    super(Recipe.WIREGUARD);
+  }
+}
