@@ -53,6 +53,7 @@ final class DocumentedCommandsTest {
         "./mvnw -Pmissing",
         "./mvnw -pl missing",
         "./mvnw -Dtest=MissingTest",
+        "./mvnw -Dtest='dev/handoff/missing/**/*Test'",
         "./mvnw -Dhandoff.missing=1"
       })
   void wrongCommandIsReported(String command) {

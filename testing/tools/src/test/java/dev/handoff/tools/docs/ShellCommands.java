@@ -90,10 +90,18 @@ final class ShellCommands {
     return switch (option) {
       case "-pl " -> Files.exists(Repository.ROOT.resolve(name).resolve("pom.xml"));
       case "-P" -> Repository.contains("pom.xml", "<id>" + name + "</id>");
-      case "-Dtest=" -> Repository.files(name.replace("*", ".*") + "\\.java").findAny().isPresent();
+      case "-Dtest=" -> hasTest(name);
       default ->
           Repository.contains("pom.xml", name)
               || Repository.contains(".*\\.java", '"' + name + '"');
     };
+  }
+
+  /** Takes the pattern of a class's name, which may follow the folder of a package. */
+  private static boolean hasTest(String pattern) {
+    String folder = pattern.replaceFirst("(\\*\\*/)?[^/]*$", "");
+    String name = pattern.substring(pattern.lastIndexOf('/') + 1);
+    return Repository.files(name.replace("*", ".*") + "\\.java")
+        .anyMatch(file -> file.toString().contains(folder));
   }
 }
