@@ -90,6 +90,8 @@
     <!-- JUnit tags: "full" is that of @Slow and @Requires. The profiles of these names add their tests. -->
     <test.excluded>full,on-demand</test.excluded>
     <test.level>default</test.level>
+    <!-- The shards whose tests run, such as "fixed,3". See Shards in testing/fixtures. -->
+    <test.shards>all</test.shards>
     <!-- The JVMs of testing/system at the full level. Most of its tests wait for real time to pass, so each core takes two. -->
     <test.forks>2C</test.forks>
     <!-- The packages, the SBOMs and the release folder are built only by the profiles "full" and "release". -->
@@ -733,6 +735,7 @@
           <excludedGroups>${test.excluded}</excludedGroups>
           <systemPropertyVariables>
             <handoff.level>${test.level}</handoff.level>
+            <handoff.shards>${test.shards}</handoff.shards>
             <!-- A test that JUnit warns about, for example one with two test annotations, fails the build. -->
             <junit.platform.discovery.issue.severity.critical>WARNING</junit.platform.discovery.issue.severity.critical>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>

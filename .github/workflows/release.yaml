@@ -36,6 +36,16 @@ jobs:
     needs: protection
     uses: ./.github/workflows/tests.yaml
 
+  recipes:
+    needs: protection
+    strategy:
+      fail-fast: false
+      matrix:
+        debian: [bookworm, trixie]
+    uses: ./.github/workflows/full-level.yaml
+    with:
+      part: recipes-${{ matrix.debian }}
+
   # First the beacons, because the command's package for each architecture contains those for both.
   beacon:
     needs: protection
@@ -116,7 +126,7 @@ jobs:
 
   # Only this job has the key, and it runs no build tool.
   publish:
-    needs: [folder, scan, tests]
+    needs: [folder, scan, tests, recipes]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: release

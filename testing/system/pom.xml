@@ -59,6 +59,13 @@
   <profiles>
     <profile>
       <id>full</id>
+      <!-- Also without -Pfull, which would compile and check all code again. -->
+      <activation>
+        <property>
+          <name>test.level</name>
+          <value>full</value>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>
@@ -75,6 +82,7 @@
                   </properties>
                   <excludes>
                     <exclude>**/RecordedRequestsTest.java</exclude>
+                    <exclude>**/UnusedGrantsTest.java</exclude>
                     <exclude>**/*$*</exclude>
                   </excludes>
                 </configuration>
@@ -88,6 +96,7 @@
                 <configuration>
                   <includes>
                     <include>**/RecordedRequestsTest.java</include>
+                    <include>**/UnusedGrantsTest.java</include>
                   </includes>
                 </configuration>
               </execution>

@@ -5,17 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.oci.local.LocalInstallation;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import dev.handoff.testing.oci.LocalImage;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the function's image from its Dockerfile with buildah, and fails over with it. */
 @Requires({Tool.BUILDAH, Tool.ROOT, Tool.GCC})
-@Tag(Turn.FIVE)
 class ImageIT {
 
   @TempDir Path build;

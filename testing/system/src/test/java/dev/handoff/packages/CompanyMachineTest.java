@@ -14,20 +14,17 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
-import dev.handoff.testing.Turn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The packaged beacon beside a company's allow lists, users and network tools. */
-@Tag(Turn.THREE)
 class CompanyMachineTest extends SingleNodeCase {
 
   private static final String OWN = "10.0.1.10";

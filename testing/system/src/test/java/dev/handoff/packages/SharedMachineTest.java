@@ -10,18 +10,15 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
-import dev.handoff.testing.Turn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the beacon with small units while operators and other programs use systemd. */
-@Tag(Turn.TWO)
 class SharedMachineTest extends SingleNodeCase {
 
   @BeforeAll

@@ -1,11 +1,8 @@
 package dev.handoff.release;
 
-import dev.handoff.testing.Turn;
 import java.nio.file.Files;
-import org.junit.jupiter.api.Tag;
 
 /** Installs with Debian's apt. It has no sources, so the package must need nothing more. */
-@Tag(Turn.THREE)
 class AptInstallTest extends InstalledCommandCase {
 
   @Override

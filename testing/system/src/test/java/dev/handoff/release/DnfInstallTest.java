@@ -6,12 +6,10 @@ import dev.handoff.testing.Program;
 import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.eclipse.packager.rpm.build.RpmBuilder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * mirror of an RPM distribution. A fake package tells rpm what those files provide.
  */
 @Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.DNF})
-@Tag(Turn.ONE)
 class DnfInstallTest extends InstalledCommandCase {
 
   @Override

@@ -2,11 +2,7 @@ package dev.handoff.installation.aws;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.installation.Policies;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.handoff.installation.Recordings;
 import java.util.List;
 
 /**
@@ -18,32 +14,9 @@ import java.util.List;
  */
 record RecordedRequest(String role, String service, String operation, JsonObject parameters) {
 
-  private static final List<String> MODULES =
-      List.of("node-beacon", "functions/aws", "cli/commands", "testing/system");
-
-  /**
-   * Returns all recorded requests.
-   *
-   * @throws AssertionError if a module's tests have not run
-   */
+  /** Returns all distinct recorded requests. */
   static List<RecordedRequest> all() {
-    return MODULES.stream()
-        .flatMap(module -> lines(module).stream())
-        .map(RecordedRequest::parse)
-        .distinct()
-        .toList();
-  }
-
-  private static List<String> lines(String module) {
-    Path file = Policies.root().resolve(module).resolve("target/requests/aws.jsonl");
-    if (!Files.exists(file)) {
-      throw new AssertionError(file + " is missing: run the tests of " + module + " with -Pfull");
-    }
-    try {
-      return Files.readAllLines(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Recordings.of("aws").stream().map(RecordedRequest::parse).distinct().toList();
   }
 
   private static RecordedRequest parse(String line) {

@@ -1,17 +1,12 @@
 package dev.handoff.installation.oci;
 
 import com.google.gson.Gson;
-import dev.handoff.installation.Policies;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.handoff.installation.Recordings;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,10 +29,6 @@ record RecordedRequest(
     Set<String> body,
     Set<String> references) {
 
-  /** Modules whose tests call Oracle Cloud. */
-  private static final List<String> MODULES =
-      List.of("node-beacon", "functions/oci", "cli/commands", "testing/system");
-
   /** Maps path segments to policy variables. */
   static final Map<String, String> TARGETS =
       Map.of(
@@ -46,32 +37,24 @@ record RecordedRequest(
           "streams", "target.stream.id",
           "functions", "target.function.id");
 
-  /** Returns the recordings that are missing because their tests have not run. */
-  static List<Path> missing() {
-    return files().stream().filter(file -> !Files.exists(file)).toList();
-  }
-
   /** Returns all distinct recorded requests. */
   static List<RecordedRequest> all() {
-    Set<RecordedRequest> all = new HashSet<>();
-    for (Path file : files()) {
-      if (Files.exists(file)) {
-        try {
-          for (String line : Files.readAllLines(file)) {
-            all.add(new Gson().fromJson(line, RecordedRequest.class));
-          }
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-      }
-    }
-    return all.stream().sorted(Comparator.comparing(RecordedRequest::toString)).toList();
+    return Recordings.of("oci").stream()
+        .map(line -> new Gson().fromJson(line, RecordedRequest.class))
+        .distinct()
+        .sorted(Comparator.comparing(RecordedRequest::toString))
+        .toList();
   }
 
-  private static List<Path> files() {
-    return MODULES.stream()
-        .map(module -> Policies.root().resolve(module).resolve("target/requests/oci.jsonl"))
-        .toList();
+  /**
+   * Returns the operation of Oracle's API that this request calls.
+   *
+   * @throws AssertionError if there is none
+   */
+  ApiOperation in(ServiceModel services) {
+    return services
+        .find(method(), path())
+        .orElseThrow(() -> new AssertionError("no service has an operation for " + this));
   }
 
   String method() {

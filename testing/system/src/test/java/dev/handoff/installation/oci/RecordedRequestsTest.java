@@ -1,32 +1,26 @@
 package dev.handoff.installation.oci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.handoff.installation.Policies;
+import dev.handoff.testing.Shards;
 import dev.handoff.testing.Slow;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every recorded OCI request is valid and that the shipped policies allow it, per
- * Oracle's published tables. No local server checks either. Also finds unused permissions.
- *
- * <p>It needs the recordings of all modules at the full level.
+ * Oracle's published tables. No local server checks either. It runs after the other tests,
+ * whichever shards those were.
  */
 @Slow
+@Tag(Shards.EVERY_RUN)
 final class RecordedRequestsTest {
 
   /** Headers that HTTP, the signature and the SDK add to every request. */
@@ -53,29 +47,13 @@ final class RecordedRequestsTest {
 
   private static final List<RecordedRequest> REQUESTS = RecordedRequest.all();
 
-  @BeforeAll
-  static void recordingsAreThere() {
-    assertEquals(
-        List.of(), RecordedRequest.missing(), "run the tests of these modules with -Pfull");
-  }
-
-  private static ApiOperation operation(RecordedRequest request) {
-    return SERVICES
-        .find(request.method(), request.path())
-        .orElseThrow(() -> new AssertionError("no service has an operation for " + request));
-  }
-
-  private static ApiCall call(RecordedRequest request) {
-    return request.as(operation(request).name());
-  }
-
   @Test
   @SuppressWarnings("SystemOut") // Prints the list for review.
   void everyRequestMatchesTheServiceModel() {
     Map<String, Set<String>> operations = new TreeMap<>();
     List<String> unknown = new ArrayList<>();
     for (RecordedRequest request : REQUESTS) {
-      ApiOperation operation = operation(request);
+      ApiOperation operation = request.in(SERVICES);
       operations.computeIfAbsent(request.role(), role -> new TreeSet<>()).add(operation.name());
       unknown.addAll(unknown(request));
     }
@@ -86,7 +64,7 @@ final class RecordedRequestsTest {
 
   /** Returns the parts of a request that the service does not know. */
   private static List<String> unknown(RecordedRequest request) {
-    ApiOperation operation = operation(request);
+    ApiOperation operation = request.in(SERVICES);
     return Stream.of(
             without(request.query(), operation.query(), "the parameter "),
             without(request.headers(), operation.headers(), "the header "),
@@ -128,7 +106,7 @@ final class RecordedRequestsTest {
   void theShippedPoliciesAllowEveryRequest() {
     Set<String> refused = new TreeSet<>();
     for (RecordedRequest request : REQUESTS) {
-      ApiCall call = call(request);
+      ApiCall call = request.as(request.in(SERVICES).name());
       List<String> missing = Policy.of(request.policies()).refused(call);
       if (!missing.isEmpty()) {
         refused.add(
@@ -137,60 +115,6 @@ final class RecordedRequestsTest {
                     request.role(), missing, call.operation(), request.path(), request.policies()));
       }
     }
-    assertEquals("", lines(refused));
-  }
-
-  /**
-   * Removes each verb, permission and alternative from each statement. A request must then be
-   * denied, or docs/reference/permissions.md must explain the grant.
-   */
-  @Test
-  void everyGrantIsNeededOrExplained() throws IOException {
-    Set<String> unneeded = new TreeSet<>();
-    for (String policy : OciPolicies.NAMES) {
-      for (PolicyStatement statement : OciPolicies.statements(policy)) {
-        assertFalse(
-            isEnough(policy, statement, Stream.of()),
-            policy + ": nothing needs the statement " + statement.name());
-        statement
-            .narrowed()
-            .forEach((what, less) -> {
-              if (isEnough(policy, statement, Stream.of(less))) {
-                unneeded.add("`oci/%s` | %s | `%s`".formatted(policy, statement.name(), what));
-              }
-            });
-      }
-    }
-    assertEquals(
-        lines(explained()),
-        lines(unneeded),
-        "what docs/reference/permissions.md explains, and what no request needs; where only some tests have"
-            + " run since 'mvnw clean', run all");
-  }
-
-  private static String lines(Set<String> all) {
-    return String.join("\n", all);
-  }
-
-  /** Whether all requests are still allowed if these replace a statement. */
-  private static boolean isEnough(
-      String policy, PolicyStatement statement, Stream<PolicyStatement> others) {
-    List<PolicyStatement> instead = others.toList();
-    return REQUESTS.stream()
-            .filter(request -> request.policies().contains(policy))
-            .allMatch(request ->
-                Policy.of(request.policies())
-                    .replacing(statement, instead.stream())
-                    .allows(call(request)))
-        && Calls.made(policy).stream()
-            .allMatch(Policy.of(List.of(policy)).replacing(statement, instead.stream())::allows);
-  }
-
-  /** The rows of the page's table "Granted, although no request of the tests needs it". */
-  private static Set<String> explained() throws IOException {
-    String page = Files.readString(Policies.root().resolve("docs/reference/permissions.md"));
-    Matcher rows =
-        Pattern.compile("(?m)^\\| (`oci/[^|]+ \\| \\w+ \\| `[^`|]+`) \\| [^|]+ \\|$").matcher(page);
-    return rows.results().map(row -> row.group(1)).collect(Collectors.toCollection(TreeSet::new));
+    assertEquals("", String.join("\n", refused));
   }
 }

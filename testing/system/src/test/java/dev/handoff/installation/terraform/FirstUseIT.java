@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.aws.sns.SubscribedQueue;
 import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
-import dev.handoff.testing.Turn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,7 +22,6 @@ import org.junit.jupiter.api.Test;
  * guides: from machines with HAProxy to a protected address, through typos and two failures, to the
  * removal.
  */
-@Tag(Turn.FOUR)
 class FirstUseIT extends ProxyPairCase {
 
   @Test

@@ -11,7 +11,6 @@ import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import dev.handoff.testing.aws.MotoServer;
 import java.io.IOException;
 import java.net.URI;
@@ -32,7 +31,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -63,7 +61,6 @@ import software.amazon.awssdk.services.ec2.model.ResponseLaunchTemplateData;
   Tool.CURL
 })
 @Isolated("has real timeouts")
-@Tag(Turn.ONE)
 class FirstUseOfAPoolIT {
 
   private static final String STEPS = "Run these commands in that directory:\n\n";

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.gson.JsonObject;
 import dev.handoff.manual.Excerpt;
-import dev.handoff.testing.Turn;
 import dev.handoff.testing.http.LoopbackServer;
 import dev.handoff.testing.oci.Records;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.Test;
  * <p>For the last five minutes nothing runs: the provider sleeps that long after it has deleted the
  * functions' application, whatever the cloud answers.
  */
-@Tag(Turn.TWO)
 class FirstUseOnOracleIT extends OraclePairCase {
 
   @Test

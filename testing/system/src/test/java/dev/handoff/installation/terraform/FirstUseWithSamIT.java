@@ -9,12 +9,10 @@ import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
@@ -27,7 +25,6 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * because moto's CloudFormation lacks the type. No alarm is created, and nothing rolls back.
  */
 @Requires(Tool.SAM_TRANSLATOR)
-@Tag(Turn.THREE)
 final class FirstUseWithSamIT extends ProxyPairCase {
 
   private static final String POLICIES = "aws iam list-attached-role-policies --role-name proxy";

@@ -15,7 +15,6 @@ import dev.handoff.testing.Program.Result;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.TerraformMirror;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +37,6 @@ import picocli.CommandLine;
  * providers' answers, so nothing calls a cloud.
  */
 @Requires(Tool.TERRAFORM)
-@Tag(Turn.FIVE)
 final class ModulesTest {
 
   @TempDir Path folder;

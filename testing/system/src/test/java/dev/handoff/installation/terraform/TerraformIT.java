@@ -31,7 +31,6 @@ import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.installation.Infra;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import dev.handoff.testing.aws.MotoServer;
 import java.io.IOException;
 import java.net.URI;
@@ -44,7 +43,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -60,7 +58,6 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Requires({Tool.TERRAFORM, Tool.MOTO})
-@Tag(Turn.FIVE)
 class TerraformIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -11,19 +11,16 @@ import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.testbed.Mail;
 import dev.handoff.testbed.VirtualMachine;
-import dev.handoff.testing.Turn;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A firewall keeps clients from an owner whose own monitors pass. The packaged beacons run the
  * group's outside-check against nginx.
  */
-@Tag(Turn.THREE)
 class FirewallTest extends WebPairCase {
 
   private static final String CHAIN =

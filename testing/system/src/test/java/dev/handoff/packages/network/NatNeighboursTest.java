@@ -4,17 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Host;
-import dev.handoff.testing.Turn;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A NAT gateway on a machine that has connections, other firewalls and routine upkeep. */
-@Tag(Turn.THREE)
 class NatNeighboursTest extends NatCase {
 
   private static final String LIMITS = "/proc/sys/net/netfilter/";

@@ -6,21 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.Host;
 import dev.handoff.testing.OnDemand;
-import dev.handoff.testing.Turn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the backup of a NAT gateway knows, and what it makes of that when it takes over. */
-@Tag(Turn.ONE)
 class NatTakeoverTest extends NatCase {
 
   private static final String DEAF =

@@ -9,12 +9,10 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;
-import dev.handoff.testing.Turn;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * machines, and on neither only during a handover. This also holds when the beacon cannot act and
  * the kernel removes the address.
  */
-@Tag(Turn.FOUR)
 class OwnerFaultsTest extends WebPairCase {
 
   /** The spec's node timeout, plus time for a decision. */

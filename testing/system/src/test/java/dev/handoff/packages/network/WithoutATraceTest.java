@@ -11,12 +11,10 @@ import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
-import dev.handoff.testing.Turn;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,7 +23,6 @@ import org.junit.jupiter.api.Test;
  */
 @SuppressWarnings("NullAway.Init") // set before the test
 @Requires({Tool.ROOT, Tool.DEBOOTSTRAP, Tool.IPROUTE2, Tool.NFTABLES, Tool.MOTO})
-@Tag(Turn.ONE)
 class WithoutATraceTest {
 
   private static final String GROUP = "front";

@@ -1,5 +1,6 @@
-package dev.handoff.installation;
+package dev.handoff.ci;
 
+import dev.handoff.installation.Policies;
 import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,21 +1,25 @@
-package dev.handoff.installation;
+package dev.handoff.ci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.installation.Policies;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
+import dev.handoff.testing.Shards;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -27,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CiRunTest {
 
   private static final String REPORTS = "testing/system/target/surefire-reports";
+  private static final String TABLE = "testing/system/src/test/resources/shards.txt";
   private static final String KEPT = REPORTS + "/first-attempt/";
   private static final String FAILURE =
       "<failure message='two owners&#10;and a second line' type='AssertionError'/>";
@@ -35,9 +40,9 @@ final class CiRunTest {
   private static final String MAVEN =
       """
       case $* in
-        *-Pfull*) attempt=first ;;
+        'verify -Pfull -DskipTests') exec test ! -e badly-formatted ;;
         *-Dtest=*) attempt=second ;;
-        *) exit ;;
+        *) attempt=first ;;
       esac
       echo "$* " >$attempt.arguments
       mkdir -p $attempt %1$s
@@ -54,24 +59,60 @@ final class CiRunTest {
     for (String program : List.of("handoff", ".ci/install-tools", "bin/npm", "bin/node")) {
       ci.fake(program, "");
     }
+    ci.fake("bin/git", "echo ${COMMIT:-00000000}");
+    ci.write(TABLE, Files.readString(Policies.root().resolve(TABLE)));
+  }
+
+  @Test
+  void runsTheShardsThatAreNamed() throws IOException {
+    ci.run(".ci/run fixed 2 grants").orFail();
+
+    assertEquals("fixed,2,grants", option("test.shards"));
   }
 
   @ParameterizedTest
-  @MethodSource("dev.handoff.installation.WorkflowsTest#turns")
-  void aTurnLeavesOutAllOtherTurns(String turn) throws Exception {
-    List<String> others = new ArrayList<>(WorkflowsTest.turns());
-    others.remove(turn);
+  @ValueSource(strings = {"99", "ondemand", "1 all", "recipes-sid"})
+  void anUnknownShardIsRefused(String shard) {
+    assertEquals(2, ci.run(".ci/run " + shard).code());
+  }
 
-    ci.run(".ci/run " + turn.replace("turn-", "")).orFail();
+  @Test
+  void eachCommitGetsTheFixedShardAndTogetherTheyGetAllOthers() throws IOException {
+    List<String> numbered = Shards.ofThisModule().numbered();
+    Set<String> chosen = new HashSet<>();
 
-    assertContains(
-        "-Dtest.excluded=on-demand," + String.join(",", others) + " ", ci.read("first.arguments"));
+    for (int commit = 0; commit < numbered.size(); commit++) {
+      ci.run("COMMIT=%08x .ci/run".formatted(commit)).orFail();
+      List<String> shards = List.of(option("test.shards").split(",", -1));
+      assertEquals(Shards.FIXED, shards.getFirst());
+      chosen.addAll(shards.subList(1, shards.size()));
+    }
+
+    assertEquals(Set.copyOf(numbered), chosen);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"6", "all", "ondemand"})
-  void anUnknownTurnIsRefused(String turn) {
-    assertEquals(2, ci.run(".ci/run " + turn).code());
+  @CsvSource({"fffe0000, bookworm", "ffff0000, trixie"})
+  void theCommitChoosesTheRecipesDebian(String commit, String release) throws IOException {
+    ci.run("COMMIT=" + commit + " .ci/run").orFail();
+
+    assertEquals(release, option("handoff.recipe-suite"));
+  }
+
+  @Test
+  void theRecipesRunOnTheDebianThatIsNamed() throws IOException {
+    ci.run(".ci/run recipes-trixie").orFail();
+
+    assertEquals("recipe," + Shards.EVERY_RUN, option("groups"));
+    assertEquals("trixie", option("handoff.suite"));
+  }
+
+  @Test
+  void noTestRunsAfterAFailedStaticCheck() throws IOException {
+    ci.write("badly-formatted", "");
+
+    assertEquals(1, ci.run(".ci/run").code());
+    assertFalse(Files.exists(ci.root().resolve("first.arguments")));
   }
 
   @Test
@@ -82,7 +123,8 @@ final class CiRunTest {
     ci.run(".ci/run on-demand").orFail();
 
     for (String arguments : List.of("first.arguments", "second.arguments")) {
-      assertContains("-Dgroups=on-demand -Dtest.excluded=outside-input ", ci.read(arguments));
+      assertContains("-Dgroups=on-demand," + Shards.EVERY_RUN + " ", ci.read(arguments));
+      assertContains("-Dtest.excluded=outside-input ", ci.read(arguments));
     }
   }
 
@@ -154,6 +196,11 @@ final class CiRunTest {
     String output = ci.run(".ci/run 1").orFail().output();
 
     assertFalse(output.contains("RaceTest"), output);
+  }
+
+  /** Returns the value of a property in the arguments of the first run of tests. */
+  private String option(String name) throws IOException {
+    return ci.read("first.arguments").replaceFirst("(?s).* -D" + name + "=(\\S+) .*", "$1");
   }
 
   /** Writes what Surefire leaves of a class with one test. */

@@ -1,4 +1,4 @@
-package dev.handoff.installation;
+package dev.handoff.ci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

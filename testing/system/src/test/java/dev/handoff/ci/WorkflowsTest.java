@@ -1,12 +1,12 @@
-package dev.handoff.installation;
+package dev.handoff.ci;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.testing.Turn;
+import dev.handoff.installation.Policies;
+import dev.handoff.testing.Shards;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +20,22 @@ import org.yaml.snakeyaml.Yaml;
 final class WorkflowsTest {
 
   @Test
-  void theMatrixRunsEveryTurn() throws Exception {
-    Object job = job("tests", "full");
-    List<?> matrix = (List<?>) at(job, "strategy", "matrix", "turn");
+  void everyShardHasAJob() throws IOException {
+    List<String> parts = new ArrayList<>(parts("tests", "shards"));
+    parts.addAll(parts("tests", "grants"));
 
-    assertEquals(turns(), matrix.stream().map(turn -> "turn-" + turn).toList());
-    assertRuns(job, ".ci/run ${{ matrix.turn }}");
+    assertEquals(Shards.ofThisModule().names(), parts);
+  }
+
+  @Test
+  void unusedGrantsAreCheckedAfterAllOtherShards() throws IOException {
+    assertEquals("shards", at(job("tests", "grants"), "needs"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"release", "weekly"})
+  void allRecipesRunOnBothReleasesOfDebian(String workflow) throws IOException {
+    assertEquals(List.of("recipes-bookworm", "recipes-trixie"), parts(workflow, "recipes"));
   }
 
   @Test
@@ -42,24 +52,31 @@ final class WorkflowsTest {
 
   @Test
   void theWeeklyRunAddsTheTestsOnDemand() throws IOException {
-    assertRuns(job("weekly", "on-demand"), ".ci/run on-demand");
+    assertEquals(List.of("on-demand"), parts("weekly", "on-demand"));
   }
 
   @Test
   void aReleaseIsSignedOnlyAfterItsTestsAndARequiredScan() throws IOException {
     List<?> needs = (List<?>) at(job("release", "publish"), "needs");
 
-    assertTrue(needs.containsAll(List.of("tests", "scan")), needs::toString);
+    assertTrue(needs.containsAll(List.of("tests", "recipes", "scan")), needs::toString);
     assertRuns(job("release", "scan"), ".ci/scan --required");
   }
 
-  /** Returns the tags of all turns, in order. */
-  static List<String> turns() throws IllegalAccessException {
-    List<String> tags = new ArrayList<>();
-    for (Field turn : Turn.class.getFields()) {
-      tags.add((String) turn.get(null));
+  /** Returns the argument of each {@code .ci/run} that a job starts, in the order of its matrix. */
+  private static List<String> parts(String workflow, String name) throws IOException {
+    Map<?, ?> job = (Map<?, ?>) job(workflow, name);
+    assertEquals("./.github/workflows/full-level.yaml", job.get("uses"));
+    assertRuns(job("full-level", "run"), ".ci/run ${{ inputs.part }}");
+    String part = (String) at(job, "with", "part");
+    if (!job.containsKey("strategy")) {
+      return List.of(part);
     }
-    return tags.stream().sorted().toList();
+    var axis = ((Map<?, ?>) at(job, "strategy", "matrix")).entrySet().iterator().next();
+    return ((List<?>) axis.getValue())
+        .stream()
+            .map(value -> part.replace("${{ matrix." + axis.getKey() + " }}", value.toString()))
+            .toList();
   }
 
   private static void assertRuns(Object job, String command) {
