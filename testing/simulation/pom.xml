@@ -116,6 +116,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- Some mutated records carry its annotation, and do not compile without it. -->
+          <groupId>io.soabase.record-builder</groupId>
+          <artifactId>record-builder-core</artifactId>
+        </dependency>
+        <dependency>
           <!-- Runs tests until the first one fails. -->
           <groupId>org.junit.platform</groupId>
           <artifactId>junit-platform-launcher</artifactId>
