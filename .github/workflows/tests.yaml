@@ -37,7 +37,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [fixed, 1, 2, 3, 4, 5, 6]
+        shard: [fixed, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
     uses: ./.github/workflows/full-level.yaml
     with:
       part: ${{ matrix.shard }}
