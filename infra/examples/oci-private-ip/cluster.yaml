@@ -6,7 +6,7 @@ cluster: vip-failover-test
 
 beat: {interval: 500ms, timeout: 5s}
 
-# Flap damping holds a group after this many moves in the window. The limit is raised because
+# The move limit holds a group after this many moves in the window. The limit is raised because
 # scenario.yaml moves the address four times in a minute. Like the original, it fails back at once.
 limits: {max-moves: 5, window: 1h, failback-delay: 0s}
 defaults: {failure-timeout: 0s, when-all-fail: stop}

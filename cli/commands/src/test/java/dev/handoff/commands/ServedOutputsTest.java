@@ -25,7 +25,7 @@ final class ServedOutputsTest {
   @CsvSource({
     "store-outage, down, 1",
     "partial-start, down, 1",
-    "stays-parked, degraded, 0",
+    "stays-at-move-limit, degraded, 0",
     "probe-as-cause, ok, 0",
     "fence-refused, unknown, 1",
     "stopped-as-asked, ok, 0"
@@ -38,7 +38,7 @@ final class ServedOutputsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"store-outage", "partial-start", "stays-parked", "probe-as-cause"})
+  @ValueSource(strings = {"store-outage", "partial-start", "stays-at-move-limit", "probe-as-cause"})
   void reportMatchesGoldenFile(String scene) throws ClusterClientException, IOException {
     String html =
         ReportPage.html(

@@ -31,7 +31,7 @@ public sealed interface Hold {
   /** Describes the hold of a group, with the time left and the command that ends it. */
   default String describe(String group, Instant now) {
     return this instanceof MoveLimitReached limit
-        ? "flap damping after %d %s: it still fails over, but does not move to a better node; that %s"
+        ? "move limit reached after %d %s: it still fails over, but does not move to a better node; that %s"
             .formatted(
                 limit.moves,
                 limit.moves == 1 ? "move" : "moves",
@@ -43,7 +43,7 @@ public sealed interface Hold {
   default String describeEnd() {
     return switch (this) {
       case AllUnreachable _ -> "a node is reachable again";
-      case MoveLimitReached _ -> "flap damping has ended";
+      case MoveLimitReached _ -> "the move limit has ended";
       case RecordTooLarge _ -> "the record fits again";
       case RecordBehind _ -> "a new record has replaced the outdated one";
       default -> "the handover can go on";

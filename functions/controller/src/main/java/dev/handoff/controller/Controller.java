@@ -157,9 +157,9 @@ public final class Controller {
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
     int maxMoves = record.spec().limits().maxMoves();
     if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {
-      ClusterRecord parked = MoveLimit.park(record, choices, verdicts, now);
-      choices = parked.equals(record) ? choices : TargetSelection.choose(parked, verdicts, now);
-      record = parked;
+      ClusterRecord limited = MoveLimit.enforce(record, choices, verdicts, now);
+      choices = limited.equals(record) ? choices : TargetSelection.choose(limited, verdicts, now);
+      record = limited;
     }
     for (Map.Entry<String, PlacementDecision> choice : choices.entrySet()) {
       String from = record.group(choice.getKey()).owner();

@@ -195,8 +195,8 @@ enum AlertScenario {
         cluster.schedule();
         cluster.schedule();
       }),
-  STAYS_PARKED(
-      "a parked group is served, and stays parked",
+  STAYS_AT_MOVE_LIMIT(
+      "a group at the move limit is served, and stays where it is",
       Specs.twoNodes().preferring("node-a", 5000).limits(new Limits(1, Duration.ofHours(1))),
       cluster -> failTwice(cluster, "node-a"),
       cluster -> {
@@ -273,8 +273,8 @@ enum AlertScenario {
         cluster.node("node-b").resume();
         cluster.advance(3);
       }),
-  PARKED(
-      "a group that flaps is parked, and let go by an operator",
+  MOVE_LIMIT(
+      "a group that flaps reaches the move limit, and is let go by an operator",
       Specs.twoNodes().preferring("node-a", 5000).limits(new Limits(1, Duration.ofHours(1))),
       cluster -> failTwice(cluster, "node-a"),
       cluster -> {

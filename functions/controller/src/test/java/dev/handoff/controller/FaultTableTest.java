@@ -78,7 +78,7 @@ class FaultTableTest {
       | an operator restarts a unit | no failure is counted while it stays within its timeouts | `SharedMachineTest` |
       | a `process` puts itself into the background | its start fails with that reason, and its leftovers are stopped | `LostProcessTest` |
       | the unit is missing on the backup | the node cannot take over; warning `cannot-start` | `SharedMachineTest`, `WarningsTest` |
-      | the node of a parked group fails | the group fails over | `UnattendedFailuresTest` |
+      | the node of a group at the move limit fails | the group fails over | `UnattendedFailuresTest` |
       | a database that all nodes need is down | the alert names the common message; the service is restarted until it works, or with `when-all-fail: stop` the group returns after `failure-timeout` | `UnattendedFailuresTest` |
       | a health page fails briefly | nothing, if fewer than `fall` checks in a row fail | `UnattendedFailuresTest` |
       | a service dies in a forgotten maintenance | warning `failure-not-handled`; it is restarted when maintenance ends | `UnattendedFailuresTest` |

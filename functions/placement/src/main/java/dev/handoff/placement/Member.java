@@ -45,7 +45,7 @@ public record Member(String name, Settings settings, Observed observed) {
     /** The node is currently unreadable. */
     UNREADABLE,
     /** The resource has reached its move limit. */
-    PARKED,
+    AT_MOVE_LIMIT,
     /** A switchover away from the node has failed. */
     KEPT
   }

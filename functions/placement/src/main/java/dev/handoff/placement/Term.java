@@ -108,7 +108,7 @@ public sealed interface Term {
       return switch (why) {
         case HANDED_OVER -> "a handover to it is under way";
         case UNREADABLE -> "its state cannot be read at present";
-        case PARKED -> "flap damping keeps it there";
+        case AT_MOVE_LIMIT -> "the move limit keeps it there";
         case KEPT -> "kept there since a move failed";
         case FREE -> "free to move";
       };

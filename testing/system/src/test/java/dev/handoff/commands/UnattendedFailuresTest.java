@@ -17,7 +17,7 @@ final class UnattendedFailuresTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void parkedGroupStillFailsOver() throws IOException {
+  void groupAtMoveLimitStillFailsOver() throws IOException {
     advance(
         "limits: {max-moves: 1, failback-delay: 0s}",
         "",
@@ -25,7 +25,7 @@ final class UnattendedFailuresTest {
         - stop-node: {node: a}
         - expect: {group: web, node: b, state: active, within: 60s}
         - start-node: {node: a}
-        - expect: {alert: flap damping, contains: fails over, within: 60s}
+        - expect: {alert: move limit, contains: fails over, within: 60s}
         - stop-node: {node: b}
         - expect: {group: web, node: a, state: active, within: 60s}
         """);

@@ -231,7 +231,9 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
       }
     }
 
-    /** A parked group is still served. If all nodes are unreachable, service is unknown. */
+    /**
+     * A group at the move limit is still served. If all nodes are unreachable, service is unknown.
+     */
     private void held(JournalEntry entry, ClusterEvent.Held held, String text) {
       if (held.hold() instanceof Hold.MoveLimitReached) {
         lane(held.group()).mark(entry, text);

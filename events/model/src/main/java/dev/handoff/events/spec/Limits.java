@@ -4,7 +4,8 @@ import java.time.Duration;
 
 /**
  * The limits against flapping. After {@code maxMoves} automatic moves within {@code window}, a
- * group is parked: it still fails over, but does not move to a node that is merely better.
+ * group is at the move limit: it still fails over, but does not move to a node that is merely
+ * better.
  *
  * @param window is also the first pause after a failed start
  * @param failbackDelay how long a node must have been ready before a group that serves moves there

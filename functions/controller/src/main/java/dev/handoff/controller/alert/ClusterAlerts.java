@@ -130,7 +130,7 @@ final class ClusterAlerts {
     return switch (hold) {
       case Hold.AllUnreachable _ -> "every node is unreachable";
       case Hold.MoveLimitReached h ->
-          "flap damping holds it after %d %s"
+          "the move limit holds it after %d %s"
               .formatted(h.moves(), h.moves() == 1 ? "move" : "moves");
       case Hold.StopFailed h -> h.node() + " could not stop it";
       case Hold.FenceRefused h -> h.node() + " could not be powered off";

@@ -114,7 +114,9 @@ final class ClusterSummary {
   private String group(GroupSpec group, Assignment assignment, ServiceStatus status) {
     String state = state(assignment, status);
     if (assignment.hold() instanceof Hold.MoveLimitReached && status.isServed()) {
-      return state + "; flap damping" + (record.hold() == null ? "; " + redundancy(group) : "");
+      return state
+          + "; at the move limit"
+          + (record.hold() == null ? "; " + redundancy(group) : "");
     }
     if (assignment.hold() != null) {
       return state; // The hold has a line of its own.
@@ -165,7 +167,8 @@ final class ClusterSummary {
   }
 
   /**
-   * Says that a hold blocks the group; empty: none does, or it only keeps a served group parked.
+   * Says that a hold blocks the group; empty: none does, or a served group is only at the move
+   * limit.
    */
   private Optional<String> blocked(GroupSpec group, Assignment assignment, ServiceStatus status) {
     Hold hold = assignment.hold();

@@ -16,10 +16,6 @@ final class Runbook {
       3. Run 'handoff doctor' to check the nodes' permissions and the store, which is where they write their heartbeats.
       4. Handoff resumes by itself as soon as one node reports. The heartbeats come from the beacon, which is Handoff's program on each node. If it is not running on a node, start it there:
           sudo systemctl start handoff-beacon
-      # move-limit-reached
-      1. Run 'handoff history --group GROUP' to see why it kept moving, and fix that.
-      2. Flap damping ends by itself at the time that the mail gives. To end it now:
-          handoff cleanup GROUP
       # not-reached
       1. Try the address as a client. If it answers, look for a fault between the nodes.
       2. On the owner, look at the firewall, the security group, and the address that the service listens on.
@@ -231,6 +227,10 @@ final class Runbook {
       2. Save the output of 'handoff history --json', and send it with a bug report.
       3. If the group keeps moving, pause Handoff, and move the address yourself in the cloud console:
           handoff maintenance on
+      # move-limit-reached
+      1. Run 'handoff history --group GROUP' to see why it kept moving, and fix that.
+      2. The move limit ends by itself at the time that the mail gives. To end it now:
+          handoff cleanup GROUP
       # member-changed
       1. Read the reason under 'Why' in the mail.
       2. If the instance has never sent a heartbeat, read '/var/log/cloud-init-output.log' on it. Usually the user data has failed to install the beacon.

@@ -51,9 +51,9 @@ record Adoption(
             // That is no reason to stop what runs: an owner would keep its group too.
             .filter(beat -> choice.node() == null || runsWhatRunsEverywhere(beat))
             .toList();
-    List<String> doubts = doubts(able);
-    if (!doubts.isEmpty()) {
-      Phase waiting = new Phase.Stopped(doubts);
+    List<String> reasonsToWait = reasonsToWait(able);
+    if (!reasonsToWait.isEmpty()) {
+      Phase waiting = new Phase.Stopped(reasonsToWait);
       return Optional.of(
           new Step.RequeueAfter(assignment.withPhase(waiting), record.spec().beat().interval()));
     }
@@ -81,7 +81,7 @@ record Adoption(
   }
 
   /** Returns why it is not known yet which node serves, one line each. */
-  private List<String> doubts(List<Beat> able) {
+  private List<String> reasonsToWait(List<Beat> able) {
     List<String> lines = new ArrayList<>();
     // The spec is applied first, and the beacons are then installed one by one, the backup's
     // first.

@@ -133,8 +133,8 @@ public final class Fallbacks {
     Fallback fallback = assignment.fallback();
     Optional<String> reason = whyNoNode(choice);
     if (fallback == null) {
-      // The first start takes no address from whatever serves it, and a doubt is no reason.
-      return reason.isEmpty() || assignment.epoch() == 0 || isAnyNodeInDoubt()
+      // The first start takes no address from whatever serves it, and a suspicion is no reason.
+      return reason.isEmpty() || assignment.epoch() == 0 || isAnyNodeUndecided()
           ? new Step.NoChange(assignment)
           : begin(Objects.requireNonNullElse(assignment.callsMayLandUntil(), now), reason.get());
     }
@@ -183,7 +183,7 @@ public final class Fallbacks {
         .map(service -> service + " keeps failing, and no other node can take over");
   }
 
-  private boolean isAnyNodeInDoubt() {
+  private boolean isAnyNodeUndecided() {
     return verdicts.values().stream()
         .anyMatch(
             v -> v instanceof LivenessVerdict.Unreadable || v instanceof LivenessVerdict.Suspect);
@@ -257,7 +257,7 @@ public final class Fallbacks {
       return new Step.Hold(assignment.withFallback(fallback.withState(State.REFUSED)), refusals);
     }
     Instant bound = now.plus(snapshot.lateBound());
-    if (!now.isBefore(fallback.nextCallAt()) && !isAnyNodeInDoubt()) {
+    if (!now.isBefore(fallback.nextCallAt()) && !isAnyNodeUndecided()) {
       return new Step.FallBack(assignment.withFallback(fallback.withNextCallAt(bound)));
     }
     Assignment waiting =

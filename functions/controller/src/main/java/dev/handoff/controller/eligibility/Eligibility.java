@@ -76,10 +76,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns why the node has not shown yet that it could run the group; empty: it has. A doubt is
-   * no obstacle, because a failover may try anything.
+   * Returns why the node has not shown yet that it could run the group; empty: it has. That is no
+   * obstacle, because a failover may try anything.
    */
-  public Optional<String> doubt(Instant now) {
+  public Optional<String> missingProof(Instant now) {
     for (Service service : group.services()) {
       if (!group.requires(service.name())) {
         continue;

@@ -51,10 +51,10 @@ final class WhatWouldMoveIt {
         lines.addAll(failures(belongs));
       }
     }
-    if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached parked) {
+    if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached limited) {
       lines.add(
-          "a better node, once flap damping "
-              + TimeText.ends(now, parked.until(), "handoff cleanup " + group.name()));
+          "a better node, once the move limit "
+              + TimeText.ends(now, limited.until(), "handoff cleanup " + group.name()));
     }
     lines.addAll(expiries(now));
     return lines;

@@ -1,7 +1,7 @@
 package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.eligibility.Eligibility;
-import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Doubt;
+import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Caveat;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -77,15 +77,15 @@ final class LinkEvidence {
     // have landed after a later one.
     boolean linked = own != null || record.timingOf(node).link() != null;
     boolean selfFences = record.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
-    Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+    Set<Caveat> caveats = EnumSet.noneOf(Caveat.class);
     if (linked && selfFences && !isReleased(node, own, unreachable)) {
-      doubts.add(Doubt.LEASE_MAY_LAST);
+      caveats.add(Caveat.LEASE_MAY_LAST);
     }
     if (beat != null && !Liveness.isOverdue(evidence, beat)) {
-      doubts.add(Doubt.ONLY_ACCUSED);
+      caveats.add(Caveat.ONLY_ACCUSED);
     }
     return new LivenessVerdict.Unreachable(
-        beat, unreachable.instead(), unreachable.unreachableFor(), doubts);
+        beat, unreachable.instead(), unreachable.unreachableFor(), caveats);
   }
 
   /**

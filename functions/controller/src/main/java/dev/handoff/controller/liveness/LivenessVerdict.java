@@ -34,14 +34,14 @@ public sealed interface LivenessVerdict {
    * @param beat the last beat; null: the stored text is malformed and does not change
    * @param instead the malformed text; empty if nothing or a valid beat is stored
    * @param unreachableFor the duration of the silence, as far as it is known
-   * @param doubts what limits the conclusions from the silence; see {@link LinkEvidence}
+   * @param caveats what limits the conclusions from the silence; see {@link LinkEvidence}
    */
   record Unreachable(
-      @Nullable Beat beat, String instead, Duration unreachableFor, Set<Doubt> doubts)
+      @Nullable Beat beat, String instead, Duration unreachableFor, Set<Caveat> caveats)
       implements LivenessVerdict {
 
     /** A reason not to treat an unreachable node as surely stopped. */
-    public enum Doubt {
+    public enum Caveat {
       /** Its self-fencing may not have stopped its services yet. */
       LEASE_MAY_LAST,
       /** Its next beat is not overdue yet, so the verdict rests on its peers' reports alone. */
@@ -49,7 +49,7 @@ public sealed interface LivenessVerdict {
     }
 
     public Unreachable {
-      doubts = Set.copyOf(doubts);
+      caveats = Set.copyOf(caveats);
     }
 
     public Unreachable(@Nullable Beat beat, String instead, Duration unreachableFor) {
@@ -62,12 +62,12 @@ public sealed interface LivenessVerdict {
 
     @Override
     public boolean leaseMayLast() {
-      return doubts.contains(Doubt.LEASE_MAY_LAST);
+      return caveats.contains(Caveat.LEASE_MAY_LAST);
     }
 
     @Override
     public boolean isOnlyAccused() {
-      return doubts.contains(Doubt.ONLY_ACCUSED);
+      return caveats.contains(Caveat.ONLY_ACCUSED);
     }
   }
 

@@ -129,8 +129,8 @@ final class Request {
     groups.computeIfPresent(
         group, (name, assignment) -> assignment.withMoves(List.of()).withHold(null));
     ClusterRecord touched = record.withGroups(groups);
-    return record.group(group).hold() instanceof Hold.MoveLimitReached parked
-        ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, parked))
+    return record.group(group).hold() instanceof Hold.MoveLimitReached limited
+        ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, limited))
         : touched;
   }
 

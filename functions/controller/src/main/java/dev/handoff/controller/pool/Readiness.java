@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** Decides when a pool may go on: whether a new member could take over, and an old one may go. */
 public final class Readiness {
-  /** How long a member must have been up before its failures and the doubts about it are let go. */
+  /** How long a member must have been up before its failures and missing proofs are ignored. */
   private static final Duration PROBATION = Duration.ofMinutes(1);
 
   private final ClusterRecord record;
@@ -102,7 +102,7 @@ public final class Readiness {
     }
     return obstacle
         .map(Lack::detail)
-        .or(() -> doubt(beat))
+        .or(() -> missingProof(beat))
         .filter(_ -> !hasBeenUpForAMinute(node))
         .map(detail -> new Lack(detail, Kind.JUST_UP));
   }
@@ -182,9 +182,9 @@ public final class Readiness {
         .or(() -> behind ? waiting("it has not taken up the spec yet") : Optional.empty());
   }
 
-  private Optional<String> doubt(Beat beat) {
+  private Optional<String> missingProof(Beat beat) {
     return groupsOf(PlacementInput.of(record, verdicts, now), beat.node())
-        .flatMap(group -> new Eligibility(record, group, beat).doubt(now).stream())
+        .flatMap(group -> new Eligibility(record, group, beat).missingProof(now).stream())
         .findFirst();
   }
 

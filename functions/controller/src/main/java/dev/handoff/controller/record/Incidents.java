@@ -190,9 +190,9 @@ public final class Incidents {
 
   /**
    * Lets a group's open incident begin anew at a handover, if the group was served until then. For
-   * example, a group is parked, or its addresses go ahead of a switchover. It serves all the while,
-   * and then its owner dies. The incident goes on, but the duration of the failover begins only
-   * now.
+   * example, a group is at the move limit, or its addresses go ahead of a switchover. It serves all
+   * the while, and then its owner dies. The incident goes on, but the duration of the failover
+   * begins only now.
    */
   private static void restartIfServed(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {

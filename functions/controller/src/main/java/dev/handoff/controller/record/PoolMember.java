@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param released whether its terminate hook was completed for that notice
  * @param repeatUntil until then the last completion of a hook is repeated, because it may have come
  *     before the hook waited; null: it is not
- * @param upSince while its launch hook waits: since when nothing but an earlier failure or a doubt
- *     speaks against it; null: more does
+ * @param upSince while its launch hook waits: since when nothing but an earlier failure or a
+ *     missing proof speaks against it; null: more does
  * @param unlistedSince since when the cloud denies knowing the instance; null: it does not
  */
 @RecordBuilder

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * group moves only to a node that has passed its {@link SwitchoverGate}, and never to make room for
  * the drain of another node. It is not stopped so that another group can move.
  *
- * <p>Placement runs again with the doubtful moves forbidden. That result counts only if nothing has
- * to stop for it. So a group that may not stay where it is still goes to any node that may have it.
+ * <p>Placement runs again with the gated moves forbidden. That result counts only if nothing has to
+ * stop for it. So a group that may not stay where it is still goes to any node that may have it.
  */
 record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
 
@@ -168,7 +168,7 @@ record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, I
     var owner = new Eligibility(record, group, beat);
     boolean mayStay =
         owner.obstacles().stream()
-            .allMatch(o -> o.kind() == Obstacle.Kind.FAILED && owner.doubt(now).isEmpty());
+            .allMatch(o -> o.kind() == Obstacle.Kind.FAILED && owner.missingProof(now).isEmpty());
     boolean isDeposed =
         Primaries.of(record, group, verdicts)
             .flatMap(found -> found.against(beat.node()))

@@ -149,7 +149,7 @@ public record MoveFacts(
       case ClusterEvent.SpecApplied _ -> "the spec changed";
       case ClusterEvent.NodeReturned back when back.node().equals(to) -> to + " is back";
       case ClusterEvent.ProbeChanged probe when probe.node().equals(to) -> probe.describe();
-      case ClusterEvent.HoldEnded ended when group.equals(ended.group()) -> "flap damping ended";
+      case ClusterEvent.HoldEnded ended when group.equals(ended.group()) -> "the move limit ended";
       default -> null;
     };
   }

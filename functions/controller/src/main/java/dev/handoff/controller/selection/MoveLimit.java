@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Parks a group that has used up its moves, but only on a node that can still run it. */
+/** Holds a group that has used up its moves, but only on a node that can still run it. */
 public final class MoveLimit {
 
   private MoveLimit() {}
 
   /** Returns the record with a hold on each group whose chosen move is one too many. */
-  public static ClusterRecord park(
+  public static ClusterRecord enforce(
       ClusterRecord record,
       Map<String, PlacementDecision> choices,
       Map<String, LivenessVerdict> verdicts,
@@ -41,13 +41,13 @@ public final class MoveLimit {
       Hold hold = new Hold.MoveLimitReached(limits.maxMoves(), until);
       Map<String, Assignment> groups = new TreeMap<>(next.groups());
       groups.put(group, present.withHold(hold));
-      ClusterRecord parked = next.withGroups(groups);
-      PlacementDecision then = TargetSelection.choose(parked, verdicts, now).get(group);
+      ClusterRecord limited = next.withGroups(groups);
+      PlacementDecision then = TargetSelection.choose(limited, verdicts, now).get(group);
       if (now.isBefore(until)
           && then != null
           && present.owner().equals(then.node())
           && then.inactive().isEmpty()) {
-        next = parked.withEvent(now, new ClusterEvent.Held(group, hold));
+        next = limited.withEvent(now, new ClusterEvent.Held(group, hold));
       }
     }
     return next;

@@ -158,7 +158,7 @@ public final class PlacementInput {
   /**
    * Returns what, if anything, holds a group on its owner. A running handover is redirected only by
    * a ban or a node loss, not by a better node. A group also stays if its owner is unreadable, or
-   * if it is parked.
+   * if it is at the move limit.
    */
   private Stay stay(GroupSpec group, Assignment assignment) {
     if (assignment.phase().handoverUnderWay() != null && !assignment.isMovingAhead()) {
@@ -167,8 +167,8 @@ public final class PlacementInput {
     if (isUnreadable(assignment.owner())) {
       return Stay.UNREADABLE;
     }
-    return isParked(assignment) && !failsAProbe(group, assignment.owner())
-        ? Stay.PARKED
+    return isAtMoveLimit(assignment) && !failsAProbe(group, assignment.owner())
+        ? Stay.AT_MOVE_LIMIT
         : Stay.FREE;
   }
 
@@ -182,7 +182,7 @@ public final class PlacementInput {
                 other -> new ProbeBans(record.spec(), group).failedProbe(owner, other).isPresent());
   }
 
-  private static boolean isParked(Assignment assignment) {
+  private static boolean isAtMoveLimit(Assignment assignment) {
     return assignment.hold() instanceof Hold.MoveLimitReached;
   }
 
@@ -254,7 +254,8 @@ public final class PlacementInput {
 
   /**
    * Returns the nodes on which placement takes a resource to run. After a reboot nothing runs,
-   * whatever the record says. A parked group still must not move: it restarts on the same node.
+   * whatever the record says. A group at the move limit still must not move: it restarts on the
+   * same node.
    */
   private List<String> activeOn(GroupSpec group, Assignment assignment, Resource resource) {
     String owner = assignment.owner();
@@ -266,7 +267,7 @@ public final class PlacementInput {
     Beat beat = beat(verdict);
     boolean rebooted = beat != null && !beat.boot().equals(assignment.ownerBoot());
     boolean there = beat != null || verdict instanceof LivenessVerdict.Unreadable;
-    if (owner == null || (rebooted && !isParked(assignment)) || !there) {
+    if (owner == null || (rebooted && !isAtMoveLimit(assignment)) || !there) {
       return List.of();
     }
     return assignment.inactive().contains(resource.name()) ? List.of() : List.of(owner);

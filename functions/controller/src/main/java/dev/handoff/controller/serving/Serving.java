@@ -304,7 +304,7 @@ public final class Serving {
   /** Returns the last start or end of an incident that concerns the group. */
   private @Nullable Instant since(GroupSpec group, ServiceStatus status) {
     Set<String> subjects = new HashSet<>(Set.of(Incidents.CLUSTER));
-    // A parked group has an open incident although it was served.
+    // A group at the move limit has an open incident although it was served.
     if (!(record.group(group.name()).hold() instanceof Hold.MoveLimitReached)) {
       subjects.add(Incidents.ofGroup(group.name()));
     }

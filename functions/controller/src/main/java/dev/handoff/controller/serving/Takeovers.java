@@ -64,10 +64,10 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
                 .map(Barred::why)
                 .or(() -> byCloud(group, node))
                 .map(why -> node + " cannot take it: " + why))
-        .or(() -> doubt(group, node));
+        .or(() -> missingProof(group, node));
   }
 
-  private Optional<String> doubt(GroupSpec group, String node) {
+  private Optional<String> missingProof(GroupSpec group, String node) {
     Beat beat =
         Optional.ofNullable(preview.verdicts().get(node))
             .flatMap(LivenessVerdict::heard)
@@ -76,7 +76,10 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
       return Optional.of(node + " does not report");
     }
     var there = new Eligibility(preview.record(), group, beat);
-    return there.doubt(preview.now()).map(why -> "on " + node + ", " + why).or(there::awaitedPass);
+    return there
+        .missingProof(preview.now())
+        .map(why -> "on " + node + ", " + why)
+        .or(there::awaitedPass);
   }
 
   /** Returns whether the spec asks the controller to run the whole group on some node. */

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Doubt;
+import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Caveat;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
@@ -248,7 +248,7 @@ class ClearanceTest {
     scenario.verdicts.put(
         "node-a",
         new LivenessVerdict.Unreachable(
-            last, "", Duration.ofSeconds(2), Set.of(Doubt.LEASE_MAY_LAST)));
+            last, "", Duration.ofSeconds(2), Set.of(Caveat.LEASE_MAY_LAST)));
 
     assertEquals(Clearance.STOPPED, clearance());
   }

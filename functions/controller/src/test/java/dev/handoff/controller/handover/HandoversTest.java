@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Doubt;
+import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Caveat;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -99,12 +99,12 @@ class HandoversTest {
     scenario.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.plusSeconds(9)));
     scenario.heldBy("node-a", 4).chosen("node-b", BETTER);
     scenario.saidLast("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
-    Set<Doubt> doubts = Set.of(Doubt.ONLY_ACCUSED);
+    Set<Caveat> caveats = Set.of(Caveat.ONLY_ACCUSED);
     scenario.verdicts.computeIfPresent(
         "node-a",
         (_, lost) ->
             new LivenessVerdict.Unreachable(
-                lost.lastBeat().orElseThrow(), "", Duration.ZERO, doubts));
+                lost.lastBeat().orElseThrow(), "", Duration.ZERO, caveats));
 
     assertInstanceOf(Step.Move.class, scenario.advance());
   }
@@ -290,18 +290,18 @@ class HandoversTest {
   }
 
   @Test
-  void parkingEndsWithItsWindow() {
-    Hold parked = new Hold.MoveLimitReached(3, NOON);
-    scenario.record(now -> now.withHold(parked));
+  void moveLimitEndsWithItsWindow() {
+    Hold limited = new Hold.MoveLimitReached(3, NOON);
+    scenario.record(now -> now.withHold(limited));
 
     assertEquals(
         new Step.Advance(
-            scenario.assignment.withHold(null), new ClusterEvent.HoldEnded("web", parked)),
+            scenario.assignment.withHold(null), new ClusterEvent.HoldEnded("web", limited)),
         scenario.advance());
   }
 
   @Test
-  void parkingDoesNotEndEarly() {
+  void moveLimitDoesNotEndEarly() {
     scenario.record(now -> now.withHold(new Hold.MoveLimitReached(3, NOON.plusMillis(1))));
 
     assertEquals(new Step.NoChange(scenario.assignment), scenario.advance());

@@ -249,7 +249,8 @@ final class Simulation {
       }
       boolean changes = forgetsFailures(spec) || undecided.contains(spec.cluster());
       if (!problems(spec).isEmpty() && changes) {
-        // An expired failure, a new report or the end of parking may have begun another handover.
+        // An expired failure, a new report or the end of the move limit may have begun another
+        // handover.
         queue.runUntil(queue.nowNanos() + Bounds.convergence(spec).toNanos());
       }
       List<String> problems = problems(spec);

@@ -72,8 +72,8 @@ public final class Convergence {
   }
 
   /**
-   * Whether a converged cluster may still change: a command will expire, a group is parked, a live
-   * node is not in contact yet, or a lost one is not yet known to be lost.
+   * Whether a converged cluster may still change: a command will expire, a group is at the move
+   * limit, a live node is not in contact yet, or a lost one is not yet known to be lost.
    */
   public static boolean isUndecided(GroundTruth truth, Predicate<String> alive) {
     Ledger ledger = truth.ledger();

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Groups that move too often. */
-class ParkingTest {
+class MoveLimitTest {
 
   @Test
   void groupAtItsLimitDoesNotMoveToABetterNode() {
-    TestCluster cluster = parkedOnNodeB();
+    TestCluster cluster = atMoveLimitOnNodeB();
 
     assertEquals("node-b", cluster.owner());
     assertInstanceOf(Hold.MoveLimitReached.class, cluster.group().hold());
@@ -28,8 +28,8 @@ class ParkingTest {
   }
 
   @Test
-  void parkedGroupLeavesANodeWhoseServiceFails() {
-    TestCluster cluster = parkedOnNodeB();
+  void groupAtMoveLimitLeavesANodeWhoseServiceFails() {
+    TestCluster cluster = atMoveLimitOnNodeB();
 
     failTwice(cluster, "node-b");
     cluster.advance(4);
@@ -39,8 +39,8 @@ class ParkingTest {
   }
 
   @Test
-  void parkedGroupLeavesANodeThatShutsDown() {
-    TestCluster cluster = parkedOnNodeB();
+  void groupAtMoveLimitLeavesANodeThatShutsDown() {
+    TestCluster cluster = atMoveLimitOnNodeB();
 
     cluster.node("node-b").leave();
     cluster.evaluate();
@@ -52,7 +52,7 @@ class ParkingTest {
 
   @Test
   void theDurationOfAFailoverDoesNotCountTheTimeOfParking() {
-    TestCluster cluster = parkedOnNodeB();
+    TestCluster cluster = atMoveLimitOnNodeB();
     cluster.after(Duration.ofMinutes(10));
 
     cluster.node("node-b").leave();
@@ -69,8 +69,8 @@ class ParkingTest {
   }
 
   @Test
-  void parkingEndsWithTheWindow() {
-    TestCluster cluster = parkedOnNodeB();
+  void moveLimitEndsWithTheWindow() {
+    TestCluster cluster = atMoveLimitOnNodeB();
 
     cluster.after(Duration.ofHours(1));
     cluster.advance(4);
@@ -81,7 +81,7 @@ class ParkingTest {
 
   @Test
   void manualMoveEndsParking() {
-    TestCluster cluster = parkedOnNodeB();
+    TestCluster cluster = atMoveLimitOnNodeB();
 
     cluster.operate(new OperatorCommand.Move("web", "node-a", null));
     cluster.advance(4);
@@ -91,7 +91,7 @@ class ParkingTest {
   }
 
   @Test
-  void aParkedGroupStartsAgainWhereItsNodeHasRebooted() {
+  void groupAtMoveLimitStartsAgainWhereItsNodeHasRebooted() {
     TestCluster cluster =
         TestCluster.serving(Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))).spec());
     failTwice(cluster, "node-a");
@@ -114,7 +114,7 @@ class ParkingTest {
     cluster.advance(4);
   }
 
-  private static TestCluster parkedOnNodeB() {
+  private static TestCluster atMoveLimitOnNodeB() {
     TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
