@@ -255,9 +255,9 @@ controller/selection/PlacementInput:
   - name: moves a group for a better node while its own cannot be read
     was: "if (isUnreadable(assignment.owner())) {"
     becomes: "if (false) {"
-controller/selection/Moves:
+controller/record/RuntimeConstraints:
   - name: constraints never end
-    was: "return left.size() == record.constraints().size() ? record : record.withConstraints(left);"
+    was: "return remove(record, c -> c.isOver(now));"
     becomes: "return record;"
 controller/liveness/NodeStatusUpdate:
   - name: failures outlive a reboot
@@ -406,7 +406,7 @@ controller/liveness/LinkEvidence:
     becomes: "order -> true"
 controller/operation/MoveAndBan:
   - name: grants a ban, but does not store it
-    was: "request.resetMoveLimit(name).withConstraints(constraints),"
+    was: "RuntimeConstraints.add(cleared(name, node), requested),"
     becomes: "request.resetMoveLimit(name),"
 controller/operation/Operations:
   - name: grants standby, but does not store it
@@ -416,13 +416,13 @@ controller/evaluation/OutboxFlush:
   - name: removes a destroyed cluster before its alerts are sent
     was: "cleared.isDestroyed() && cleared.outbox().isEmpty() && "
     becomes: "cleared.isDestroyed() && "
-controller/serving/Reachability:
+controller/liveness/Reachability:
   - name: outside check - counts although it has never passed
-    was: "hasEverPassed() ? reportedFailure() : Optional.empty()"
-    becomes: "reportedFailure()"
-  - name: outside check - never moves the group
-    was: "record.constraints().stream().noneMatch(this::isMark)"
+    was: "!countsOn(node)"
     becomes: "false"
+  - name: outside check - never moves the group
+    was: "record.constraints().stream().anyMatch(isMark)"
+    becomes: "true"
 beacon/loop/probe/OutsideChecks:
   - name: outside check - reports a failure as a pass
     was: "watch.failure));"

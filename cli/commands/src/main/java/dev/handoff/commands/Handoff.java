@@ -133,8 +133,8 @@ public final class Handoff implements CommandIndex {
     try {
       OperatorCommand wanted = verb.command(Path.of(""));
       try (ClusterClient controller = connection.openToChange()) {
-        if (verb.mayNeedConsent()) {
-          Confirmation.ask(controller, wanted, leaf.commandLine().getOut());
+        if (wanted.lacksConsent()) {
+          wanted = Confirmation.ask(controller, wanted, leaf.commandLine().getOut());
         }
         leaf.commandLine().getOut().println(controller.operate(wanted));
         leaf.commandLine().getOut().flush();

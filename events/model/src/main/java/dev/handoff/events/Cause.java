@@ -55,11 +55,10 @@ public sealed interface Cause {
   record MoveFailed(String to) implements Cause {}
 
   /**
-   * A node has taken the group from one on standby, and has failed before it had served for ten
-   * seconds.
+   * The new owner of a switchover has failed its probation.
    *
    * @param why a phrase that names the node
-   * @param returns whether the group goes back to the node on standby
+   * @param returns whether the group goes back to the node that it came from
    */
   record TakeoverFailed(String node, String why, boolean returns) implements Cause {}
 
@@ -125,6 +124,14 @@ public sealed interface Cause {
         || this instanceof NewAddress
         || this instanceof FallbackEnded
         || this instanceof CalledOff;
+  }
+
+  /** Whether an operator, a notice or the scores ask for another owner, and nothing has failed. */
+  default boolean isSwitchover() {
+    return this instanceof Operator
+        || this instanceof NodeStandby
+        || this instanceof NodeDraining
+        || (this instanceof BetterNode && !isFailure());
   }
 
   /** Whether the stop itself was requested, and is not a side effect. */

@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Lifetime;
@@ -74,9 +75,18 @@ public sealed interface OperatorCommand {
    * Bans a group from a node, by default its current one.
    *
    * @param lifetime after which the ban expires; null: {@link #DEFAULT_LIFETIME}
+   * @param agreed whether the operator accepts that clients may lose the group
    */
-  record Ban(String group, @Nullable String node, @Nullable Lifetime lifetime)
-      implements OperatorCommand {}
+  record Ban(
+      String group,
+      @Nullable String node,
+      @Nullable Lifetime lifetime,
+      @OmittedIfFalse boolean agreed)
+      implements OperatorCommand {
+    public Ban(String group, @Nullable String node, @Nullable Lifetime lifetime) {
+      this(group, node, lifetime, false);
+    }
+  }
 
   /** Removes a group's preferences and bans, on one node or on all. */
   record Clear(String group, @Nullable String node) implements OperatorCommand {}
@@ -84,8 +94,16 @@ public sealed interface OperatorCommand {
   /** Forgives failures of a group or of one resource, on one node or on all. */
   record Cleanup(String target, @Nullable String node) implements OperatorCommand {}
 
-  /** Empties a node and keeps it empty. */
-  record Standby(String node) implements OperatorCommand {}
+  /**
+   * Moves all groups off a node, and keeps them away.
+   *
+   * @param agreed whether the operator accepts that clients may lose a group
+   */
+  record Standby(String node, @OmittedIfFalse boolean agreed) implements OperatorCommand {
+    public Standby(String node) {
+      this(node, false);
+    }
+  }
 
   /** Ends a node's standby. */
   record Online(String node) implements OperatorCommand {}
@@ -107,6 +125,22 @@ public sealed interface OperatorCommand {
    * @param addresses the deletion policy; null: addresses and services stay unchanged
    */
   record Destroy(@Nullable DeletionPolicy addresses) implements OperatorCommand {}
+
+  /**
+   * Returns a {@code standby} or {@code ban} as with {@code --yes}, and any other command as it is.
+   */
+  default OperatorCommand withConsent() {
+    return switch (this) {
+      case Standby c -> new Standby(c.node(), true);
+      case Ban c -> new Ban(c.group(), c.node(), c.lifetime(), true);
+      default -> this;
+    };
+  }
+
+  /** Returns whether this is a {@code standby} or {@code ban} without {@code --yes}. */
+  default boolean lacksConsent() {
+    return !equals(withConsent());
+  }
 
   /** Returns the command line, without the program's name. */
   default String describe() {

@@ -52,6 +52,18 @@ public enum WarningKind {
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, STAYS_WHILE_UNREACHABLE)),
 
+  TAKEOVER_FAILED(
+      WarningDefinition.of(WARNING, "the last attempt to run {group} on {node} has failed")
+          .withCondition(
+              "a group has left a node because it did not start there, or failed its [probation](../explanation/moves.md#the-probation). It ends when the group starts there, the node reboots, the service is changed in the spec, or you run `handoff cleanup`")
+          // The alert of the handover has named the failure, so this one is a reminder.
+          .withDelay(ofMinutes(15))
+          .withSubject("its last attempt on {node} has failed")
+          .withAdvice("A failover still tries this node, but would probably fail in the same way.")
+          .withCommand(
+              "cleanup {group} {node}", "after the fix: ends this warning, and allows a failback")
+          .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
+
   CANNOT_RESTART(
       WarningDefinition.of(WARNING, "{resource} runs on {node} and fails its backup-check")
           .withCondition(
@@ -149,7 +161,7 @@ public enum WarningKind {
   NOT_REACHED(
       WarningDefinition.of(WARNING, "{group} cannot be reached from outside")
           .withCondition(
-              "the owner reports that a group runs, but its [check from outside](monitors.md#the-check-from-outside) has failed for `beat.timeout`. It ends when the check passes, or the owner or the node that checks is gone")
+              "the owner reports that a group runs, but its [check from outside](monitors.md#the-check-from-outside) has failed for `beat.timeout`. It ends when the check passes, the group leaves that owner, or you run `handoff cleanup`")
           .withAdvice(
               "Clients probably get no answer. Look at the owner's firewall, its security group, and the address that the service listens on.")
           .withCommand("status", "shows whether the group has moved, and is reached again")
@@ -169,12 +181,13 @@ public enum WarningKind {
   BACKUP_NOT_REACHED(
       WarningDefinition.of(WARNING, "{node} does not answer as a backup of {group}")
           .withCondition(
-              "a backup reports that its services run, but the owner's [check of it](monitors.md#the-backups-are-checked-too), which has passed before, has failed for a minute")
+              "a backup reports that its services run, but the owner's [check of it](monitors.md#the-backups-are-checked-too) has failed for a minute; or the check failed while the node was the owner, and has not passed there since")
           .withSubject("{node} does not answer as a backup")
           .withAdvice(
               "Clients are served, but would probably get no answer from this node. Look at its firewall and its security group, and at the way between the two nodes. A failover still tries it.")
           .withStatusCommand()
-          .withCommand("cleanup {group} {node}", "if it is not meant to answer at its own address")
+          .withCommand(
+              "cleanup {group} {node}", "after the fix, if the warning does not end by itself")
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   CANNOT_FAIL_OVER(
@@ -287,11 +300,11 @@ public enum WarningKind {
   MOVE_FAILED(
       WarningDefinition.of(WARNING, "{node} still serves {group}, because a move has failed")
           .withCondition(
-              "a group stays on its node because a [switchover has failed](../explanation/moves.md#when-a-switchover-fails)")
+              "a group stays on its node because the cloud has [failed a switchover](../explanation/moves.md#when-a-switchover-fails)")
           .withDelay(Delays.ONE_SCHEDULE)
           .withSubject("a switchover from {node} has failed")
           .withAdvice(
-              "Do not shut this node down, even if it is on standby or banned. If it fails, Handoff still tries a failover.")
+              "Do not shut this node down, even if it is banned. If it fails, Handoff still tries a failover.")
           .withCommand("doctor", "checks permissions and suggests fixes")
           .withCommand("cleanup {group}", "after the fix: lets the group move again")
           .withTraits(STAYS_WHILE_UNREACHABLE)),

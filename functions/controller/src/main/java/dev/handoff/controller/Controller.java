@@ -15,22 +15,21 @@ import dev.handoff.controller.deletion.DeletionSteps;
 import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.liveness.BackupReachUpdate;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
+import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.orders.LinkPeers;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.selection.ExpiryWarnings;
 import dev.handoff.controller.selection.MoveFacts;
 import dev.handoff.controller.selection.MoveLimit;
-import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.TargetSelection;
-import dev.handoff.controller.serving.Reachability;
 import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -131,11 +130,9 @@ public final class Controller {
       record = ProbeChanges.apply(record, verdicts, now);
     }
     record = FitnessUpdate.update(read, record, verdicts, now);
-    record = BackupReachUpdate.update(record, verdicts, now);
+
     record = Reachability.update(record, verdicts, now);
-    if (!record.constraints().isEmpty()) {
-      record = Moves.withoutExpired(record, now);
-    }
+    record = RuntimeConstraints.expire(record, now);
     Instant until = record.maintenanceUntil();
     if (until == null || now.isBefore(until)) {
       return record;
@@ -152,7 +149,8 @@ public final class Controller {
     Instant now = snapshot.now();
     ClusterRecord record =
         updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, verdicts, now);
-    record = Fallbacks.withRoutesAtGateways(snapshot, FailedMoves.noted(snapshot, record));
+    record =
+        Fallbacks.withRoutesAtGateways(snapshot, FailedMoves.noted(snapshot, record, verdicts));
     record = Probations.update(record, verdicts, now);
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
     int maxMoves = record.spec().limits().maxMoves();

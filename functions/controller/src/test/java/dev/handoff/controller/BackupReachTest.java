@@ -1,7 +1,6 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.liveness.Evidence;
@@ -32,8 +31,7 @@ class BackupReachTest {
           OutsideCheck.INTERVAL,
           OutsideCheck.TIMEOUT,
           OutsideCheck.OnFail.ALERT);
-  private static final String FINDING =
-      "its services run, but the outside-check from node-a finds: no answer";
+  private static final String FINDING = "the outside-check from node-a failed: no answer";
 
   private final TestCluster cluster = pair();
 
@@ -136,14 +134,16 @@ class BackupReachTest {
   }
 
   @Test
-  void cleanupForgetsThePass() {
+  void aCheckThatStillFailsCountsAgainAfterACleanup() {
     portCloses();
 
     cluster.operate(new OperatorCommand.Cleanup("web", "node-b"));
+    List<String> cleaned = takeover().candidates();
     cluster.schedule();
     cluster.schedule();
 
-    assertEquals(List.of("node-b"), takeover().candidates());
+    assertEquals(List.of("node-b"), cleaned);
+    assertEquals(List.of(), takeover().candidates());
   }
 
   @Test
@@ -167,20 +167,20 @@ class BackupReachTest {
   }
 
   @Test
-  void standbyAsksButABanDoesNot() {
+  void standbyAndBanAskFirst() {
     portCloses();
 
     assertEquals(
         List.of("web goes to node-b, which MAY NOT ANSWER clients: " + FINDING),
         preview(new OperatorCommand.Standby("node-a")).effects());
-    assertFalse(preview(new OperatorCommand.Ban("web", "node-a", null)).interrupts());
+    assertTrue(preview(new OperatorCommand.Ban("web", "node-a", null)).interrupts());
   }
 
   @Test
-  void aBanGoesAhead() {
+  void anAgreedBanGoesAhead() {
     portCloses();
 
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", null, true));
     cluster.advance(5);
 
     assertEquals("node-b", cluster.owner());

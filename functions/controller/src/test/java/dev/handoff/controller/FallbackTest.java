@@ -224,7 +224,7 @@ class FallbackTest {
     TestCluster cluster = TestCluster.serving(NAT.spec());
     cluster.addresses.refuse("nat-1");
     cluster.operate(new OperatorCommand.Standby("node-b"));
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(new OperatorCommand.Standby("node-a", true));
     cluster.schedule();
     cluster.schedule();
 
@@ -242,7 +242,7 @@ class FallbackTest {
         TestCluster.serving(NAT.nodes("node-a").limits(new Limits(1, Duration.ofHours(1))).spec());
 
     for (int i = 0; i < 2; i++) {
-      cluster.operate(new OperatorCommand.Standby("node-a"));
+      cluster.operate(new OperatorCommand.Standby("node-a", true));
       cluster.schedule();
       cluster.operate(new OperatorCommand.Online("node-a"));
       cluster.schedule();

@@ -151,7 +151,7 @@ class FollowerTest {
   void standbyMovesTheGroupAlthoughItsFollowerStops() {
     TestCluster cluster = relayFollowingOnOneNode(POOL);
 
-    cluster.operate(new OperatorCommand.Standby("i-1"));
+    cluster.operate(new OperatorCommand.Standby("i-1", true));
 
     assertEquals("relay=null web=i-2", owners(cluster));
   }

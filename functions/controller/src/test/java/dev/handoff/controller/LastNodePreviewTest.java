@@ -1,8 +1,11 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.events.OperatorCommand;
@@ -46,9 +49,31 @@ class LastNodePreviewTest {
   @Test
   void aGroupThatIsStoppedAlreadyNeedsNoConsent() {
     cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
-    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", null, true));
     cluster.advance(3);
 
     assertEquals(ApplyPreview.NOTHING, preview(new OperatorCommand.Standby("node-a")));
+  }
+
+  @Test
+  void inMaintenanceTheOwnersStandbyNeedsConsent() {
+    cluster.operate(new OperatorCommand.Maintenance(true));
+
+    var reply = cluster.operate(new OperatorCommand.Standby("node-a"));
+
+    assertInstanceOf(Operator.Reply.Refused.class, reply);
+    assertFalse(cluster.record().node("node-a").standby());
+  }
+
+  @Test
+  void anAgreedStandbyOutlastsTheMaintenance() {
+    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(new OperatorCommand.Standby("node-a", true));
+    cluster.schedule();
+
+    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.schedule();
+
+    assertEquals("node-b", cluster.owner());
   }
 }

@@ -46,7 +46,7 @@ enum Moment {
       Phase.Stopped.class,
       cluster -> {
         cluster.operate(new OperatorCommand.Standby("node-b"));
-        cluster.operate(new OperatorCommand.Standby("node-a"));
+        cluster.operate(new OperatorCommand.Standby("node-a", true));
         cluster.advance(3);
       });
 

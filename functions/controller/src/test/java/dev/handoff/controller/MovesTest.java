@@ -81,7 +81,7 @@ class MovesTest {
   void threeFailuresAfterAMoveAwayGoToTheOtherHealthyNode() {
     TestCluster cluster = vip();
     done(cluster, new OperatorCommand.Move("web", null, null));
-    cluster.advance(3);
+    cluster.schedule();
     assertEquals("node-b", cluster.owner());
     assertEquals(Kind.PREFER, cluster.record().constraints().getFirst().kind());
 
@@ -168,7 +168,7 @@ class MovesTest {
     TestCluster cluster = vip();
     cluster.operate(new OperatorCommand.Standby("node-b"));
 
-    Reply.Done reply = done(cluster, new OperatorCommand.Ban("web", "node-a", null));
+    Reply.Done reply = done(cluster, new OperatorCommand.Ban("web", "node-a", null, true));
 
     assertTrue(reply.message().contains("no node may run web now"), reply.message());
     assertTrue(reply.message().contains("handoff online node-b"), reply.message());

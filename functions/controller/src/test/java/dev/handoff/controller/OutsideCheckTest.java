@@ -143,7 +143,7 @@ class OutsideCheckTest {
   }
 
   @Test
-  void aFindingEndsWithItsWitness() {
+  void aFindingOutlastsItsWitness() {
     TestCluster cluster = cluster(OnFail.ALERT);
     finds(cluster, true);
     finds(cluster, false);
@@ -151,8 +151,8 @@ class OutsideCheckTest {
     cluster.node("node-b").leave();
     cluster.schedule();
 
-    assertFalse(isAlerted(cluster));
-    assertEquals("served by node-a", judgement(cluster));
+    assertTrue(isAlerted(cluster));
+    assertTrue(judgement(cluster).startsWith("not served"));
   }
 
   private static String judgement(TestCluster cluster) {
@@ -164,10 +164,10 @@ class OutsideCheckTest {
 
   @Test
   void aSwitchoverReturnsOnceIfTheCheckNeverPassesOnTheNewOwner() {
-    TestCluster cluster = cluster(OnFail.MOVE);
+    TestCluster cluster = cluster(OnFail.ALERT);
     finds(cluster, true);
     cluster.operate(new OperatorCommand.Move("web", "node-b", null));
-    cluster.schedule();
+    cluster.advance(4);
 
     finds(cluster, false);
     cluster.schedule();
@@ -179,7 +179,7 @@ class OutsideCheckTest {
   }
 
   @Test
-  void aSwitchoverDoesNotReturnToANodeOnStandby() {
+  void aProbationPassesIfNoNodeReportsInTime() {
     TestCluster cluster = cluster(OnFail.MOVE);
     finds(cluster, true);
     cluster.operate(new OperatorCommand.Standby("node-a"));
@@ -229,7 +229,7 @@ class OutsideCheckTest {
     finds(cluster, true);
     finds(cluster, false);
     cluster.schedule();
-    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(new OperatorCommand.Standby("node-b", true));
     cluster.schedule();
 
     cluster.operate(new OperatorCommand.Online("node-b"));

@@ -100,7 +100,7 @@ class PagingTest {
   @Test
   void aGroupThatOperatorsHaveLeftNoNodePagesNobody() {
     cluster.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));
-    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(new OperatorCommand.Standby("node-a", true));
 
     passMinutes(20);
 

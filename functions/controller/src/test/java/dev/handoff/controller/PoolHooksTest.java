@@ -195,7 +195,7 @@ class PoolHooksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"REBALANCE", "LIFECYCLE"})
-  void aDrainGoesAheadAlthoughTheBackupIsNotReached(Notice notice) {
+  void onlyANodeThatWillSurelyGoIsDrainedToABackupThatIsNotReached(Notice notice) {
     OutsideCheck check = BackupReachTest.CHECK;
     TestCluster pair =
         TestCluster.serving(
@@ -217,12 +217,12 @@ class PoolHooksTest {
                 new OutsideReport.Failure(1, "no answer")));
     pair.schedule();
     pair.schedule();
-    assertTrue(pair.record().node("i-2").fitness("web").unreachedAsBackup().isPresent());
+    assertTrue(pair.record().node("i-2").fitness("web").finding().isPresent());
 
     pair.node("i-1").notice(notice);
     pair.advance(5);
 
-    assertEquals("i-2", pair.owner());
+    assertEquals(notice == Notice.LIFECYCLE ? "i-2" : "i-1", pair.owner());
   }
 
   @Test

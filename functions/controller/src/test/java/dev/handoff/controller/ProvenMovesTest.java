@@ -176,26 +176,21 @@ class ProvenMovesTest {
     assertEquals(1, attempts(cluster, "node-a"));
   }
 
-  /** The attempts come after one hour, and after two more. */
   @Test
-  void thePauseAfterAFailedStartDoubles() {
+  void timeAloneDoesNotRetryAFailedFailback() {
     TestCluster cluster = afterAFailedFailback();
 
-    minutes(cluster, 50);
-    long withinAnHour = attempts(cluster, "node-b");
-    minutes(cluster, 120);
-    long withinThreeHours = attempts(cluster, "node-b");
-    minutes(cluster, 20);
+    cluster.after(Duration.ofDays(3));
+    minutes(cluster, 5);
 
-    assertEquals(
-        List.of(1L, 2L, 3L), List.of(withinAnHour, withinThreeHours, attempts(cluster, "node-b")));
+    assertEquals(1, attempts(cluster, "node-b"));
   }
 
   @Test
   void anOperatorsMoveWithoutAnEndDoesNotSkipTheDelayAfterAReboot() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().limits(Limits.DEFAULT).spec());
     cluster.operate(new OperatorCommand.Move("web", "node-b", Lifetime.FOREVER));
-    cluster.advance(4);
+    cluster.schedule();
     cluster.node("node-b").leave();
     cluster.evaluate();
     cluster.advance(4);

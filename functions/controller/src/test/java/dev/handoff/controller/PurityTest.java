@@ -9,6 +9,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.RuntimeConstraints;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -132,6 +135,15 @@ class PurityTest {
           .resideInAnyPackage(
               "..alert..", "..explain..", "..history..", "..serving..", "..warning..")
           .because("a mistake in what people are told must not change what is done");
+
+  @ArchTest
+  static final ArchRule THE_CONSTRAINTS_HAVE_ONE_OWNER =
+      noClasses()
+          .that()
+          .doNotBelongToAnyOf(RuntimeConstraints.class)
+          .should()
+          .callMethod(ClusterRecord.class, "withConstraints", List.class)
+          .because("that class keeps the list sorted and without duplicates");
 
   private static boolean isImpure(JavaAccess<?> access) {
     String type = access.getTargetOwner().getName();

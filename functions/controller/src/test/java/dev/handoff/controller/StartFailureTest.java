@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.record.RuntimeConstraint;
-import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
@@ -48,12 +46,7 @@ class StartFailureTest {
     cluster.advance(4);
 
     assertEquals("node-a", cluster.owner());
-    assertEquals(
-        new Cause.ServiceFailed("httpd", "node-b", 2, 2),
-        cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause());
-    assertTrue(
-        cluster.record().constraints().stream()
-            .noneMatch(b -> b.kind() == RuntimeConstraint.Kind.START_FAILED));
+    assertEquals(2, cluster.record().node("node-b").failures("httpd").count());
   }
 
   @Test

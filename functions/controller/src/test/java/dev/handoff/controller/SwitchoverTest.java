@@ -81,10 +81,10 @@ class SwitchoverTest {
   }
 
   @Test
-  void aNodeOnStandbyIsEmptiedOnceTheCloudAnswers() {
+  void aGroupLeavesABannedNodeOnceTheCloudAnswers() {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.addresses.outage("no answer");
-    cluster.operate(STANDBY);
+    cluster.operate(BAN);
     cluster.schedule();
 
     cluster.addresses.heal();
@@ -99,7 +99,7 @@ class SwitchoverTest {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.addresses.outage("no answer");
 
-    cluster.operate(STANDBY);
+    cluster.operate(BAN);
     for (int minute = 0; minute < 4; minute++) {
       cluster.schedule();
     }
@@ -254,7 +254,7 @@ class SwitchoverTest {
   @ParameterizedTest
   @MethodSource("acts")
   void anOperatorAsksForAnotherAttempt(OperatorCommand act) {
-    TestCluster cluster = afterRefused(STANDBY);
+    TestCluster cluster = afterRefused(BAN);
     cluster.addresses.heal();
 
     cluster.operate(act);
@@ -315,6 +315,29 @@ class SwitchoverTest {
   }
 
   @Test
+  void aStandbyThatTheCloudFailsIsWithdrawn() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    cluster.addresses.outage("no answer");
+
+    String reply = cluster.operate(STANDBY).toString();
+
+    assertTrue(reply.contains("The standby of node-a is withdrawn"), reply);
+    assertFalse(cluster.record().node("node-a").standby());
+  }
+
+  @Test
+  void aCleanupDoesNotLetAFailedBanStopTheLastServer() {
+    TestCluster cluster = afterRefused(BAN);
+    cluster.node("node-b").leave();
+    cluster.schedule();
+
+    cluster.operate(new OperatorCommand.Cleanup("web", null));
+    cluster.advance(3);
+
+    assertServedBy("node-a", cluster);
+  }
+
+  @Test
   void aRepeatedStandbyStopsTheGroupIfNoNodeIsLeft() {
     TestCluster cluster = TestCluster.serving(WEB.spec());
     cluster.addresses.outage("no answer");
@@ -322,7 +345,7 @@ class SwitchoverTest {
     cluster.node("node-b").leave();
     cluster.schedule();
 
-    cluster.operate(STANDBY);
+    cluster.operate(STANDBY.withConsent());
     cluster.advance(3);
 
     assertFalse(cluster.node("node-a").isActive("web"));

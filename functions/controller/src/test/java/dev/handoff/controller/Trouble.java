@@ -41,7 +41,8 @@ enum Trouble {
   OPERATOR_MOVES_TO_B(cluster ->
       cluster.operate(
           new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))))),
-  OPERATOR_SETS_A_ON_STANDBY(cluster -> cluster.operate(new OperatorCommand.Standby("node-a"))),
+  OPERATOR_SETS_A_ON_STANDBY(
+      cluster -> cluster.operate(new OperatorCommand.Standby("node-a", true))),
   OPERATOR_BEGINS_MAINTENANCE(cluster -> cluster.operate(new OperatorCommand.Maintenance(true))),
   OPERATOR_ENDS_MAINTENANCE(cluster -> cluster.operate(new OperatorCommand.Maintenance(false))),
   OPERATOR_CLEANS_UP(cluster -> cluster.operate(new OperatorCommand.Cleanup("web", null)));

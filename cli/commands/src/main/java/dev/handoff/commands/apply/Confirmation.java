@@ -16,16 +16,17 @@ public final class Confirmation {
   private Confirmation() {}
 
   /**
-   * Returns if {@code standby} or {@code ban} leaves each served group a node, or the operator
-   * agrees.
+   * Returns the command to send: as it is if it leaves each served group a node, or else with the
+   * operator's consent. The controller checks again when it commits the command.
    *
    * @throws InvalidInputException if the operator does not agree, or cannot be asked
    * @throws ClusterClientException if the cluster's state cannot be read
    */
-  public static void ask(ClusterClient cluster, OperatorCommand command, PrintWriter out)
+  public static OperatorCommand ask(ClusterClient cluster, OperatorCommand command, PrintWriter out)
       throws InvalidInputException, ClusterClientException {
     ApplyPreview preview = cluster.preview(command);
     ask(preview, () -> String.join("\n", preview.effects()), terminal(), out);
+    return preview.interrupts() ? command.withConsent() : command;
   }
 
   /** Returns what reads a line from the terminal; null: there is none. */

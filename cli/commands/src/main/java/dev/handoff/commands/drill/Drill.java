@@ -2,7 +2,6 @@ package dev.handoff.commands.drill;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -11,6 +10,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.operator.MoveOutcome;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.GroupView;
@@ -196,7 +196,7 @@ public final class Drill {
   }
 
   /**
-   * Moves the group and waits until it is served.
+   * Moves the group and waits until it has passed its probation.
    *
    * @param timeout the timeout
    * @return the journal event
@@ -243,27 +243,25 @@ public final class Drill {
     var move = new OperatorCommand.Move(group, to, manualMove, true);
     client.operate(move);
     long end = time.nanos() + timeout.toNanos();
+    MoveOutcome.await(client::record, move, time, timeout);
+    // The journal is written after the record.
     while (true) {
       Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, previousEpoch);
       if (arrived.isPresent()) {
         return arrived.get();
       }
-      Optional<String> failure = KeptGroups.failureOf(client.record(), move);
-      if (failure.isPresent()) {
-        throw new ClusterClientException(failure.get(), true);
-      }
+
       if (time.nanos() >= end) {
         throw new ClusterClientException(
-            ("%s did not arrive at %s within %s s; 'handoff status' shows the current "
-                    + "state, 'handoff clear %s' cancels the move")
-                .formatted(group, to, timeout.toSeconds(), group),
+            "%s has moved to %s, but the journal did not show that within %s s; see 'handoff doctor'"
+                .formatted(group, to, timeout.toSeconds()),
             true);
       }
       time.pause(POLL_INTERVAL);
     }
   }
 
-  /** Returns the completed move, if any. Throws after a failed start, which is never retried. */
+  /** Returns the completed move, if any. */
   private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long previousEpoch)
       throws ClusterClientException {
     for (JournalEntry entry : client.history(ENTRIES).reversed()) {
@@ -272,16 +270,6 @@ public final class Drill {
           && to.equals(changed.to())
           && changed.epoch() > previousEpoch) {
         return Optional.of(changed);
-      }
-      if (entry.details() instanceof ClusterEvent.StartFailed failed
-          && failed.group().equals(group)
-          && to.equals(failed.node())
-          && failed.epoch() > previousEpoch) {
-        throw new ClusterClientException(
-            ("%s did not start on %s: %s; 'handoff status' shows where it is, 'handoff "
-                    + "clear %s' cancels the move, 'handoff cleanup %s %s' lets it try again")
-                .formatted(group, to, failed.detail(), group, group, to),
-            true);
       }
     }
     return Optional.empty();

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "The drill does not start if a node is unreachable or if no other node can run the"
           + " group. It moves the group like 'handoff move', but the move expires after 10"
           + " minutes.",
-      "The exit code is 1 if the drill does not start, a move does not finish, or the"
+      "The exit code is 1 if the drill does not start, a move fails or is rolled back, or the"
           + " URL does not answer at the end."
     },
     footer = "handoff drill web --url http://203.0.113.10/ --back")
@@ -77,7 +77,7 @@ public final class DrillCommand extends BaseCommand {
       names = "--timeout",
       paramLabel = "DURATION",
       converter = OperatorVerbs.DurationWithUnit.class,
-      description = "The time limit for each move, at most 10m. Default: 2m.")
+      description = "The time limit for each move and its probation, at most 10m. Default: 2m.")
   private Duration timeout = Duration.ofMinutes(2);
 
   @Option(

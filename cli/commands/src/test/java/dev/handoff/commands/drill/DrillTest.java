@@ -9,7 +9,10 @@ import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.Cause;
@@ -32,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DrillTest {
@@ -163,14 +167,14 @@ class DrillTest {
   }
 
   @Test
-  void reportsTimeout() throws Exception {
+  void failsIfTheGroupDoesNotMove() throws Exception {
     Exercise exercise = drill.check("web", null);
     cluster.obeys = false;
 
     ClusterClientException failure =
         assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
-    assertTrue(String.valueOf(failure.getMessage()).contains("within 60 s"));
+    assertTrue(String.valueOf(failure.getMessage()).contains("web is not on b"));
     assertTrue(failure.isRefused(), "a failed drill exits with 1");
   }
 
@@ -183,22 +187,21 @@ class DrillTest {
         assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
     String output = String.valueOf(failure.getMessage());
-    assertTrue(output.startsWith("web did not start on b: httpd died"), output);
-    assertTrue(output.contains("'handoff cleanup web b' lets it try again"), output);
+    assertTrue(
+        output.startsWith("a still serves web: the switchover was rolled back, because httpd died"),
+        output);
     assertTrue(failure.isRefused(), "a failed drill exits with 1");
     assertEquals(SampleViews.NOON, time.now(), "nothing was waited for");
   }
 
   @Test
-  void ignoresStartFailureOfEarlierMove() throws Exception {
-    cluster.emit(new ClusterEvent.StartFailed("web", "b", cluster.epoch, "httpd died"));
+  void waitsForTheProbationUntilItsTimeout() throws Exception {
     Exercise exercise = drill.check("web", null);
-    cluster.obeys = false;
+    cluster.probation = Probation.of("a", SampleViews.NOON);
 
-    ClusterClientException failure =
-        assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
+    assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
-    assertTrue(String.valueOf(failure.getMessage()).contains("within 60 s"), failure::getMessage);
+    assertEquals(SampleViews.NOON.plus(WITHIN), time.now());
   }
 
   private void refused(String why) {
@@ -218,6 +221,7 @@ class DrillTest {
     long epoch = 3;
     boolean obeys = true;
     boolean starts = true;
+    @Nullable Probation probation;
     List<String> reserve = List.of("b");
     Map<String, String> lastResort = Map.of();
     List<IneligibleNode> ineligible = List.of();
@@ -235,7 +239,11 @@ class DrillTest {
         String from = owner;
         owner = to == null ? owner : to;
         if (!starts) {
-          emit(new ClusterEvent.StartFailed(group, owner, ++epoch, "httpd died"));
+          probation =
+              Probation.of(from, SampleViews.NOON)
+                  .withFailedOn(owner)
+                  .withFailure("httpd died")
+                  .withOver(true);
           owner = from;
         }
         emit(
@@ -304,7 +312,11 @@ class DrillTest {
     @Override
     public ClusterRecord record() {
       return Operations.create(SampleViews.SPEC, 1, SampleViews.NOON, null)
-          .withConstraints(constraints);
+          .withConstraints(constraints)
+          .withGroup(
+              "web",
+              new Assignment(epoch, owner, "boot", new Phase.Settled(), null, List.of(), null)
+                  .withProbation(probation));
     }
 
     @Override

@@ -4,20 +4,24 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
-import dev.handoff.events.Cause;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import java.time.Duration;
-import java.util.List;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits for what becomes of {@code move}, {@code standby} or {@code ban}. The controller replies
- * once the old owner is ordered to stop, and the cloud may still fail after that.
+ * once the old owner is ordered to stop, and the cloud or the new owner may still fail after that.
  */
 public final class MoveOutcome {
 
@@ -37,136 +41,155 @@ public final class MoveOutcome {
     ClusterRecord record() throws ClusterClientException;
   }
 
-  private MoveOutcome() {}
+  private final ClusterRecord record;
+  private final OperatorCommand command;
+
+  private MoveOutcome(ClusterRecord record, OperatorCommand command) {
+    this.record = record;
+    this.command = command;
+  }
 
   /**
-   * Returns when the addresses that a command moves have arrived, and after {@code standby} when
-   * each new owner has served for {@link Probation#LENGTH}. After other commands it returns at
-   * once.
+   * Returns when each group that a command moves has passed its {@link Probation}, or has stopped
+   * as the operator agreed. After other commands it returns at once.
    *
    * @throws ClusterClientException if a group stays where it was, or a new owner has failed, or a
    *     move is stuck, or the cluster's state cannot be read
    */
   public static void await(RecordReader client, OperatorCommand command, Time time)
       throws ClusterClientException {
+    await(client, command, time, ChronoUnit.YEARS.getDuration());
+  }
+
+  /**
+   * Like {@link #await(RecordReader, OperatorCommand, Time)}, but waits no longer than a limit.
+   *
+   * @throws ClusterClientException also if the outcome is still open at that limit
+   */
+  public static void await(RecordReader client, OperatorCommand command, Time time, Duration limit)
+      throws ClusterClientException {
     if (!KeptGroups.movesGroups(command)) {
       return;
     }
-    ClusterRecord record = client.record();
-    Duration limit =
-        record.spec().groups().stream()
-            .map(group -> group.stopTime().plus(group.startTime()))
-            .reduce(MARGIN, Duration::plus);
-    // Each node may try in turn, and the last one to do so is the node on standby.
-    long turns = command instanceof OperatorCommand.Standby ? record.spec().nodes().size() : 1;
-    long end = time.nanos() + limit.multipliedBy(turns).toNanos();
-    while (isProgressing(record, command) && time.nanos() - end < 0) {
+    var outcome = new MoveOutcome(client.record(), command);
+    long start = time.nanos();
+    while (time.nanos() - start < Math.min(limit.toNanos(), outcome.patience().toNanos())) {
       time.pause(POLL_INTERVAL);
-      record = client.record();
+      outcome = new MoveOutcome(client.record(), command);
     }
-    Optional<String> failure = KeptGroups.failureOf(record, command);
-    failure = failure.isPresent() ? failure : failedTakeover(record, command);
+    Optional<String> failure = outcome.failure();
     if (failure.isPresent()) {
       throw new ClusterClientException(failure.get(), true);
     }
-    if (command instanceof OperatorCommand.Standby(String node)) {
-      failIfLeftOn(record, node);
+  }
+
+  /** Returns how long the command may take in all; zero: waiting would not change its outcome. */
+  private Duration patience() {
+    boolean progresses =
+        (record.isHandingOver() || record.awaitsProbation())
+            && undecided().anyMatch(group -> record.group(group).hold() == null);
+    if (progresses) {
+      // Each node may try in turn, and the last one to do so is the former owner.
+      return record.spec().groups().stream()
+          .map(MoveOutcome::attemptTime)
+          .reduce(MARGIN, Duration::plus)
+          .multipliedBy(record.spec().nodes().size());
     }
-    // Maintenance or a hold may end the wait, but 'standby' must not pass for that.
-    boolean counts = isBusy(record) || command instanceof OperatorCommand.Standby;
-    if (counts && !undecided(record, command).isEmpty()) {
-      throw new ClusterClientException(
-          "the move of %s has not finished; 'handoff status' shows what it waits for"
-              .formatted(String.join(", ", undecided(record, command))),
-          true);
+    boolean mayBegin =
+        !record.maintenance() && failedAttempt().isEmpty() && first(this::misplaced).isPresent();
+    return mayBegin ? record.spec().beat().timeToReport(Duration.ZERO) : Duration.ZERO;
+  }
+
+  private static Duration attemptTime(GroupSpec group) {
+    OutsideCheck check = group.outside();
+    return group
+        .stopTime()
+        .plus(group.startTime())
+        .plus(check == null ? Duration.ZERO : check.timeToFail());
+  }
+
+  private Optional<String> failure() {
+    return failedAttempt()
+        .or(() -> first(this::misplaced))
+        .or(() ->
+            undecided()
+                .findFirst()
+                .map(
+                    "the move of %s has not finished; 'handoff status' shows what it waits for"
+                        ::formatted));
+  }
+
+  private Optional<String> failedAttempt() {
+    return KeptGroups.failureOf(record, command)
+        .or(() ->
+            first(this::failedProbation)
+                .map(why -> why + KeptGroups.describeWithdrawal(record, command)));
+  }
+
+  /** Returns what has become of a group whose new owner has failed; null: none has. */
+  private @Nullable String failedProbation(String group) {
+    Assignment now = record.group(group);
+    Probation probation = now.probation();
+    if (probation == null || probation.failure() == null) {
+      return null;
     }
-  }
-
-  /** Fails if a node still owns a group. A script may shut that node down next. */
-  private static void failIfLeftOn(ClusterRecord record, String node)
-      throws ClusterClientException {
-    for (GroupSpec group : record.spec().groups()) {
-      if (group.isManaged()
-          && node.equals(record.group(group.name()).owner())
-          && !record.node(node).isKnownToBeGone()) {
-        throw new ClusterClientException(
-            "%s still has %s, so do not shut it down; %s"
-                .formatted(
-                    node,
-                    group.name(),
-                    record.maintenance()
-                        ? "the group moves after 'handoff maintenance off'"
-                        : "'handoff status' shows what the move waits for"),
-            true);
-      }
+    String owner = now.owner();
+    if (owner == null
+        || owner.equals(probation.failedOn())
+        || now.phase().handoverUnderWay() != null) {
+      return "%s may not be served, and has not returned to %s: %s; see 'handoff status'"
+          .formatted(group, probation.from(), probation.failure());
     }
+    return owner.equals(probation.from())
+        ? "%s still serves %s: the switchover was rolled back, because %s. Fix that, run 'handoff cleanup %s', and repeat the command"
+            .formatted(owner, group, probation.failure(), group)
+        : "%s serves %s, because %s".formatted(owner, group, probation.failure());
   }
 
-  /** Returns what has become of a group whose new owner has failed, and that has not returned. */
-  private static Optional<String> failedTakeover(ClusterRecord record, OperatorCommand command) {
-    for (GroupSpec group : record.spec().groups()) {
-      Assignment now = record.group(group.name());
-      Probation probation = now.probation();
-      if (probation != null
-          && probation.failure() != null
-          && moves(command, record, group.name())
-          && command instanceof OperatorCommand.Standby) {
-        String owner = now.owner();
-        boolean elsewhere =
-            now.phase() instanceof Phase.Settled
-                && probation.failedOn() != null
-                && !probation.failedOn().equals(owner);
-        return Optional.of(
-            elsewhere
-                ? "%s serves %s, because %s".formatted(owner, group.name(), probation.failure())
-                : "%s may not be served, and has not returned to %s: %s; see 'handoff status'"
-                    .formatted(group.name(), probation.from(), probation.failure()));
-      }
+  /** Returns why a group's owner is not what was asked; null: it is. */
+  private @Nullable String misplaced(String group) {
+    String owner = record.group(group).owner();
+    String next =
+        record.maintenance()
+            ? "the group moves after 'handoff maintenance off'"
+            : "'handoff status' shows what the move waits for";
+    if (command instanceof OperatorCommand.Move(String named, String to, _, _) && to != null) {
+      return to.equals(owner)
+              || record.spec().groupOf(named).filter(g -> g.name().equals(group)).isEmpty()
+          ? null
+          : "%s is not on %s; %s".formatted(group, to, next);
     }
-    return Optional.empty();
+    if (owner == null || record.node(owner).isKnownToBeGone()) {
+      return null;
+    }
+    boolean mustLeave =
+        switch (command) {
+          case OperatorCommand.Standby standby -> owner.equals(standby.node());
+          case OperatorCommand.Ban _ -> RuntimeConstraints.has(record, Kind.BAN, group, owner);
+          default -> RuntimeConstraints.has(record, Kind.AWAY, group, owner);
+        };
+    return mustLeave
+        ? "%s still has %s, so do not shut it down; %s".formatted(owner, group, next)
+        : null;
   }
 
-  private static boolean isBusy(ClusterRecord record) {
-    return record.isHandingOver() || record.awaitsProbation();
+  private Optional<String> first(Function<String, @Nullable String> problem) {
+    return groups().flatMap(group -> Stream.ofNullable(problem.apply(group))).findFirst();
   }
 
-  /** Returns whether a wait can decide a group. A hold lasts until a person acts. */
-  private static boolean isProgressing(ClusterRecord record, OperatorCommand command) {
-    return isBusy(record)
-        && undecided(record, command).stream()
-            .anyMatch(group -> record.group(group).hold() == null);
-  }
-
-  private static List<String> undecided(ClusterRecord record, OperatorCommand command) {
-    return record.spec().groups().stream()
-        .map(GroupSpec::name)
-        .filter(group -> isUndecided(record.group(group), command) && moves(command, record, group))
-        .toList();
+  /** Returns the groups whose switchover may still fail, or whose rollback has not ended. */
+  private Stream<String> undecided() {
+    return groups()
+        .filter(name ->
+            record.group(name).phase().handoverUnderWay() != null
+                || record.group(name).isOnProbation());
   }
 
   /** Another group may be on hold since yesterday. That must not fail this command. */
-  private static boolean moves(OperatorCommand command, ClusterRecord record, String group) {
-    Assignment now = record.group(group);
-    Phase.Handover handover = now.phase().handoverUnderWay();
-    return switch (command) {
-      case OperatorCommand.Move move -> KeptGroups.isTied(record, move.group(), group);
-      case OperatorCommand.Ban ban -> KeptGroups.isTied(record, ban.group(), group);
-      case OperatorCommand.Standby standby ->
-          standby.node().equals(now.owner())
-              || (handover != null && standby.node().equals(handover.from()))
-              || (now.probation() != null && standby.node().equals(now.probation().from()));
-      default -> false;
-    };
-  }
-
-  /** Whether a switchover may still fail, or has failed and the old owner does not serve yet. */
-  private static boolean isUndecided(Assignment group, OperatorCommand command) {
-    Phase.Handover handover = group.phase().handoverUnderWay();
-    if (command instanceof OperatorCommand.Standby) {
-      return handover != null || group.isOnProbation();
-    }
-    return handover != null
-        && (handover.cause() instanceof Cause.MoveFailed
-            || (handover.due() != null && !(group.phase() instanceof Phase.Starting)));
+  private Stream<String> groups() {
+    return record.spec().groups().stream()
+        .filter(GroupSpec::isManaged)
+        .map(GroupSpec::name)
+        .filter(group -> KeptGroups.isMovedBy(record, command, group));
   }
 }

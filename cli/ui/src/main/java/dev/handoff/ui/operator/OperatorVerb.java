@@ -26,11 +26,4 @@ public interface OperatorVerb {
   default boolean isDryRun() {
     return false;
   }
-
-  /**
-   * Whether the command may leave a group nowhere to run, and the operator has not agreed to that.
-   */
-  default boolean mayNeedConsent() {
-    return false;
-  }
 }

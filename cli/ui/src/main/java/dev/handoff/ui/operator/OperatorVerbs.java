@@ -109,7 +109,7 @@ public final class OperatorVerbs {
       description = {
         "Move a group to another node.",
         "The group prefers that node until the move expires or you run 'handoff clear'."
-            + " It can still fail over. The command waits until the addresses have moved, and fails if they do not."
+            + " It can still fail over. The command waits until the new owner has served for 10 s and has passed the outside-check. If the new owner fails before that, the move is rolled back, and the command fails."
       },
       footer = "handoff move web node-b --lifetime 30m")
   static final class Move extends Expiring {
@@ -137,7 +137,7 @@ public final class OperatorVerbs {
       description = {
         "Keep a group off a node.",
         "If no other node can run the group, the command asks first. The ban lasts until it"
-            + " expires or you run 'handoff clear'."
+            + " expires or you run 'handoff clear'. The command waits like 'handoff move', and fails if the new owner does, but the group does not return to a banned node."
       },
       footer = "handoff ban web node-a --lifetime 2h")
   static final class Ban extends Expiring {
@@ -158,13 +158,8 @@ public final class OperatorVerbs {
     private boolean yes;
 
     @Override
-    public boolean mayNeedConsent() {
-      return !yes;
-    }
-
-    @Override
     public OperatorCommand command(Path directory) {
-      return new OperatorCommand.Ban(group, node, lifetime);
+      return new OperatorCommand.Ban(group, node, lifetime, yes);
     }
   }
 
@@ -217,7 +212,7 @@ public final class OperatorVerbs {
       name = "standby",
       description = {
         "Move everything off a node and keep it empty.",
-        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It succeeds only when each new owner has served for 10 s. If one fails before that, the group goes to another node or comes back, and the command fails. During maintenance it moves nothing, and fails if the node has a group."
+        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It succeeds only when each new owner has served for 10 s and has passed the outside-check. If one fails before that, the command fails, and the group goes to another node or comes back. If it comes back, the standby is withdrawn. During maintenance nothing moves: for a node that has a group the command asks first and then fails, and the standby takes effect when the maintenance ends."
       },
       footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {
@@ -228,13 +223,8 @@ public final class OperatorVerbs {
     private boolean yes;
 
     @Override
-    public boolean mayNeedConsent() {
-      return !yes;
-    }
-
-    @Override
     public OperatorCommand command(Path directory) {
-      return new OperatorCommand.Standby(node);
+      return new OperatorCommand.Standby(node, yes);
     }
   }
 

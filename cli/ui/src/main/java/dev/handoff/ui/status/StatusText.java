@@ -316,7 +316,7 @@ public final class StatusText {
         switch (constraint.kind()) {
           case PREFER -> "prefers " + constraint.node() + " since a move";
           case MOVE -> "asked to move to " + constraint.node();
-          case AWAY, DRAIN -> "asked to leave " + constraint.node();
+          case AWAY, AT_RISK, DRAIN -> "asked to leave " + constraint.node();
           case BAN -> "BANNED from " + constraint.node();
           case ADDRESS_REFUSED -> "the cloud refused to move it to " + constraint.node();
           case NOT_REACHED -> "its outside-check failed on " + constraint.node();

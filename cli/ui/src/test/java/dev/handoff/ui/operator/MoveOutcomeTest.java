@@ -8,6 +8,7 @@ import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -22,6 +23,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The controller has granted {@code standby a}, and has ordered that node to stop the group. */
 class MoveOutcomeTest {
@@ -33,15 +36,36 @@ class MoveOutcomeTest {
 
   private final Deque<ClusterRecord> records = new ArrayDeque<>(List.of(STOPPING));
 
+  static List<OperatorCommand> commands() {
+    return List.of(
+        new OperatorCommand.Standby("a"),
+        new OperatorCommand.Ban(GROUP, "a", null),
+        new OperatorCommand.Move(GROUP, "b", null),
+        new OperatorCommand.Move(GROUP, null, null));
+  }
+
   @Test
-  void returnsOnceTheAddressesHaveArrived() throws ClusterClientException {
-    records.add(record("b", new Phase.Moving(SWITCHOVER, null, false)));
-    records.add(record("b", new Phase.Starting(SWITCHOVER, NOON, NOON)));
-    records.add(record("b", new Phase.Settled()));
+  void anAgreedStopIsASuccess() throws ClusterClientException {
+    records.add(STOPPING.withGroup(GROUP, Assignment.NONE.withEpoch(2)));
 
-    await(new OperatorCommand.Ban(GROUP, "a", null));
+    await(new OperatorCommand.Standby("a", true));
+  }
 
-    assertEquals(1, records.size());
+  @Test
+  void aMoveFailsIfTheGroupEndsUpOnAnotherNode() {
+    records.add(record("c", new Phase.Settled()));
+
+    assertThrows(
+        ClusterClientException.class, () -> await(new OperatorCommand.Move(GROUP, "b", null)));
+  }
+
+  @Test
+  void theErrorOfAStandbyThatWasRolledBackSaysThatItIsWithdrawn() {
+    records.add(onProbation("a", failedOnB()));
+
+    assertEquals(
+        "a still serves web: the switchover was rolled back, because httpd failed on b. Fix that, run 'handoff cleanup web', and repeat the command. The standby of a is withdrawn, so do not shut a down",
+        assertThrows(ClusterClientException.class, this::await).getMessage());
   }
 
   private static ClusterRecord onProbation(String owner, Probation probation) {
@@ -56,20 +80,22 @@ class MoveOutcomeTest {
         .withOver(true);
   }
 
-  @Test
-  void standbyWaitsForTheEndOfTheProbation() throws ClusterClientException {
+  @ParameterizedTest
+  @MethodSource("commands")
+  void waitsForTheEndOfTheProbation(OperatorCommand command) throws ClusterClientException {
     records.add(onProbation("b", Probation.of("a", NOON)));
     records.add(record("b", new Phase.Settled()));
     records.add(record("b", new Phase.Settled()));
 
-    await();
+    await(command);
 
     assertEquals(1, records.size());
   }
 
   @Test
   void standbyFailsAndNamesTheNodeThatServesInsteadOfOneThatHasFailed() {
-    records.add(onProbation("c", failedOnB()));
+    records.add(
+        onProbation("c", failedOnB()).withNode("a", NodeRecord.NEVER_SEEN.withStandby(true)));
 
     assertEquals(
         "c serves " + GROUP + ", because httpd failed on b",

@@ -94,7 +94,7 @@ class NodeReadinessTest {
   void aPassFromJustBeforeThePortClosedIsNotEnough() {
     script.put(4, () -> cluster.ownerFinds(false));
 
-    assertFails("node-a finds: no answer");
+    assertFails("node-b fails the outside-check");
   }
 
   @Test

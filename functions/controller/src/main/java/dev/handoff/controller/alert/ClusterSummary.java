@@ -257,7 +257,7 @@ final class ClusterSummary {
     boolean against =
         switch (constraint.kind()) {
           case BAN, START_FAILED -> true;
-          case PREFER, MOVE, AWAY, DRAIN, ADDRESS_REFUSED, NOT_REACHED, KEPT -> false;
+          case PREFER, MOVE, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, NOT_REACHED, KEPT -> false;
         };
     return against && !constraint.isOver(now);
   }

@@ -107,10 +107,10 @@ final class GroupAlerts {
           "The address has followed the new primary. If nobody has asked for a switchover, find out why the former one was replaced.";
       case Cause.CalledOff _ -> "The move did not take place.";
       case Cause.MoveFailed _ ->
-          "The move has failed, and %s still serves, even on standby or under a ban. Handoff does not try again until you act."
+          "The move has failed, and %s still serves, even under a ban. Do not shut it down. Handoff does not try again until you act."
               .formatted(changed.to());
       case Cause.TakeoverFailed failed when failed.returns() ->
-          "%s could not take over, so %s serves again although it is on standby. Do not shut it down. Handoff does not try again until you act."
+          "%s could not take over, so the switchover was rolled back, and %s serves again. Do not shut it down. A standby or move is withdrawn, and a failback waits until the failure is cleared."
               .formatted(failed.node(), changed.to());
       case Cause cause when cause.isFailure() ->
           "The recovery has finished. Its cause may still need a fix.";

@@ -7,8 +7,8 @@ final class Runbook {
   static final String STEPS =
       """
       # move-failed
-      1. If the mail names a service that has failed on the new owner, repair it there. Otherwise run 'handoff doctor', and then the command that it prints. If the cloud's API is down, wait until it is back.
-      2. If only the dry run has failed, Handoff asks again each minute. If the group has returned, allow another attempt:
+      1. Run 'handoff doctor', and then the command that it prints. If the cloud's API is down, wait until it is back.
+      2. If only the dry run of a ban, a drain or a failback has failed, Handoff asks again each minute. If the group has returned, allow another attempt:
           handoff cleanup GROUP
       # all-unreachable
       1. Look at the instances in the cloud console, and start those that are stopped.
@@ -63,6 +63,10 @@ final class Runbook {
       1. If all copies may run, give the service 'runs: everywhere'. If it is a database with replicas, replace the service by 'follows'. Then apply the spec.
       2. Otherwise stop the spare copies by hand, or let Handoff stop those that the mail names:
           handoff apply cluster.yaml --yes
+      # takeover-failed
+      1. On that node, read the log of the service that the mail names, and fix the cause.
+      2. Clear the failure. A reboot of the node does that too. If the spec prefers this node, the group then moves there.
+          handoff cleanup GROUP NODE
       # never-reached
       1. Try the address as a client, to see whether the group is served at all.
       2. Compare the port or the URL in the mail with what the service listens on, and correct the spec.
@@ -110,7 +114,7 @@ final class Runbook {
       # backup-not-reached
       1. On the backup, look at the firewall and the security group. A rule that was never saved is lost at a reboot.
       2. If clients do reach it, look for a fault on the way from the owner, which the mail names.
-      3. The warning ends when the check passes. If the backup is no longer meant to answer at its own address, forget that it once did:
+      3. The warning ends when the check passes. If the service is stopped on a backup, or only the floating address was closed, no check can see the repair. Then clear the failure yourself:
           handoff cleanup GROUP NODE
       # fence-unconfirmed
       Warning: Remove a node from the spec only if you know that its machine is off. Handoff takes your word for it and starts the service elsewhere, so a machine that still runs would run it a second time.

@@ -9,6 +9,8 @@ import dev.handoff.controller.record.PendingChanges;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.Address;
@@ -55,9 +57,8 @@ public final class ChangedDefinitions {
                 earlier.probes().contains(name)
                     || before.spec().probes().stream().noneMatch(old -> old.name().equals(name)))
             .toList();
-    return next.withPending(new PendingChanges(services, probes))
-        .withConstraints(
-            next.constraints().stream().filter(c -> !isOutdatedRefusal(c, before, next)).toList())
+    return RuntimeConstraints.end(next, Ending.NEW_ADDRESS, c -> hasNewAddress(c, before, next))
+        .withPending(new PendingChanges(services, probes))
         .withEachGroup(group -> withNewAddresses(before, next, group, now));
   }
 
@@ -65,13 +66,12 @@ public final class ChangedDefinitions {
     return spec.groups().stream().flatMap(group -> group.services().stream());
   }
 
-  private static boolean isOutdatedRefusal(
+  private static boolean hasNewAddress(
       RuntimeConstraint mark, ClusterRecord before, ClusterRecord next) {
     Function<ClusterRecord, Object> addresses =
         r -> r.spec().group(mark.group()).map(GroupSpec::addresses);
-    return mark.kind() == RuntimeConstraint.Kind.ADDRESS_REFUSED
-        && !(addresses.apply(before).equals(addresses.apply(next))
-            && hasSameInterface(before, next, mark.node()));
+    return !(addresses.apply(before).equals(addresses.apply(next))
+        && hasSameInterface(before, next, mark.node()));
   }
 
   private static boolean hasSameInterface(ClusterRecord before, ClusterRecord next, String node) {
@@ -159,14 +159,11 @@ public final class ChangedDefinitions {
             .flatMap(s -> record.spec().groupsOf(s).stream())
             .map(GroupSpec::name)
             .toList();
-    groups.forEach(group -> nodes.replaceAll((_, node) -> node.withoutSetbacks(group)));
-    return record
+    groups.forEach(group ->
+        nodes.replaceAll(
+            (_, node) -> node.withFitness(group, node.fitness(group).withSetback(null))));
+    return RuntimeConstraints.end(record, Ending.NEW_SERVICE, c -> groups.contains(c.group()))
         .withNodes(nodes)
-        .withConstraints(
-            record.constraints().stream()
-                .filter(c ->
-                    c.kind() != RuntimeConstraint.Kind.START_FAILED || !groups.contains(c.group()))
-                .toList())
         .withPending(new PendingChanges(List.of(), record.pending().probes()));
   }
 }

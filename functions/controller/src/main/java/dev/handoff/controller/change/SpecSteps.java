@@ -5,7 +5,8 @@ import dev.handoff.controller.record.FormerPlans;
 import dev.handoff.controller.record.LatestApply;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.PoolMember;
-import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.FirstStep;
@@ -75,13 +76,11 @@ public final class SpecSteps {
             .withFirstStartSince(now)
             .withNodes(unconfirmed(spec))
             .withMembers(members(spec))
-            .withUnproven(NewDefinitions.afterApply(record, spec, now, by))
-            .withConstraints(
-                record.constraints().stream()
-                    .filter(c -> spec.group(c.group()).isPresent())
-                    .filter(c -> spec.node(c.node()).isPresent())
-                    .filter(c -> c.kind() != RuntimeConstraint.Kind.KEPT)
-                    .toList());
+            .withUnproven(NewDefinitions.afterApply(record, spec, now, by));
+    next = RuntimeConstraints.end(next, Ending.NEW_SPEC, _ -> true);
+    next =
+        RuntimeConstraints.remove(
+            next, c -> spec.group(c.group()).isEmpty() || spec.node(c.node()).isEmpty());
     return ChangedDefinitions.afterApply(record, DropBeforeAdd.withLostHolders(record, next), now);
   }
 

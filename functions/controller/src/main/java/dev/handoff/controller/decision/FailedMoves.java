@@ -1,5 +1,6 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -8,7 +9,9 @@ import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,13 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the groups whose switchover has failed. Placement then chooses the former owner (see {@link
- * KeptGroups}), and an ordinary handover brings back whatever has left it.
+ * Marks the groups whose switchover the cloud has failed. Placement then chooses the former owner
+ * (see {@link KeptGroups}), and an ordinary handover brings back whatever has left it.
  */
 public final class FailedMoves {
 
@@ -32,7 +33,8 @@ public final class FailedMoves {
   private FailedMoves() {}
 
   /** Returns the record with what the cloud has answered to the switchovers and their dry runs. */
-  public static ClusterRecord noted(Snapshot snapshot, ClusterRecord record) {
+  public static ClusterRecord noted(
+      Snapshot snapshot, ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
     ClusterRecord next = record;
     for (Map.Entry<Snapshot.Target, List<Moved>> run : snapshot.dryRuns().entrySet()) {
       String group = run.getKey().group();
@@ -40,8 +42,9 @@ public final class FailedMoves {
       if (record.spec().group(group).isEmpty() || record.spec().node(to).isEmpty()) {
         continue; // A spec was applied meanwhile.
       }
-      if (run.getValue().stream().anyMatch(Moved.Refused.class::isInstance)) {
-        next = with(next, new RuntimeConstraint(group, to, Kind.ADDRESS_REFUSED, null));
+      if (run.getValue().stream().anyMatch(Moved.Refused.class::isInstance)
+          && !RuntimeConstraints.has(next, Kind.ADDRESS_REFUSED, group, to)) {
+        next = RuntimeConstraints.add(next, RuntimeConstraint.refused(group, to, snapshot.now()));
       }
       if (!run.getValue().stream().allMatch(Moved.Accepted.class::isInstance)) {
         next = withdrawn(next, group, to);
@@ -53,8 +56,16 @@ public final class FailedMoves {
         String from = moving.handover().from();
         next = withdrawn(next, group.name(), Objects.requireNonNull(now.destination()));
         if (from != null && record.spec().node(from).isPresent()) {
-          next = with(next, new RuntimeConstraint(group.name(), from, Kind.KEPT, null));
+          next =
+              RuntimeConstraints.add(
+                  next, new RuntimeConstraint(group.name(), from, Kind.KEPT, null));
         }
+      }
+    }
+    for (String node : KeptGroups.nodes(next).values()) {
+      LivenessVerdict verdict = verdicts.get(node);
+      if (verdict != null && !verdict.isOffline() && !verdict.isShuttingDown()) {
+        next = withoutStandby(next, node, snapshot.now());
       }
     }
     return next;
@@ -87,7 +98,8 @@ public final class FailedMoves {
     String owner = Objects.requireNonNull(record.group(group).owner());
     return owner.equals(KeptGroups.nodes(record).get(group))
         ? record
-        : with(record, new RuntimeConstraint(group, owner, Kind.KEPT, now.plus(NEXT_DRY_RUN)));
+        : RuntimeConstraints.add(
+            record, new RuntimeConstraint(group, owner, Kind.KEPT, now.plus(NEXT_DRY_RUN)));
   }
 
   /** Returns the record without the mark of a group that has left its node after all. */
@@ -101,24 +113,29 @@ public final class FailedMoves {
 
   private static ClusterRecord keptOnlyOn(
       ClusterRecord record, String group, @Nullable String node) {
-    return without(
+    return RuntimeConstraints.remove(
         record, c -> c.kind() == Kind.KEPT && c.group().equals(group) && !c.node().equals(node));
   }
 
   /** An operator's move that has failed is withdrawn, or it would be tried again at some time. */
   static ClusterRecord withdrawn(ClusterRecord record, String group, String node) {
     Set<String> tied = record.spec().colocatedWith(Set.of(group));
-    return without(
+    return RuntimeConstraints.remove(
         record,
         c -> tied.contains(c.group()) && c.kind() == (c.isOn(node) ? Kind.MOVE : Kind.AWAY));
   }
 
-  private static ClusterRecord with(ClusterRecord record, RuntimeConstraint mark) {
-    return record.withConstraints(
-        Stream.concat(record.constraints().stream(), Stream.of(mark)).distinct().toList());
-  }
-
-  private static ClusterRecord without(ClusterRecord record, Predicate<RuntimeConstraint> gone) {
-    return record.withConstraints(record.constraints().stream().filter(gone.negate()).toList());
+  /**
+   * Returns the record without the standby of a node that keeps a group. Otherwise the standby
+   * would stop that group later, for example after a cleanup while the other node is still away.
+   */
+  static ClusterRecord withoutStandby(ClusterRecord record, String node, Instant now) {
+    var online = new OperatorCommand.Online(node);
+    return record.node(node).standby()
+        ? record
+            .withNode(node, record.node(node).withStandby(false))
+            .withEvent(
+                now, new ClusterEvent.OperatorActed(online, "the controller (switchover failed)"))
+        : record;
   }
 }

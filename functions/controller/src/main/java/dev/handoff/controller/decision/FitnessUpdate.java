@@ -73,28 +73,17 @@ public final class FitnessUpdate {
       ClusterEvent event, GroupSpec group, Assignment before, ClusterRecord record, Instant now) {
     String name = group.name();
     return switch (event) {
-      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.StartFailed(String node)) ->
-          setBack(record, name, node, now);
-      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.TakeoverFailed failed) ->
-          setBack(record, name, failed.node(), now);
+      case ClusterEvent.HandoverBegun(_, _, _, _, Cause.StartFailed failed) ->
+          setBack(record, name, failed.node(), failed, now);
       case ClusterEvent.HandoverBegun(_, _, _, _, Cause.ServiceFailed failed)
           when isFailedStart(failed, group, before) ->
-          setBack(record, name, failed.node(), now);
+          setBack(record, name, failed.node(), failed, now);
       case ClusterEvent.AddressMoveRefused(_, _, String to, _) when to != null ->
           FailedMoves.withdrawn(record, name, to);
-      case ClusterEvent.OwnerChanged served -> arrived(served, group, record);
+      case ClusterEvent.OwnerChanged served ->
+          record.withFitness(served.to(), name, f -> f.withSetback(null));
       default -> record;
     };
-  }
-
-  private static ClusterRecord arrived(
-      ClusterEvent.OwnerChanged served, GroupSpec group, ClusterRecord record) {
-    NodeRecord owner = record.node(served.to()).withoutSetbacks(group.name());
-    Cause cause = served.cause();
-    boolean mayReturn =
-        group.outside() != null && !cause.isFailure() && !cause.movesOnlyAddresses();
-    Fitness fitness = owner.fitness(group.name()).withCameFrom(mayReturn ? served.from() : null);
-    return record.withNode(served.to(), owner.withFitness(group.name(), fitness));
   }
 
   /**
@@ -108,13 +97,11 @@ public final class FitnessUpdate {
   }
 
   private static ClusterRecord setBack(
-      ClusterRecord record, String group, String node, Instant now) {
-    if (record.spec().node(node).isEmpty()) {
-      return record;
-    }
-    NodeRecord known = record.node(node);
-    Fitness paused = known.fitness(group).withSetback(now, record.spec().limits().window());
+      ClusterRecord record, String group, String node, Cause cause, Instant now) {
+    Fitness.Setback before = record.node(node).fitness(group).setback();
+    var setback =
+        new Fitness.Setback(now, cause.describe(), before != null && before.inSwitchover());
     return FailedMoves.withdrawn(
-        record.withNode(node, known.withFitness(group, paused)), group, node);
+        record.withFitness(node, group, f -> f.withSetback(setback)), group, node);
   }
 }

@@ -12,6 +12,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
@@ -19,8 +20,6 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.GroupSpec;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public final class GroupSteps {
     Map<String, PlacementDecision> choices = switchovers.choices();
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
-    List<RuntimeConstraint> constraints = new ArrayList<>(record.constraints());
+
     ClusterRecord withEvents = record;
     for (GroupSpec group : Sequencing.inStartOrder(record.spec())) {
       PlacementDecision choice = choices.get(group.name());
@@ -60,12 +59,10 @@ public final class GroupSteps {
       }
       Step step = switchovers.waits().get(group.name());
       if (step == null) {
-        step =
-            RefusedNodes.note(
-                group.name(),
-                step(snapshot, withoutCopies(record, group), verdicts, group, choice),
-                constraints,
-                snapshot.now());
+        Step taken = step(snapshot, withoutCopies(record, group), verdicts, group, choice);
+        RefusedNodes noted = RefusedNodes.after(taken, group.name(), withEvents, snapshot.now());
+        step = noted.step();
+        withEvents = noted.record();
       }
       steps.put(group.name(), step);
       groups.put(group.name(), step.next());
@@ -73,21 +70,22 @@ public final class GroupSteps {
         withEvents = withEvents.withEvent(snapshot.now(), event);
       }
       if (step instanceof Step.GiveUp giveUp) {
-        constraints.add(RuntimeConstraint.startFailed(group, giveUp.node(), snapshot.now()));
+        withEvents =
+            RuntimeConstraints.add(
+                withEvents, RuntimeConstraint.startFailed(group, giveUp.node(), snapshot.now()));
       }
     }
     ClusterRecord next = withEvents.withGroups(groups);
-    if (!constraints.isEmpty() || !record.constraints().isEmpty()) {
-      next = next.withConstraints(Moves.arrived(constraints, groups));
-    }
+
     for (Map.Entry<String, Step> step : steps.entrySet()) {
       GroupSpec group = record.spec().group(step.getKey()).orElseThrow();
       for (ClusterEvent event : step.getValue().events()) {
         next = FitnessUpdate.after(event, group, record.group(group.name()), next, snapshot.now());
         next = FailedMoves.after(event, next);
+        next = Probations.after(event, record.group(group.name()), choices, next, snapshot.now());
       }
     }
-    return new Decision(next, verdicts, steps);
+    return new Decision(Moves.arrived(next), verdicts, steps);
   }
 
   /** Returns the record without a wait for an agreement, which each round has to find anew. */
@@ -146,8 +144,8 @@ public final class GroupSteps {
     // The node is banned already, and something else keeps the group there.
     boolean again =
         next instanceof Step.GiveUp up
-            && record.constraints().stream()
-                .anyMatch(c -> c.isFailedStartOn(up.node()) && c.group().equals(group.name()));
+            && RuntimeConstraints.has(
+                record, RuntimeConstraint.Kind.START_FAILED, group.name(), up.node());
     if (again) {
       return new Step.WaitForNode(next.next());
     }

@@ -1,13 +1,17 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.Step;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Cause;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * Passes over a node to which the cloud refuses to move an address. The group goes to another node,
@@ -16,57 +20,60 @@ import java.util.List;
  *
  * <p>The mark does not expire. Each expiry would let a preferred node take the group from a healthy
  * owner, only to be refused again.
+ *
+ * @param step the group's step; if its node is passed over now, one after which placement runs
+ *     again at once
+ * @param record with the updated marks
  */
-final class RefusedNodes {
+record RefusedNodes(Step step, ClusterRecord record) {
   /** If all nodes are refused, they take turns. This is just under the schedule's minute. */
   private static final Duration TURN = Duration.ofSeconds(50);
 
-  private RefusedNodes() {}
-
-  /**
-   * Updates the marks after a step of a group.
-   *
-   * @param constraints is changed. Of several marks, placement ignores the first one first
-   * @return the step; if the node is passed over now, one after which placement runs again at once
-   */
-  static Step note(String group, Step step, List<RuntimeConstraint> constraints, Instant now) {
-    String owner = step.next().destination();
-    if (owner == null) {
-      return step;
+  /** Updates the marks after a step of a group. Placement ignores the oldest mark first. */
+  static RefusedNodes after(Step step, String group, ClusterRecord record, Instant now) {
+    String node = step.next().destination();
+    if (node == null) {
+      return new RefusedNodes(step, record);
     }
-    var mark = new RuntimeConstraint(group, owner, Kind.ADDRESS_REFUSED, null);
     if (!(step.next().phase() instanceof Phase.Moving moving)) {
-      if (step.next().phase().ordersStart()) {
-        constraints.remove(mark);
-      }
-      return step;
+      boolean arrived = step.next().phase().ordersStart();
+      return new RefusedNodes(
+          step,
+          RuntimeConstraints.remove(
+              record, c -> arrived && c.is(Kind.ADDRESS_REFUSED, group, node)));
     }
     // A new address has a typo, or somebody took one away. The owner serves on its other addresses,
     // and nothing suggests that another node would fare better.
     if (moving.refusal() == null
         || moving.handover().cause().movesOnlyAddresses()
         || step instanceof Step.Move) {
-      return step;
+      return new RefusedNodes(step, record);
     }
-    if (!constraints.contains(mark)) {
-      constraints.add(mark);
-      return new Step.Advance(step.next(), step.events());
+    ClusterRecord marked =
+        RuntimeConstraints.add(record, RuntimeConstraint.refused(group, node, now));
+    boolean endsSwitchover = step instanceof Step.Hold && moving.handover().due() != null;
+    if (endsSwitchover || !RuntimeConstraints.has(record, Kind.ADDRESS_REFUSED, group, node)) {
+      return new RefusedNodes(new Step.Advance(step.next(), step.events()), marked);
     }
-    if (step instanceof Step.Hold && moving.handover().due() != null) {
-      return new Step.Advance(step.next(), step.events()); // A switchover returns at once.
-    }
-    boolean othersWait =
-        constraints.subList(constraints.indexOf(mark) + 1, constraints.size()).stream()
-            .anyMatch(other -> other.kind() == Kind.ADDRESS_REFUSED && other.group().equals(group));
-    if (othersWait && !now.isBefore(moving.handover().begun().plus(TURN))) {
-      constraints.remove(mark);
-      constraints.add(mark);
-      return new Step.Advance(step.next());
+    if (othersWait(record, group, node, now)
+        && !now.isBefore(moving.handover().begun().plus(TURN))) {
+      return new RefusedNodes(new Step.Advance(step.next()), marked);
     }
     // The nodes take turns, and each has had its alert. A mark from an earlier outage is no reason
     // to keep quiet about this one.
-    return step instanceof Step.Hold && moving.handover().cause() instanceof Cause.AddressRefused
-        ? new Step.NoChange(step.next())
-        : step;
+    boolean alerted =
+        step instanceof Step.Hold && moving.handover().cause() instanceof Cause.AddressRefused;
+    return new RefusedNodes(alerted ? new Step.NoChange(step.next()) : step, record);
+  }
+
+  /** Returns whether another node's mark is as recent as this node's, so that it has to wait. */
+  private static boolean othersWait(ClusterRecord record, String group, String node, Instant now) {
+    Map<String, Instant> refused = new TreeMap<>();
+    record.constraints().stream()
+        .filter(c -> c.kind() == Kind.ADDRESS_REFUSED && c.group().equals(group))
+        .forEach(c -> refused.put(c.node(), Objects.requireNonNull(c.since())));
+    Instant own = Objects.requireNonNull(refused.remove(node));
+    // A wrong clock may have written a time that no new mark would exceed.
+    return refused.values().stream().anyMatch(other -> !other.isBefore(own) && other.isBefore(now));
   }
 }

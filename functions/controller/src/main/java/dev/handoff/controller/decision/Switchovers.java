@@ -53,8 +53,8 @@ record Switchovers(
       }
       choices.put(name, choice.withSwitchover(true));
       String to = choice.node();
-      // 'standby a' has failed at its dry run, so the operator reboots b first. The mark must not
-      // expire while b is away, or the standby would stop the only node that serves.
+      // A ban from a has failed at its dry run, so the operator reboots b first. The mark must not
+      // expire while b is away, or the ban would stop the only node that serves.
       if (to == null && KeptGroups.nodes(snapshot.record()).containsKey(name)) {
         ClusterRecord marked = FailedMoves.postponed(record, name, snapshot.now());
         if (!marked.equals(record)) {

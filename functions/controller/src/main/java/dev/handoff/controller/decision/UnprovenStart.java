@@ -6,6 +6,7 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.selection.TargetSelection;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,13 +54,11 @@ record UnprovenStart(
 
   private boolean hasUntriedSuccessor(String owner) {
     var mark = RuntimeConstraint.startFailed(group, owner, now);
-    ClusterRecord without =
-        record.withConstraints(
-            Stream.concat(record.constraints().stream(), Stream.of(mark)).toList());
+    ClusterRecord without = RuntimeConstraints.add(record, mark);
     return Optional.ofNullable(TargetSelection.choose(without, verdicts, now).get(group.name()))
         .flatMap(choice -> heard(choice.node()))
         .filter(beat -> new Eligibility(without, group, beat).obstacles().isEmpty())
-        .filter(beat -> record.node(beat.node()).fitness(group.name()).setbacks() == 0)
+        .filter(beat -> record.node(beat.node()).fitness(group.name()).setback() == null)
         .isPresent();
   }
 

@@ -2,13 +2,14 @@ package dev.handoff.controller.eligibility;
 
 import dev.handoff.controller.eligibility.Obstacle.Kind;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.BackupReach;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
@@ -98,18 +99,20 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns why a pass of the check from outside is awaited; empty: it passes in this boot, or has
-   * never passed on the node as a backup.
+   * Returns why a pass of the outside check is awaited; empty: it passes in this boot, or it does
+   * not count on backups and has found nothing on the node.
    */
   public Optional<String> awaitedPass() {
-    BackupReach check = record.node(node()).fitness(group.name()).asBackup();
-    if (check == null || check.passes()) {
-      return Optional.empty();
-    }
-    BackupReach.Failure failure = check.failure();
-    return Optional.of(
-        "%s has yet to pass the outside-check".formatted(node())
-            + (failure == null ? "" : "; %s finds: %s".formatted(failure.by(), failure.detail())));
+    boolean fails = record.node(node()).fitness(group.name()).failingSince().isPresent();
+    boolean unchecked = OutsideResult.awaitsPass(record, group, node());
+    return OutsideResult.of(record, group, node())
+        .map(OutsideResult::finding)
+        .map(finding -> "on %s, %s".formatted(node(), finding.describe()))
+        .or(() ->
+            unchecked
+                ? Optional.of(
+                    node() + (fails ? " fails" : " has yet to pass") + " the outside-check")
+                : Optional.empty());
   }
 
   /** Returns a service of which the node does not know yet whether it runs, or could start. */
@@ -149,11 +152,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   public static boolean isBarred(ClusterRecord record, GroupSpec group, String node) {
     return isForbidden(record, group, node)
         || record.node(node).standby()
-        || record.constraints().stream()
-            .anyMatch(c ->
-                c.kind() == RuntimeConstraint.Kind.BAN
-                    && c.group().equals(group.name())
-                    && c.isOn(node));
+        || RuntimeConstraints.has(record, RuntimeConstraint.Kind.BAN, group.name(), node);
   }
 
   /**
@@ -278,8 +277,7 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   private boolean has(RuntimeConstraint.Kind kind) {
-    return record.constraints().stream()
-        .anyMatch(c -> c.kind() == kind && c.group().equals(group.name()) && c.isOn(node()));
+    return RuntimeConstraints.has(record, kind, group.name(), node());
   }
 
   private Optional<State> state(Service service) {

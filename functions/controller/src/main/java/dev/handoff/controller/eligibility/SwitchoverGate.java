@@ -23,20 +23,16 @@ public enum SwitchoverGate {
   INSPECTED,
   /**
    * The cloud is about to take the owner away, so a wait would end in a failover to the same node.
-   * In addition, no pause after a failed attempt may be running.
+   * In addition, no attempt may have failed there within {@code limits.window}.
    */
   NOT_FAILED,
-  /**
-   * The cloud may take the owner away. In addition, the node must have been ready for {@code
-   * failback-delay}.
-   */
-  STEADY,
 
   /**
-   * Any other move, such as a failback. In addition, the check from outside must pass on the node,
-   * if it ever has.
+   * Any other move, such as a failback. In addition, a failed switchover to the node must have been
+   * cleared, the node must have been ready for {@code failback-delay}, and an outside check that
+   * counts must pass there.
    */
-  REACHED;
+  STEADY;
 
   /** Whether the node's beat shows now all that has to last for the failback delay. */
   public static boolean isReady(Eligibility node) {
@@ -53,23 +49,29 @@ public enum SwitchoverGate {
         .or(() ->
             node.neverPassed().map(service -> "%s is unproven on %s".formatted(service, name)))
         .or(() -> node.uninspected().map(service -> name + " has yet to inspect " + service))
-        .or(() -> this == INSPECTED ? Optional.empty() : pause(node, now))
-        .or(() -> compareTo(STEADY) >= 0 ? probation(node, now) : Optional.empty())
-        .or(() -> this == REACHED ? node.awaitedPass() : Optional.empty());
+        .or(() -> this == INSPECTED ? Optional.empty() : setback(node, now))
+        .or(() -> this == STEADY ? failbackDelay(node, now) : Optional.empty())
+        .or(() -> this == STEADY ? node.awaitedPass() : Optional.empty());
   }
 
-  private static Optional<String> pause(Eligibility node, Instant now) {
+  private Optional<String> setback(Eligibility node, Instant now) {
     String name = node.beat().node();
     String group = node.group().name();
-    Fitness fitness = node.record().node(name).fitness(group);
-    return Optional.ofNullable(fitness.pausedUntil())
+    Fitness.Setback setback = node.record().node(name).fitness(group).setback();
+    if (setback == null) {
+      return Optional.empty();
+    }
+    String waits = "the last attempt on %s failed, so the next one waits ".formatted(name);
+    String cleanup = "for 'handoff cleanup %s %s'".formatted(group, name);
+    if (this == STEADY && setback.inSwitchover()) {
+      return Optional.of(waits + cleanup);
+    }
+    return Optional.of(setback.at().plus(node.record().spec().limits().window()))
         .filter(now::isBefore)
-        .map(until ->
-            "the last attempt on %s failed, so the next one waits until %s, or for 'handoff cleanup %s %s'"
-                .formatted(name, TimeText.moment(until), group, name));
+        .map(until -> waits + "until " + TimeText.moment(until) + ", or " + cleanup);
   }
 
-  private static Optional<String> probation(Eligibility node, Instant now) {
+  private static Optional<String> failbackDelay(Eligibility node, Instant now) {
     Duration delay = node.record().spec().limits().failbackDelay();
     NodeRecord known = node.record().node(node.beat().node());
     Instant ready =

@@ -5,6 +5,7 @@ import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Move;
@@ -17,7 +18,6 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -88,10 +88,7 @@ final class CloudCalls {
       boolean moving = assignment.phase() instanceof Phase.Moving && !throttled;
       // Somebody has reassigned the address. Without a look at the cloud, the owner would be blamed
       // for the failing outside check, and clients would wait for the schedule.
-      boolean due =
-          all
-              || (!locatedAll
-                  && Reachability.isInDoubt(record, group, readings, ports.time().now()));
+      boolean due = all || (!locatedAll && Reachability.suggestsDrift(record, group, readings));
       boolean others = assignment.owner() != null && (moving ? places.isEmpty() : due);
       if (own ? moving : others) {
         wanted.addAll(assignment.addresses(group));

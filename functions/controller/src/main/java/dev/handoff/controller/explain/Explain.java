@@ -226,6 +226,7 @@ public final class Explain {
               "An operator asked it to leave "
                   + node
                   + (inForce ? "" : ", but no other node can run it now");
+          case AT_RISK -> "The cloud may take " + node + " away";
           case DRAIN -> "The cloud will take " + node + " away";
           case BAN -> "An operator banned it from " + node;
           case ADDRESS_REFUSED ->
@@ -239,7 +240,7 @@ public final class Explain {
           case START_FAILED -> "It did not start on " + node;
           case KEPT ->
               KeptGroups.isOnItsNode(preview.record(), constraint)
-                  ? node + " still serves it: " + KeptGroups.describe(record, constraint)
+                  ? node + " still serves it: " + KeptGroups.describe(constraint)
                   : "The cloud did not complete its move, and it has not returned to " + node;
         };
     return constraint.kind() == RuntimeConstraint.Kind.KEPT

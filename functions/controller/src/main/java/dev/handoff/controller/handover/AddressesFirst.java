@@ -3,7 +3,6 @@ package dev.handoff.controller.handover;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.Probation;
@@ -124,15 +123,16 @@ final class AddressesFirst {
                     Objects.requireNonNull(now.owner()),
                     RuntimeConstraint.Kind.KEPT,
                     null));
-    String late =
-        KeptGroups.failedProbations(c.record(), c.group().name())
-            .findFirst()
-            .map(Probation::failure)
-            .orElse("the cloud did not confirm it in time");
     String why =
         phase.refusal() != null
             ? "the cloud refused it"
-            : givenUp ? late : "it is no longer the best node";
+            : c.record()
+                .failedProbation(c.group().name(), to)
+                .map(Probation::failure)
+                .orElse(
+                    givenUp
+                        ? "the cloud did not confirm it in time"
+                        : "it is no longer the best node");
     Cause cause = new Cause.CalledOff(to, why);
     return new Step.Advance(
         now.withPhase(

@@ -273,7 +273,10 @@ final class HandoverStart {
           case Cause.NodeShutDown shutDown ->
               c.verdict(shutDown.node()).lastBeat().map(beat -> beat.beacon().shutdownTook());
           case Cause.NotReached(String node) ->
-              Optional.ofNullable(c.record().node(node).fitness(c.group().name()).unreachedSince())
+              c.record()
+                  .node(node)
+                  .fitness(c.group().name())
+                  .failingSince()
                   .filter(c.now()::isAfter)
                   .map(since -> Duration.between(since, c.now()));
           case Cause.NewPrimary _ ->

@@ -9,7 +9,8 @@ import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.PoolMember;
-import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.record.SelfFenced;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
@@ -40,13 +41,12 @@ public final class NodeStatusUpdate {
 
   private final ClusterRecord record;
   private final Instant now;
-  private final List<RuntimeConstraint> constraints;
+  private final Set<String> rebooted = new HashSet<>();
   private final List<ClusterEvent> events = new ArrayList<>();
 
   private NodeStatusUpdate(ClusterRecord record, Instant now) {
     this.record = record;
     this.now = now;
-    this.constraints = new ArrayList<>(record.constraints());
   }
 
   public static ClusterRecord apply(
@@ -56,7 +56,9 @@ public final class NodeStatusUpdate {
     verdicts.forEach(
         (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
     update.doubtUnwatchedBeats(nodes, verdicts);
-    ClusterRecord next = record.withNodes(nodes).withConstraints(update.constraints);
+    ClusterRecord next =
+        RuntimeConstraints.end(
+            record.withNodes(nodes), Ending.REBOOT, c -> update.rebooted.contains(c.node()));
     if (isUnseen(record) && !isUnseen(next)) {
       next = next.withFirstStartSince(now); // The first start's wait begins now.
     }
@@ -165,8 +167,7 @@ public final class NodeStatusUpdate {
     LastBeat before = known.lastBeat();
     boolean newBoot = before == null || !before.boot().equals(beat.boot());
     if (newBoot) {
-      constraints.removeIf(
-          constraint -> constraint.kind().isFailure() && constraint.isOn(beat.node()));
+      rebooted.add(beat.node());
     }
     boolean back = newBoot || known.presence() != Presence.ONLINE || endsOpenIncident(before, beat);
     if (presence == Presence.ONLINE && back) {

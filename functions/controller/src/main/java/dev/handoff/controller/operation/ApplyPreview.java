@@ -5,15 +5,11 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.selection.PlacementPreview;
-import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,41 +55,14 @@ public record ApplyPreview(
     };
   }
 
-  /**
-   * Returns the served groups that {@code standby} or {@code ban} would leave nowhere to run, and
-   * those that {@code standby} would send to a backup that is not reached. Any other move is what
-   * the operator asks for, so it does not count.
-   */
+  /** Returns the effects of {@code standby} or {@code ban} that need the operator's consent. */
   public static ApplyPreview ofCommand(Evidence evidence, OperatorCommand command) {
-    if (!(Operations.decide(evidence, command, null) instanceof OperationResult.Granted granted)) {
+    if (!(Operations.decide(evidence, command.withConsent(), null)
+        instanceof OperationResult.Granted granted)) {
       return NOTHING;
     }
-    ClusterRecord record = evidence.record();
-    Serving serving = new Serving(record, evidence.readings(), Map.of(), evidence.now());
-    PlacementPreview before = PlacementPreview.of(evidence);
-    PlacementPreview after = before.with(granted.next());
-    List<String> stops = new ArrayList<>();
-    for (GroupSpec group : record.spec().groups()) {
-      String name = group.name();
-      if (!serving.of(group).isDown()
-          && before.node(name).isPresent()
-          && after.node(name).isEmpty()) {
-        stops.add(
-            "%s STOPS, because no node may run it then (%s)"
-                .formatted(name, String.join("; ", after.reasons(name, null))));
-      }
-      String to = after.node(name).orElse(null);
-      if (to != null
-          && command instanceof OperatorCommand.Standby
-          && !before.node(name).equals(after.node(name))) {
-        after
-            .unreached(name, to)
-            .ifPresent(why ->
-                stops.add(
-                    "%s goes to %s, which MAY NOT ANSWER clients: %s".formatted(name, to, why)));
-      }
-    }
-    return new ApplyPreview(null, List.of(), stops, !stops.isEmpty());
+    List<String> risks = new LastServer(evidence, granted.next()).risks();
+    return new ApplyPreview(null, List.of(), risks, !risks.isEmpty());
   }
 
   /**

@@ -6,13 +6,14 @@ import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -60,13 +61,11 @@ final class DeleteCluster {
 
   /** Moves every managed group to the node, overriding earlier manual moves and bans. */
   private static ClusterRecord moveAllTo(ClusterRecord record, String node) {
-    List<RuntimeConstraint> constraints = new ArrayList<>();
-    record.constraints().stream().filter(b -> b.kind().isFailure()).forEach(constraints::add);
-    record.spec().groups().stream()
-        .filter(GroupSpec::managed)
-        .forEach(
-            group -> constraints.add(new RuntimeConstraint(group.name(), node, Kind.MOVE, null)));
-    return record.withConstraints(constraints);
+    return RuntimeConstraints.add(
+        RuntimeConstraints.end(record, Ending.CLEAR, _ -> true),
+        record.spec().groups().stream()
+            .filter(GroupSpec::managed)
+            .map(group -> new RuntimeConstraint(group.name(), node, Kind.MOVE, null)));
   }
 
   private List<String> unable(ClusterRecord next, String node) {
@@ -104,10 +103,6 @@ final class DeleteCluster {
       return record;
     }
     boolean moved = record.deletion().policy() instanceof DeletionPolicy.MoveTo;
-    List<RuntimeConstraint> left =
-        record.constraints().stream()
-            .filter(constraint -> !moved || constraint.kind().isFailure())
-            .toList();
-    return record.withConstraints(left).withDeletion(null);
+    return RuntimeConstraints.end(record, Ending.CLEAR, _ -> moved).withDeletion(null);
   }
 }

@@ -6,7 +6,9 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Requester;
@@ -68,11 +70,9 @@ final class MoveAndBan {
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to be on " + node + " already, " + ends(same.get()));
     }
-    List<RuntimeConstraint> constraints =
-        request.without(group, constraint -> isMove(constraint) || isBanOn(constraint, node));
-    boolean lifts = request.record().constraints().stream().anyMatch(b -> isOf(b, group, node));
-    constraints.add(requested);
-    ClusterRecord next = request.resetMoveLimit(group).withConstraints(constraints);
+    boolean lifts = RuntimeConstraints.has(request.record(), Kind.BAN, group, node);
+    ClusterRecord next =
+        RuntimeConstraints.remove(withOnlyMove(requested), c -> c.is(Kind.BAN, group, node));
     if (!there && request.preview().isKnown()) {
       Optional<Refused> refused =
           refuseIfIneligible(next, group, node).or(() -> refuseIfUnstable(next, group, node));
@@ -102,9 +102,7 @@ final class MoveAndBan {
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to leave " + owner + " already, " + ends(same.get()));
     }
-    List<RuntimeConstraint> constraints = request.without(group, MoveAndBan::isMove);
-    constraints.add(requested);
-    ClusterRecord next = request.resetMoveLimit(group).withConstraints(constraints);
+    ClusterRecord next = withOnlyMove(requested);
     PlacementPreview after = request.preview().with(next);
     if (request.preview().isKnown()
         && after
@@ -163,9 +161,9 @@ final class MoveAndBan {
     if (requested.until() == null || !request.preview().isKnown()) {
       return "";
     }
-    List<RuntimeConstraint> left =
-        next.constraints().stream().filter(constraint -> !constraint.equals(requested)).toList();
-    ClusterRecord over = arrived(next, requested.group(), requested.node()).withConstraints(left);
+    ClusterRecord over =
+        RuntimeConstraints.remove(
+            arrived(next, requested.group(), requested.node()), requested::equals);
     return request
         .preview()
         .with(over)
@@ -216,11 +214,8 @@ final class MoveAndBan {
     if (same.isPresent()) {
       return new Unchanged(name + " is banned from " + node + " already, " + ends(same.get()));
     }
-    List<RuntimeConstraint> constraints =
-        request.without(name, b -> isBanOn(b, node) || (isMove(b) && b.isOn(node)));
-    constraints.add(requested);
     return request.granted(
-        request.resetMoveLimit(name).withConstraints(constraints),
+        RuntimeConstraints.add(cleared(name, node), requested),
         name + " is banned from " + node + " " + ends(requested));
   }
 
@@ -234,17 +229,13 @@ final class MoveAndBan {
     if (node != null && !request.knows(node)) {
       return request.unknownNode(node);
     }
-    List<RuntimeConstraint> left =
-        request.without(
-            name,
-            constraint ->
-                !constraint.kind().isFailure() && (node == null || constraint.isOn(node)));
-    int gone = request.record().constraints().size() - left.size();
+    ClusterRecord next = cleared(name, node);
+    int gone = request.record().constraints().size() - next.constraints().size();
     return gone == 0
         ? new Unchanged(
             "no move or ban of " + name + (node == null ? "" : " on " + node) + " is in force")
         : request.granted(
-            request.resetMoveLimit(name).withConstraints(left),
+            next,
             "%d %s of %s cleared"
                 .formatted(gone, gone == 1 ? "move or ban" : "moves and bans", name));
   }
@@ -256,16 +247,19 @@ final class MoveAndBan {
             && Boolean.TRUE.equals(move.drill()));
   }
 
-  private static boolean isMove(RuntimeConstraint constraint) {
-    return constraint.kind().isMove();
+  /** Returns the record with this move in place of the group's former ones. */
+  private ClusterRecord withOnlyMove(RuntimeConstraint move) {
+    ClusterRecord record = request.resetMoveLimit(move.group());
+    return RuntimeConstraints.add(
+        RuntimeConstraints.end(record, Ending.NEW_MOVE, c -> c.group().equals(move.group())), move);
   }
 
-  private static boolean isBanOn(RuntimeConstraint constraint, String node) {
-    return constraint.kind() == Kind.BAN && constraint.isOn(node);
-  }
-
-  private static boolean isOf(RuntimeConstraint constraint, String group, String node) {
-    return constraint.group().equals(group) && isBanOn(constraint, node);
+  /** Returns the record without a group's moves and bans on a node; null: on all nodes. */
+  private ClusterRecord cleared(String group, @Nullable String node) {
+    return RuntimeConstraints.end(
+        request.resetMoveLimit(group),
+        Ending.CLEAR,
+        c -> c.group().equals(group) && (node == null || c.isOn(node)));
   }
 
   /** Finds an equal constraint that is in force and lasts as long as the requested one. */

@@ -17,7 +17,8 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
@@ -66,13 +67,28 @@ public final class Operations {
    */
   public static OperationResult decide(
       Evidence evidence, OperatorCommand command, @Nullable String by) {
-    ClusterRecord released = KeptGroups.releasedBy(evidence.record(), command);
+    ClusterRecord released = withoutFailedAttempts(evidence.record(), command);
     var request = new Request(evidence.with(released), command, by);
     OperationResult result = new Operations(request).decide();
-    // The node is on standby already, but its group could not leave. The repeat tries again.
-    return result instanceof Unchanged(String message) && !released.equals(evidence.record())
-        ? request.granted(released, message + "; a group whose move had failed may move again")
+    // The node is banned already, but its group could not leave. The repeat tries again.
+    if (result instanceof Unchanged(String message) && !released.equals(evidence.record())) {
+      result =
+          request.granted(released, message + "; a group whose move had failed may move again");
+    }
+    return result instanceof Granted granted
+        ? LastServer.guard(evidence, command, granted)
         : result;
+  }
+
+  /** Returns the record without the outcome of the switchovers that a command asks for again. */
+  private static ClusterRecord withoutFailedAttempts(
+      ClusterRecord record, OperatorCommand command) {
+    Map<String, Assignment> groups = new TreeMap<>(record.groups());
+    groups.replaceAll((name, now) ->
+        !now.isOnProbation() && KeptGroups.isMovedBy(record, command, name)
+            ? now.withProbation(null)
+            : now);
+    return KeptGroups.releasedBy(record.withGroups(groups), command);
   }
 
   /**
@@ -313,10 +329,10 @@ public final class Operations {
                 .withFailures(forgiven(known.failures(), resources))
                 .withFitness(group.name(), known.fitness(group.name()).withCleanup())
             : known);
-    List<RuntimeConstraint> left = new ArrayList<>(before.constraints());
-    left.removeIf(c ->
-        c.group().equals(group.name()) && c.kind().isFailure() && (node == null || c.isOn(node)));
-    return request.resetMoveLimit(before, group.name()).withNodes(nodes).withConstraints(left);
+    return RuntimeConstraints.end(
+        request.resetMoveLimit(before, group.name()).withNodes(nodes),
+        Ending.CLEANUP,
+        c -> c.group().equals(group.name()) && (node == null || c.isOn(node)));
   }
 
   private static Map<String, Failures> forgiven(

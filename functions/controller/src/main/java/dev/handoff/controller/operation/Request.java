@@ -7,7 +7,6 @@ import dev.handoff.controller.operation.OperationResult.Refused;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -16,12 +15,10 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,13 +129,6 @@ final class Request {
     return record.group(group).hold() instanceof Hold.MoveLimitReached limited
         ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, limited))
         : touched;
-  }
-
-  List<RuntimeConstraint> without(String group, Predicate<RuntimeConstraint> dropped) {
-    return new ArrayList<>(
-        record().constraints().stream()
-            .filter(constraint -> !(constraint.group().equals(group) && dropped.test(constraint)))
-            .toList());
   }
 
   Refused unknownGroup(String name) {

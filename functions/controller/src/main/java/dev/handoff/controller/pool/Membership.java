@@ -8,6 +8,7 @@ import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.PoolMember;
 import dev.handoff.controller.record.PoolMember.Stage;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.ClusterEvent.MemberChanged;
 import dev.handoff.events.ClusterEvent.MemberChanged.Change;
 import dev.handoff.events.spec.LinkSpec;
@@ -195,10 +196,9 @@ public final class Membership {
     known.remove(node);
     setNodes(record.spec().nodes().stream().filter(other -> !other.name().equals(node)));
     record =
-        record
+        RuntimeConstraints.remove(record, c -> c.isOn(node))
             .withNodes(known)
-            .withMember(node, member.withRemoval(now))
-            .withConstraints(record.constraints().stream().filter(c -> !c.isOn(node)).toList());
+            .withMember(node, member.withRemoval(now));
   }
 
   private void admit(PoolSpec pool) {

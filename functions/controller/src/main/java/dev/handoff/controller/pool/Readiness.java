@@ -10,6 +10,7 @@ import dev.handoff.controller.record.Fallback;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.PoolMember;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.selection.IneligibilityReasons;
 import dev.handoff.controller.selection.PlacementInput;
 import dev.handoff.events.Beat;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 /** Decides when a pool may go on: whether a new member could take over, and an old one may go. */
 public final class Readiness {
   /** How long a member must have been up before its failures and missing proofs are ignored. */
-  private static final Duration PROBATION = Duration.ofMinutes(1);
+  private static final Duration MIN_UPTIME = Duration.ofMinutes(1);
 
   private final ClusterRecord record;
   private final Map<String, LivenessVerdict> verdicts;
@@ -117,9 +118,7 @@ public final class Readiness {
     Map<String, Failures> failures = new TreeMap<>(record.node(node).failures());
     failures.replaceAll(
         (service, known) -> isRetried(record, service, known) ? known.withAllForgiven() : known);
-    ClusterRecord forgiven =
-        record.withConstraints(
-            record.constraints().stream().filter(mark -> !mark.isFailedStartOn(node)).toList());
+    ClusterRecord forgiven = RuntimeConstraints.remove(record, mark -> mark.isFailedStartOn(node));
     return failures.isEmpty()
         ? forgiven
         : forgiven.withNode(node, record.node(node).withFailures(failures));
@@ -149,7 +148,7 @@ public final class Readiness {
     PoolMember member = record.members().get(node);
     Instant since = member == null ? null : member.upSince();
     return since != null
-        && !now.isBefore(since.plus(PROBATION))
+        && !now.isBefore(since.plus(MIN_UPTIME))
         && record.node(node).failures().values().stream().noneMatch(known -> known.isRecent(now));
   }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param holders the nodes that may run the group, by name. The constructor adds the owner in every
  *     phase that orders it to start, so a holder is always committed before its order is sent
  * @param fallback null: no route of the group belongs to a NAT gateway
- * @param probation null: no {@code handoff standby} waits for the owner, or has failed
+ * @param probation null: no switchover is being verified, or has failed
  * @param copies what keeps a new group waiting for an agreement; null: nothing does
  */
 @RecordBuilder
@@ -101,7 +101,12 @@ public record Assignment(
         null);
   }
 
-  /** Returns whether the group may still return to a node on standby. */
+  /** Returns whether a switchover away from this node may still be rolled back. */
+  public boolean mayRollBackTo(String node) {
+    return probation != null && !probation.over() && probation.from().equals(node);
+  }
+
+  /** Returns whether a switchover may still be rolled back. */
   public boolean isOnProbation() {
     return probation != null && !probation.over();
   }

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param groups who owns each group of the spec, by name
  * @param members what is known of each member of a pool, by name
  * @param peers what the nodes are told about each other; empty: they use no link
- * @param constraints operators' preferences and bans that have not expired
+ * @param constraints the moves, bans and marks of failures; see {@link RuntimeConstraints}
  * @param maintenance while true nothing is moved
  * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
  * @param hold why the whole cluster is on hold, if it is
@@ -190,6 +191,15 @@ public record ClusterRecord(
     Map<String, NodeRecord> next = new TreeMap<>(nodes);
     next.put(name, node);
     return withNodes(next);
+  }
+
+  /** Returns a copy in which a node's fitness for a group is changed. */
+  public ClusterRecord withFitness(String node, String group, UnaryOperator<Fitness> change) {
+    Fitness before = node(node).fitness(group);
+    Fitness after = change.apply(before);
+    return after.equals(before) || spec.node(node).isEmpty()
+        ? this
+        : withNode(node, node(node).withFitness(group, after));
   }
 
   public ClusterRecord withGroup(String name, Assignment group) {
@@ -440,6 +450,19 @@ public record ClusterRecord(
         && incident(Incidents.ofGroup(name))
             .filter(open -> moving.handover().begun().isAfter(open.since().plusSeconds(30)))
             .isPresent();
+  }
+
+  /**
+   * Returns the probation that sends a group away from a node which has failed it. That may be the
+   * probation of a group that has to run beside this one.
+   */
+  public Optional<Probation> failedProbation(String group, String node) {
+    return groups.entrySet().stream()
+        .filter(each -> each.getValue().isOnProbation())
+        .filter(each -> spec.colocatedWith(Set.of(group)).contains(each.getKey()))
+        .map(each -> Objects.requireNonNull(each.getValue().probation()))
+        .filter(probation -> node.equals(probation.failedOn()))
+        .findFirst();
   }
 
   /** Returns whether an evaluation has to end a probation soon. */

@@ -1,79 +1,57 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the present boot of a node has shown about its fitness for one group.
+ * What a node has shown about its fitness for one group. Time alone clears none of its failures.
  *
  * @param readySince when an evaluation first saw the node ready, without a break since; null: it is
  *     not ready, or the spec has no failback delay
- * @param setbacks how many moves to the node have failed in a row
- * @param pausedUntil until then a group that serves does not move there; null: there is no setback
- * @param reachedBy the id of the group's check from outside that has passed while the node was its
- *     owner, in any boot; null: none has
- * @param unreachedSince when an evaluation first saw that check fail on this owner, without a break
- *     since; null: it does not fail
- * @param cameFrom the node from which a switchover has brought the group, until the check passes
- *     here; otherwise null
- * @param asBackup what the check from outside finds while the node is a backup; null: it has never
- *     passed there in that role
+ * @param setback null: the group's last attempt on the node has not failed, or that was cleared
+ * @param outside null: the group's outside check has shown nothing about the node
  */
 @RecordBuilder
 public record Fitness(
-    @Nullable Instant readySince,
-    int setbacks,
-    @Nullable Instant pausedUntil,
-    @Nullable String reachedBy,
-    @Nullable Instant unreachedSince,
-    @Nullable String cameFrom,
-    @Nullable BackupReach asBackup)
+    @Nullable Instant readySince, @Nullable Setback setback, @Nullable OutsideResult outside)
     implements FitnessBuilder.With {
 
-  public static final Fitness NONE = new Fitness(null, 0, null, null, null, null, null);
+  public static final Fitness NONE = new Fitness(null, null, null);
 
-  /** With the default window of an hour, the longest pause is 32 hours. */
-  private static final int MAX_DOUBLINGS = 5;
-
-  public boolean isPaused(Instant now) {
-    return pausedUntil != null && now.isBefore(pausedUntil);
-  }
-
-  /** Returns a copy with one more setback, whose pause is twice that of the one before. */
-  public Fitness withSetback(Instant now, Duration firstPause) {
-    Duration pause = firstPause.multipliedBy(1L << Math.min(setbacks, MAX_DOUBLINGS));
-    return isPaused(now) ? this : withSetbacks(setbacks + 1).withPausedUntil(now.plus(pause));
-  }
-
-  /** Returns a copy without setbacks. */
-  public Fitness withoutSetbacks() {
-    return withSetbacks(0).withPausedUntil(null);
-  }
+  /**
+   * A failed start or a failed probation. It lasts until the group starts on the node, the node
+   * reboots, one of the services is changed, or an operator runs a cleanup.
+   *
+   * @param at when it happened, by the controller's clock
+   * @param why what went wrong, as a phrase
+   * @param inSwitchover whether it has interrupted a group that served on another node
+   */
+  public record Setback(Instant at, String why, @OmittedIfFalse boolean inSwitchover) {}
 
   /**
    * Returns what outlasts a reboot. The only node on which the check has passed reboots, and its
-   * successor drops clients. If the pass were forgotten, nobody would be told.
+   * successor drops clients. If the pass were forgotten, nobody would be alerted.
    */
   public Fitness withNewBoot() {
-    return NONE.withReachedBy(reachedBy)
-        .withAsBackup(asBackup == null ? null : asBackup.withoutResult());
+    return NONE.withOutside(
+        outside == null ? null : outside.withoutFailure().withPassesAsBackup(false));
   }
 
-  /** Returns a copy without setbacks, in which a check that does not pass has to pass anew. */
+  /** Returns a copy without failures. An outside check that still fails counts again. */
   public Fitness withCleanup() {
-    return withoutSetbacks().withAsBackup(asBackup != null && asBackup.passes() ? asBackup : null);
+    return withSetback(null).withOutside(outside == null ? null : outside.withoutFailure());
   }
 
-  /** Returns why the node does not answer as a backup, once that counts; otherwise empty. */
-  public Optional<String> unreachedAsBackup() {
-    return Optional.ofNullable(asBackup).flatMap(BackupReach::finding);
+  /** Returns the outside check's lasting failure on the node; empty: there is none. */
+  public Optional<OutsideResult.Finding> finding() {
+    return Optional.ofNullable(outside).map(OutsideResult::finding);
   }
 
-  /** Returns a copy in which this check from outside has just passed. */
-  public Fitness withPassOf(String check) {
-    return withReachedBy(check).withUnreachedSince(null).withCameFrom(null);
+  /** Returns since when the outside check fails on the node; empty: no node reports that. */
+  public Optional<Instant> failingSince() {
+    return Optional.ofNullable(outside).map(OutsideResult::failingSince);
   }
 }

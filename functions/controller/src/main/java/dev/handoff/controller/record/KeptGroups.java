@@ -3,16 +3,14 @@ package dev.handoff.controller.record;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * The groups that stay on a node because a switchover away from it has failed. Placement takes such
- * a group to be on that node, and overlooks standby, bans and drains there. Failures and the spec
+ * The groups that stay on a node because the cloud has failed a switchover away from it. Placement
+ * takes such a group to be on that node, and overlooks bans and drains there. Failures and the spec
  * count as ever, so the group still fails over.
  */
 public final class KeptGroups {
@@ -32,40 +30,7 @@ public final class KeptGroups {
 
   /** Returns the record without the marks that a command ends. It asks for another attempt. */
   public static ClusterRecord releasedBy(ClusterRecord record, OperatorCommand command) {
-    // A script repeats 'standby' while the group is on its way back. Nothing is served then, so
-    // nobody would be asked before the group is left on the failed node, or on none.
-    if (command instanceof OperatorCommand.Standby(String node) && awaitsReturn(record, node)) {
-      return record;
-    }
-    List<RuntimeConstraint> left =
-        record.constraints().stream().filter(mark -> !concerns(record, command, mark)).toList();
-    Map<String, Assignment> groups = new TreeMap<>(record.groups());
-    groups.replaceAll((name, now) -> {
-      Probation probation = now.probation();
-      return probation != null
-              && probation.over()
-              && concerns(
-                  record, command, new RuntimeConstraint(name, probation.from(), Kind.KEPT, null))
-          ? now.withProbation(null)
-          : now;
-    });
-    return record.withConstraints(left).withGroups(groups);
-  }
-
-  /** Returns whether a group is on its way back to a node, because its successor has failed. */
-  private static boolean awaitsReturn(ClusterRecord record, String node) {
-    return record.constraints().stream()
-        .filter(mark -> mark.kind() == Kind.KEPT && mark.isOn(node))
-        .anyMatch(mark ->
-            failedTakeover(record, mark).isPresent()
-                && record.group(mark.group()).phase().handoverUnderWay() != null);
-  }
-
-  /** Returns the probations that have failed, of a group and of those that run beside it. */
-  public static Stream<Probation> failedProbations(ClusterRecord record, String group) {
-    return record.spec().colocatedWith(Set.of(group)).stream()
-        .flatMap(name -> Stream.ofNullable(record.group(name).probation()))
-        .filter(probation -> probation.failure() != null);
+    return RuntimeConstraints.remove(record, mark -> concerns(record, command, mark));
   }
 
   /**
@@ -75,22 +40,23 @@ public final class KeptGroups {
     return record.constraints().stream()
         .filter(mark -> movesGroups(command) && concerns(record, command, mark))
         .findFirst()
-        .map(mark -> failure(record, mark));
+        .map(mark -> failure(record, mark) + describeWithdrawal(record, command));
+  }
+
+  /** Returns the end of the error of a {@code standby} that is no longer in force; or nothing. */
+  public static String describeWithdrawal(ClusterRecord record, OperatorCommand command) {
+    return command instanceof OperatorCommand.Standby(String node, _)
+            && !record.node(node).standby()
+        ? ". The standby of %1$s is withdrawn, so do not shut %1$s down".formatted(node)
+        : "";
   }
 
   private static String failure(ClusterRecord record, RuntimeConstraint mark) {
     if (isOnItsNode(record, mark)) {
-      return "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(record, mark));
+      return "%s still serves %s: %s".formatted(mark.node(), mark.group(), describe(mark));
     }
-    String why =
-        failedTakeover(record, mark)
-            .orElse("the cloud did not complete the move of " + mark.group());
-    return "%s, and the group has not returned to %s; 'handoff status' shows what it waits for"
-        .formatted(why, mark.node());
-  }
-
-  private static Optional<String> failedTakeover(ClusterRecord record, RuntimeConstraint mark) {
-    return failedProbations(record, mark.group()).findFirst().map(Probation::failure);
+    return "the cloud did not complete the move of %s, and the group has not returned to %s; 'handoff status' shows what it waits for"
+        .formatted(mark.group(), mark.node());
   }
 
   /**
@@ -109,17 +75,27 @@ public final class KeptGroups {
         || command instanceof OperatorCommand.Standby;
   }
 
+  /** Returns whether a {@code move}, {@code ban} or {@code standby} is about a group. */
+  public static boolean isMovedBy(ClusterRecord record, OperatorCommand command, String group) {
+    Assignment now = record.group(group);
+    Phase.Handover handover = now.phase().handoverUnderWay();
+    return switch (command) {
+      case OperatorCommand.Move move -> isTied(record, move.group(), group);
+      case OperatorCommand.Ban ban -> isTied(record, ban.group(), group);
+      case OperatorCommand.Standby(String node, _) ->
+          node.equals(now.owner())
+              || (handover != null && node.equals(handover.from()))
+              || (now.probation() != null && node.equals(now.probation().from()));
+      default -> false;
+    };
+  }
+
   /** Says why the group of a mark stays, and what follows. */
-  public static String describe(ClusterRecord record, RuntimeConstraint mark) {
-    Optional<String> failure = failedTakeover(record, mark).filter(_ -> mark.until() == null);
-    if (failure.isPresent()) {
-      return "the group has returned because %s. Do not shut %s down. Fix that, and then run '%s', which moves the group again"
-          .formatted(failure.get(), mark.node(), mark.undo());
-    }
+  public static String describe(RuntimeConstraint mark) {
     return mark.until() == null
-        ? "the cloud did not complete its move, and Handoff does not try again until you run '%s'; then repeat a 'handoff move'"
+        ? "the cloud did not complete its move, and Handoff does not try again until you run '%s'; then repeat a 'handoff move' or 'handoff standby'"
             .formatted(mark.undo())
-        : "the cloud refused the dry run of its move or did not answer, so nothing was stopped; Handoff asks again each minute";
+        : "the cloud refused the dry run of its move or did not answer, so nothing was stopped; for a ban, a drain or a failback, Handoff asks again each minute";
   }
 
   private static boolean concerns(
@@ -139,7 +115,7 @@ public final class KeptGroups {
   }
 
   /** Returns whether a group is the one that a command names, or has to run beside that one. */
-  public static boolean isTied(ClusterRecord record, String named, String other) {
+  private static boolean isTied(ClusterRecord record, String named, String other) {
     String group = record.spec().groupOf(named).map(GroupSpec::name).orElse(named);
     return record.spec().colocatedWith(Set.of(group)).contains(other);
   }

@@ -162,11 +162,6 @@ public record NodeRecord(
     return withFitnessByGroup(all);
   }
 
-  /** Returns a copy in which no failed move of the group delays the next one. */
-  public NodeRecord withoutSetbacks(String group) {
-    return withFitness(group, fitness(group).withoutSetbacks());
-  }
-
   /**
    * Whether the node has shut down or is unreachable. A node that was never seen may still run
    * services of a destroyed cluster with the same name.

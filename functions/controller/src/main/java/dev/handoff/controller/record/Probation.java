@@ -7,16 +7,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a group that has left a node because of {@code handoff standby}, and that may still
- * return to it. It is dropped when the new owner has served for {@link #LENGTH}. After a failure it
- * is kept, so that the command and {@code status} can say what has happened.
+ * The state of a switchover that may still be rolled back. It is dropped when the new owner has
+ * served for {@link #LENGTH} and has passed the outside check. After a failure it is kept, so that
+ * the command can say what has happened.
  *
- * @param from the node on standby
+ * @param from the former owner
  * @param since when the group was first sent away from it
  * @param until when the present owner will have served for long enough; null: it does not serve yet
  * @param failedOn the last new owner that has failed; null: none
  * @param failure what went wrong on a new owner, as a phrase that names it; null: nothing
- * @param over whether nothing returns any more
+ * @param over whether nothing is rolled back any more
  */
 @RecordBuilder
 public record Probation(
@@ -31,7 +31,7 @@ public record Probation(
   /** A server with a broken configuration usually exits within this time. */
   public static final Duration LENGTH = Duration.ofSeconds(10);
 
-  /** Returns a probation that begins now, for a group that is to leave a node on standby. */
+  /** Returns a probation that begins now, for a group that is to leave its owner. */
   public static Probation of(String from, Instant since) {
     return new Probation(from, since, null, null, null, false);
   }

@@ -4,6 +4,7 @@ import dev.handoff.events.Requester;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,70 +14,136 @@ import org.jspecify.annotations.Nullable;
  * @param until when it expires; null: it lasts until it is cleared
  * @param requester who has asked for a ban, or for a move that is not fulfilled yet; null: not
  *     known
+ * @param since when the cloud last refused the node; null for all other kinds
  */
 public record RuntimeConstraint(
-    String group, String node, Kind kind, @Nullable Instant until, @Nullable Requester requester) {
+    String group,
+    String node,
+    Kind kind,
+    @Nullable Instant until,
+    @Nullable Requester requester,
+    @Nullable Instant since) {
 
   public RuntimeConstraint(String group, String node, Kind kind, @Nullable Instant until) {
     this(group, node, kind, until, null);
   }
 
-  /** The source of a constraint, and the sign of its score. */
+  public RuntimeConstraint(
+      String group,
+      String node,
+      Kind kind,
+      @Nullable Instant until,
+      @Nullable Requester requester) {
+    this(group, node, kind, until, requester, null);
+  }
+
+  /** An event that ends some kinds of constraints before they expire. */
+  public enum Ending {
+    /** {@code handoff clear}. */
+    CLEAR,
+    /** Another {@code handoff move} of the group. */
+    NEW_MOVE,
+    /** {@code handoff cleanup}. */
+    CLEANUP,
+    /** A reboot of the node. */
+    REBOOT,
+    /** Any change of the spec. */
+    NEW_SPEC,
+    /** A changed definition of one of the group's services. */
+    NEW_SERVICE,
+    /** A change of the group's addresses, or of the node's interface. */
+    NEW_ADDRESS
+  }
+
+  /**
+   * The source of a constraint, its precedence, and the events that end it. If constraints leave a
+   * group nowhere to run, placement ignores them one by one, from the lowest precedence upwards.
+   */
   public enum Kind {
-    /** An operator's move that has been fulfilled: plus infinity. */
-    PREFER,
     /**
-     * An operator's move to the node: plus infinity, and until the group has arrived its stickiness
-     * does not hold it. Then it becomes {@link #PREFER}.
+     * The cloud may take the node away, so groups avoid it. It is derived from the node's notice,
+     * and never stored.
      */
-    MOVE,
+    AT_RISK(1),
     /**
-     * An operator's move away from the node: minus infinity for as long as another node may run the
-     * whole group. Once the group has arrived elsewhere it becomes {@link #PREFER} of that node.
+     * An operator's move away from the node. Once the group has passed its probation on another
+     * node, it becomes {@link #PREFER} of that node.
      */
-    AWAY,
+    AWAY(2, Ending.CLEAR, Ending.NEW_MOVE),
     /**
-     * The cloud will take the node away: minus infinity for as long as another node may run the
-     * group. It is derived from the node's notice, and never stored.
+     * The group's outside check has failed on the node, so the group avoids it. It is derived from
+     * the node's {@link OutsideResult}. Only {@code on-fail: move} stores it, to move just once;
+     * then it also ends when the node is the owner and the check does not fail.
      */
-    DRAIN,
-    /** An operator's ban: minus infinity. */
-    BAN,
+    NOT_REACHED(3, Ending.CLEANUP, Ending.REBOOT),
+    /** Like {@link #AT_RISK}, but the node will surely go within minutes. */
+    DRAIN(4),
     /**
-     * The node did not start the group within its time: minus infinity. It ends like a fail-count:
-     * by the failure-timeout, a reboot or a cleanup.
+     * The cloud refused to move an address to the node, so the group avoids it. It also ends when a
+     * move there succeeds.
      */
-    START_FAILED,
+    ADDRESS_REFUSED(5, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_ADDRESS),
     /**
-     * The cloud refused to move an address to the node: minus infinity for as long as another node
-     * may run the group. It ends when a move there succeeds, or by a reboot or a cleanup.
+     * An operator's move to the node. Until the group has arrived its stickiness does not hold it.
+     * Then the constraint becomes {@link #PREFER}.
      */
-    ADDRESS_REFUSED,
+    MOVE(6, Ending.CLEAR, Ending.NEW_MOVE),
+    /** An operator's move to the node that has been fulfilled. */
+    PREFER(Kind.FIRM, Ending.CLEAR, Ending.NEW_MOVE),
+    /** An operator's ban. */
+    BAN(Kind.FIRM, Ending.CLEAR),
     /**
-     * The group's check from outside failed on the node: minus infinity for as long as another node
-     * may run the group. It ends when the node is the owner and the check does not fail, or by a
-     * reboot or a cleanup.
+     * The node did not start the group, or failed its probation. It bars the node like a fail-count
+     * at its threshold, and expires like one.
      */
-    NOT_REACHED,
+    START_FAILED(Kind.FIRM, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SERVICE),
     /**
-     * A switchover away from the node has failed, so the group stays there even on standby or under
-     * a ban. It expires if only the dry run has failed. Otherwise it ends when an operator acts, or
-     * when a failure takes the group away.
+     * The cloud has failed a switchover away from the node, so the group stays there. It also ends
+     * when a command asks for another attempt, or a failure takes the group away; see {@link
+     * KeptGroups}.
      */
-    KEPT;
+    KEPT(Kind.FIRM, Ending.CLEANUP, Ending.REBOOT, Ending.NEW_SPEC);
+
+    private static final int FIRM = Integer.MAX_VALUE;
+
+    private final int precedence;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of returns an immutable set.
+    private final Set<Ending> endings;
+
+    Kind(int precedence, Ending... endings) {
+      this.precedence = precedence;
+      this.endings = Set.of(endings);
+    }
+
+    /** Returns the precedence, from 1 upwards. The lowest gives way first. */
+    public int precedence() {
+      return precedence;
+    }
+
+    /** Returns whether placement ignores the constraint while it cannot be fulfilled. */
+    public boolean givesWay() {
+      return precedence != FIRM;
+    }
+
+    boolean isEndedBy(Ending event) {
+      return endings.contains(event);
+    }
 
     /** Returns whether the constraint comes from an operator's move. */
     public boolean isMove() {
-      return this == PREFER || this == MOVE || this == AWAY;
+      return isEndedBy(Ending.NEW_MOVE);
     }
 
-    /**
-     * Returns whether the controller has set the constraint after a failure, so that a cleanup ends
-     * it.
-     */
+    /** Returns whether the controller has set the constraint after a failure. */
     public boolean isFailure() {
-      return this == START_FAILED || this == ADDRESS_REFUSED || this == NOT_REACHED || this == KEPT;
+      return isEndedBy(Ending.CLEANUP);
     }
+  }
+
+  /** Returns the mark of a node to which the cloud has just refused to move an address. */
+  public static RuntimeConstraint refused(String group, String node, Instant now) {
+    return new RuntimeConstraint(group, node, Kind.ADDRESS_REFUSED, null, null, now);
   }
 
   /** Returns the ban after a failed start. It ends with the group's shortest failure-timeout. */
@@ -89,6 +156,10 @@ public record RuntimeConstraint(
             .map(now::plus)
             .orElse(null);
     return new RuntimeConstraint(group.name(), node, Kind.START_FAILED, until);
+  }
+
+  public boolean is(Kind otherKind, String otherGroup, String otherNode) {
+    return kind == otherKind && group.equals(otherGroup) && isOn(otherNode);
   }
 
   public boolean isFailedStartOn(String otherNode) {

@@ -42,7 +42,7 @@ record ConstraintsInForce(
   private boolean isOverlooked(RuntimeConstraint constraint) {
     return constraint.node().equals(kept.get(constraint.group()))
         && switch (constraint.kind()) {
-          case BAN, AWAY, DRAIN, ADDRESS_REFUSED, KEPT -> true;
+          case BAN, AWAY, AT_RISK, DRAIN, ADDRESS_REFUSED, KEPT -> true;
           case PREFER, MOVE, START_FAILED, NOT_REACHED -> false;
         };
   }
@@ -107,7 +107,7 @@ record ConstraintsInForce(
               Origin.PREFER,
               constraint.until());
       case BAN -> banned("cli-ban-" + end, constraint, Origin.BAN);
-      case DRAIN -> banned("drain-" + end, constraint, Origin.DRAINING);
+      case AT_RISK, DRAIN -> banned("drain-" + end, constraint, Origin.DRAINING);
       case AWAY -> banned("cli-away-" + end, constraint, Origin.AWAY);
       case ADDRESS_REFUSED -> banned("address-refused-" + end, constraint, Origin.ADDRESS_REFUSED);
       case NOT_REACHED -> banned("not-reached-" + end, constraint, Origin.NOT_REACHED);

@@ -5,11 +5,11 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +59,8 @@ public final class ExpiryWarnings {
       RuntimeConstraint constraint,
       Map<String, LivenessVerdict> verdicts,
       Instant now) {
-    List<RuntimeConstraint> left =
-        record.constraints().stream().filter(other -> !other.equals(constraint)).toList();
-    ClusterRecord over = Moves.inForce(record.withConstraints(left), verdicts, now);
+    ClusterRecord over =
+        Moves.inForce(RuntimeConstraints.remove(record, constraint::equals), verdicts, now);
     return Placement.place(PlacementInput.of(over, verdicts, now))
         .unit(constraint.group())
         .flatMap(UnitPlacement::node)

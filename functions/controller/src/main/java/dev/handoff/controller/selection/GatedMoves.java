@@ -11,6 +11,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Notice;
 import dev.handoff.events.spec.GroupSpec;
@@ -142,9 +143,7 @@ record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, I
   }
 
   private Placed banning(Placed placed, Stream<RuntimeConstraint> bans) {
-    List<RuntimeConstraint> constraints =
-        Stream.concat(placed.asked().constraints().stream(), bans).distinct().toList();
-    return Placed.of(placed.asked().withConstraints(constraints), verdicts, now);
+    return Placed.of(RuntimeConstraints.add(placed.asked(), bans), verdicts, now);
   }
 
   private boolean stopsNothing(Placed before, Placed after) {
@@ -160,6 +159,7 @@ record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, I
     Beat beat = beat(assignment.owner()).orElse(null);
     if (beat == null
         || !group.isManaged()
+        || record.failedProbation(group.name(), beat.node()).isPresent()
         || !(handover == null
             || assignment.isMovingAhead()
             || handover.cause().movesOnlyAddresses())) {
@@ -193,7 +193,7 @@ record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, I
   private boolean mayBothBeLost(GroupSpec group, Beat target) {
     return Liveness.looksOld(record, target, now)
         && beat(owner(group)).filter(owner -> Liveness.looksOld(record, owner, now)).isPresent()
-        && demanded(group, target) == SwitchoverGate.REACHED;
+        && demanded(group, target) == SwitchoverGate.STEADY;
   }
 
   private SwitchoverGate demanded(GroupSpec group, Beat target) {
@@ -202,13 +202,10 @@ record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, I
         beat(owner(group))
             .flatMap(owner -> new ProbeBans(record.spec(), group).failedProbe(owner, target))
             .isPresent();
-    if (isAsked(group) || failsOver) {
+    if (isAsked(group) || failsOver || Moves.ranksLast(record, group.name(), owner(group))) {
       return SwitchoverGate.INSPECTED;
     }
-    if (notice == null) {
-      return SwitchoverGate.REACHED;
-    }
-    return notice.isFinal() ? SwitchoverGate.NOT_FAILED : SwitchoverGate.STEADY;
+    return notice != null && notice.isFinal() ? SwitchoverGate.NOT_FAILED : SwitchoverGate.STEADY;
   }
 
   /** Returns whether an operator moves the group, or one with which it is colocated. */

@@ -2,7 +2,9 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord.Failures;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.events.Cause;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Explanation;
@@ -116,8 +118,11 @@ public final class IneligibilityReasons {
           new Reason("on standby, because " + failed + " failed there", cleanup(failed, node)));
     }
     Set<Reason> obstacles = new LinkedHashSet<>();
-    Optional<String> unreached = record.node(node).fitness(group.unit()).unreachedAsBackup();
-    unreached.ifPresent(finding -> obstacles.add(new Reason(finding, null)));
+    Fitness fitness = record.node(node).fitness(group.unit());
+    Optional<String> unreached = fitness.finding().map(OutsideResult.Finding::describe);
+    // While the check goes on, it notices a repair by itself.
+    String remedy = fitness.failingSince().isPresent() ? null : cleanup(group.unit(), node);
+    unreached.ifPresent(finding -> obstacles.add(new Reason(finding, remedy)));
     for (MemberExplanation member : group.members()) {
       for (Term term : score(member, node).terms()) {
         boolean isSaid =

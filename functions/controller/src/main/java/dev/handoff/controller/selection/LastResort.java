@@ -10,6 +10,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
@@ -21,7 +22,6 @@ import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,11 +232,11 @@ final class LastResort {
       givenUp(record, group, name).map(Service::name).forEach(left::remove);
       return where.test(name) ? node.withFailures(left) : node;
     });
-    List<RuntimeConstraint> constraints = new ArrayList<>(record.constraints());
-    constraints.removeIf(ban ->
-        ban.kind() == RuntimeConstraint.Kind.START_FAILED
-            && ban.group().equals(group.name())
-            && where.test(ban.node()));
-    return record.withNodes(nodes).withConstraints(constraints);
+    return RuntimeConstraints.remove(
+        record.withNodes(nodes),
+        ban ->
+            ban.kind() == RuntimeConstraint.Kind.START_FAILED
+                && ban.group().equals(group.name())
+                && where.test(ban.node()));
   }
 }

@@ -122,7 +122,7 @@ public record MoveFacts(
             .findFirst()
             .map(c ->
                 switch (c.kind()) {
-                  case BAN, START_FAILED, DRAIN, ADDRESS_REFUSED, NOT_REACHED ->
+                  case BAN, START_FAILED, AT_RISK, DRAIN, ADDRESS_REFUSED, NOT_REACHED ->
                       "the ban from " + c.node() + " expired";
                   case PREFER, MOVE, AWAY -> "the operator's move expired";
                   case KEPT -> "the cloud answers again";

@@ -1,14 +1,19 @@
 package dev.handoff.controller.selection;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Notice;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
@@ -16,33 +21,29 @@ import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies manual moves to placement. A move that cannot be fulfilled now blocks and stops nothing:
- * it has no effect until it can be fulfilled.
+ * Decides which runtime constraints placement follows. One that {@linkplain Kind#givesWay gives
+ * way} blocks and stops nothing: it has no effect until it can be fulfilled.
  */
 public final class Moves {
-
   private Moves() {}
 
   /**
-   * Returns the record with the operator constraints that placement must follow now. Expired ones
-   * are removed. A move to a node that cannot run the group becomes a preference. A move away that
-   * would stop the group is omitted, and so are a refusal by the cloud, the drain of a node, and
-   * the ban of a backup that is not reached.
+   * Returns the record with the stored and the derived constraints that placement must follow now.
+   * A move to a node that cannot run the group becomes a preference.
    */
   static ClusterRecord inForce(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    ClusterRecord candidate = withUnreachedBackups(withDrains(withoutExpired(record, now)));
+    ClusterRecord candidate =
+        RuntimeConstraints.add(RuntimeConstraints.expire(record, now), derived(record).stream());
     for (Optional<RuntimeConstraint> unsatisfiable = unsatisfiable(candidate, verdicts, now);
         unsatisfiable.isPresent();
         unsatisfiable = unsatisfiable(candidate, verdicts, now)) {
@@ -51,108 +52,112 @@ public final class Moves {
     return candidate;
   }
 
-  /**
-   * Returns the record with a constraint for each group and each node that has a notice. If all
-   * nodes have one, the first constraint gives way: that of the weakest notice, and among equals
-   * the owner's.
-   */
-  private static ClusterRecord withDrains(ClusterRecord record) {
-    List<RuntimeConstraint> all = new ArrayList<>();
-    for (Notice notice : Notice.values()) {
-      for (GroupSpec group : record.spec().groups()) {
-        String owner = record.group(group.name()).owner();
-        record.members().keySet().stream()
-            .filter(node -> record.noticeOf(node) == notice && group.isManaged())
-            .sorted(Comparator.comparing(node -> !node.equals(owner)))
-            .forEach(node -> all.add(new RuntimeConstraint(group.name(), node, Kind.DRAIN, null)));
+  /** Returns the constraints that follow from the cloud's notices and from outside checks. */
+  private static List<RuntimeConstraint> derived(ClusterRecord record) {
+    List<RuntimeConstraint> found = new ArrayList<>();
+    for (GroupSpec group : record.spec().groups()) {
+      for (NodeSpec node : record.spec().nodes()) {
+        Notice notice = record.noticeOf(node.name());
+        if (notice != null && group.isManaged()) {
+          Kind kind = notice.isFinal() ? Kind.DRAIN : Kind.AT_RISK;
+          found.add(new RuntimeConstraint(group.name(), node.name(), kind, null));
+        }
+        if (ranksLast(record, group.name(), node.name())) {
+          // To leave its owner, a group has to take along those that must run beside it.
+          Set<String> own = Set.of(group.name());
+          boolean leaves = node.name().equals(record.group(group.name()).owner());
+          for (String each : leaves ? record.spec().colocatedWith(own) : own) {
+            found.add(new RuntimeConstraint(each, node.name(), Kind.NOT_REACHED, null));
+          }
+        }
       }
     }
-    record.constraints().stream().filter(c -> c.kind() != Kind.DRAIN).forEach(all::add);
-    return record.withConstraints(all);
-  }
-
-  /** These constraints come first, so they are the first to give way: a drain goes ahead. */
-  private static ClusterRecord withUnreachedBackups(ClusterRecord record) {
-    return record.withConstraints(
-        Stream.concat(unreachedBackups(record).stream(), record.constraints().stream())
-            .distinct()
-            .toList());
-  }
-
-  /** Returns a constraint for each backup that is not reached, unless its group is on the way. */
-  static List<RuntimeConstraint> unreachedBackups(ClusterRecord record) {
-    List<RuntimeConstraint> found = new ArrayList<>();
-    record
-        .nodes()
-        .forEach((node, known) ->
-            known
-                .fitnessByGroup()
-                .forEach((group, fitness) -> {
-                  if (fitness.unreachedAsBackup().isPresent()
-                      && record.spec().group(group).isPresent()
-                      && !node.equals(record.group(group).destination())) {
-                    found.add(new RuntimeConstraint(group, node, Kind.NOT_REACHED, null));
-                  }
-                }));
     return found;
   }
 
-  /** Returns the record without expired operator constraints. */
-  public static ClusterRecord withoutExpired(ClusterRecord record, Instant now) {
-    List<RuntimeConstraint> left =
-        record.constraints().stream().filter(constraint -> !constraint.isOver(now)).toList();
-    return left.size() == record.constraints().size() ? record : record.withConstraints(left);
+  /** Returns whether a finding of the outside check makes a group avoid a node. */
+  static boolean ranksLast(ClusterRecord record, String group, String node) {
+    OutsideResult.Finding finding = record.node(node).fitness(group).finding().orElse(null);
+    Assignment now = record.group(group);
+    // The new owner's network is broken, which also made the former owner look closed.
+    if (finding == null || now.mayRollBackTo(node)) {
+      return false;
+    }
+    // The group had to go to a closed node, and the operator has opened the port. When the only
+    // other node comes back, the old finding must not move the group before a check has run.
+    return node.equals(now.owner())
+        ? finding.evicts() && finding.epoch() == now.epoch()
+        : !node.equals(now.destination());
   }
 
-  /** Finds a move that placement would not fulfil with all moves in force. */
+  /** Finds the weakest constraint that placement would not fulfil with all of them in force. */
   private static Optional<RuntimeConstraint> unsatisfiable(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    List<RuntimeConstraint> pending =
-        record.constraints().stream()
-            .filter(constraint ->
-                constraint.kind() == Kind.AWAY
-                    || constraint.kind() == Kind.DRAIN
-                    || constraint.kind() == Kind.ADDRESS_REFUSED
-                    || constraint.kind() == Kind.NOT_REACHED
-                    || isUnderWay(record, constraint))
-            .toList();
-    // A node whose service keeps failing may still serve at times. One without the address cannot.
-    Function<Kind, PlacementProblem> problem =
-        kind ->
-            kind == Kind.ADDRESS_REFUSED
-                ? LastResort.problem(record, verdicts, now)
-                : PlacementInput.of(record, verdicts, now);
-    Map<Kind, PlacementResult> placed = new EnumMap<>(Kind.class);
-    return pending.stream()
+    Map<PlacementProblem, PlacementResult> placed = new HashMap<>();
+    return record.constraints().stream()
+        .filter(c -> c.kind().givesWay() && (c.kind() != Kind.MOVE || isUnderWay(record, c)))
+        .sorted(weakestFirst(record))
         .filter(constraint ->
             !placed
-                .computeIfAbsent(constraint.kind(), problem.andThen(Placement::place))
+                .computeIfAbsent(alternatives(record, constraint, verdicts, now), Placement::place)
                 .unit(constraint.group())
                 .map(unit -> fulfils(record, unit, constraint))
                 .orElse(false))
         .findFirst();
   }
 
+  /** Among equals the owner's constraint gives way, so that the group stays where it is. */
+  private static Comparator<RuntimeConstraint> weakestFirst(ClusterRecord record) {
+    return Comparator.<RuntimeConstraint>comparingInt(c -> c.kind().precedence())
+        .thenComparing(RuntimeConstraint::since, Comparator.nullsFirst(Comparator.naturalOrder()))
+        .thenComparing(
+            c -> record.noticeOf(c.node()), Comparator.nullsFirst(Comparator.naturalOrder()))
+        .thenComparing(c -> !c.node().equals(record.group(c.group()).owner()));
+  }
+
+  /**
+   * Returns the problem that shows whether a group can do without the node of a constraint. A node
+   * whose service keeps failing may still serve at times, so it is better than one without the
+   * address, and than a closed backup. But that backup may be closed only to its peer, so it gets
+   * its turn once the outage has paged, and keeps the group until another node is healthy.
+   */
+  private static PlacementProblem alternatives(
+      ClusterRecord record,
+      RuntimeConstraint constraint,
+      Map<String, LivenessVerdict> verdicts,
+      Instant now) {
+    if (constraint.kind() != Kind.NOT_REACHED) {
+      return constraint.kind() == Kind.ADDRESS_REFUSED
+          ? LastResort.problem(record, verdicts, now)
+          : PlacementInput.of(record, verdicts, now);
+    }
+    GroupSpec group = record.spec().group(constraint.group()).orElseThrow();
+    String owner = record.group(group.name()).owner();
+    boolean hasItsTurn =
+        constraint.node().equals(owner)
+            || ActiveWarning.raised(record, WarningKind.GROUP_DOWN, group.name()).isPresent();
+    return hasItsTurn && record.spec().keepsTrying()
+        ? PlacementInput.of(LastResort.overlookingPassed(record, group, now), verdicts, now)
+        : LastResort.problem(record, verdicts, now);
+  }
+
   private static boolean fulfils(
       ClusterRecord record, UnitPlacement unit, RuntimeConstraint constraint) {
     boolean there = unit.node().filter(constraint.node()::equals).isPresent();
-    if (constraint.kind() == Kind.ADDRESS_REFUSED || constraint.kind() == Kind.DRAIN) {
-      List<String> stopped =
-          unit.members().stream().filter(m -> m.node() == null).map(m -> m.member()).toList();
-      return !there
-          && RequiredResources.servesWithout(
-              record.spec().group(unit.unit()).orElseThrow(), stopped);
+    if (constraint.kind().isMove()) {
+      return unit.complete() && there == (constraint.kind() == Kind.MOVE);
     }
-    return unit.complete() && there == (constraint.kind() == Kind.MOVE);
+    List<String> stopped =
+        unit.members().stream().filter(m -> m.node() == null).map(m -> m.member()).toList();
+    return !there
+        && RequiredResources.servesWithout(record.spec().group(unit.unit()).orElseThrow(), stopped);
   }
 
   private static ClusterRecord without(ClusterRecord record, RuntimeConstraint unsatisfiable) {
-    List<RuntimeConstraint> left = new ArrayList<>(record.constraints());
-    left.remove(unsatisfiable);
-    if (unsatisfiable.kind() == Kind.MOVE) {
-      left.add(unsatisfiable.withKind(Kind.PREFER));
-    }
-    return record.withConstraints(left);
+    ClusterRecord left = RuntimeConstraints.remove(record, unsatisfiable::equals);
+    return unsatisfiable.kind() == Kind.MOVE
+        ? RuntimeConstraints.add(left, unsatisfiable.withKind(Kind.PREFER))
+        : left;
   }
 
   /** Returns the groups whose stickiness is ignored: the moved ones, and those colocated. */
@@ -169,31 +174,25 @@ public final class Moves {
         && !constraint.node().equals(record.group(constraint.group()).owner());
   }
 
-  /** Returns the constraints, with each fulfilled move changed to a preference. */
-  public static List<RuntimeConstraint> arrived(
-      List<RuntimeConstraint> constraints, Map<String, Assignment> groups) {
-    return constraints.stream()
-        .map(constraint ->
-            arrived(constraint, groups.getOrDefault(constraint.group(), Assignment.NONE)))
-        .toList();
-  }
-
-  private static RuntimeConstraint arrived(RuntimeConstraint constraint, Assignment assignment) {
-    String owner = assignment.owner();
-    if (owner == null || !(assignment.phase() instanceof Phase.Settled)) {
-      return constraint;
+  /** Returns the record with each fulfilled move changed to a preference. */
+  public static ClusterRecord arrived(ClusterRecord record) {
+    ClusterRecord next = record;
+    for (RuntimeConstraint move : record.constraints()) {
+      Assignment now = record.group(move.group());
+      String owner = now.owner();
+      if (owner != null
+          && now.phase() instanceof Phase.Settled
+          && (move.isOn(owner)
+              ? move.kind() == Kind.MOVE
+              : move.kind() == Kind.AWAY && !now.isOnProbation())) {
+        var preference = new RuntimeConstraint(move.group(), owner, Kind.PREFER, move.until());
+        next = RuntimeConstraints.add(RuntimeConstraints.remove(next, move::equals), preference);
+      }
     }
-    return switch (constraint.kind()) {
-      case MOVE -> constraint.isOn(owner) ? constraint.withKind(Kind.PREFER) : constraint;
-      case AWAY ->
-          constraint.isOn(owner)
-              ? constraint
-              : new RuntimeConstraint(constraint.group(), owner, Kind.PREFER, constraint.until());
-      case PREFER, BAN, DRAIN, START_FAILED, ADDRESS_REFUSED, NOT_REACHED, KEPT -> constraint;
-    };
+    return next;
   }
 
-  /** Returns the operator constraint that moves a group to a node, or null. */
+  /** Returns the manual move that sends a group to a node, or null. */
   static @Nullable RuntimeConstraint towards(ClusterRecord record, String group, String node) {
     return record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group) && constraint.isOn(node))

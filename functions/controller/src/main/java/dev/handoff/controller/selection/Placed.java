@@ -21,12 +21,7 @@ record Placed(
     ClusterRecord asked, ClusterRecord inForce, PlacementProblem problem, PlacementResult result) {
 
   static Placed of(ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
-    ClusterRecord inForce =
-        asked.constraints().isEmpty()
-                && asked.members().isEmpty()
-                && Moves.unreachedBackups(asked).isEmpty()
-            ? asked
-            : Moves.inForce(asked, verdicts, now);
+    ClusterRecord inForce = Moves.inForce(asked, verdicts, now);
     PlacementProblem problem = LastResort.problem(inForce, verdicts, now);
     return new Placed(asked, inForce, problem, Placement.place(problem));
   }

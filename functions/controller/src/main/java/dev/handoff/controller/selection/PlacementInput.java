@@ -113,9 +113,7 @@ public final class PlacementInput {
     return switch (verdicts.get(node)) {
       case LivenessVerdict verdict when verdict.isShuttingDown() -> Availability.STANDBY;
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _, LivenessVerdict.Unreadable _ ->
-          record.node(node).standby() && !kept.containsValue(node)
-              ? Availability.STANDBY
-              : Availability.ONLINE;
+          record.node(node).standby() ? Availability.STANDBY : Availability.ONLINE;
       case LivenessVerdict.Unreachable _,
           LivenessVerdict.ShutDown _,
           LivenessVerdict.NeverHeard _ ->
@@ -281,12 +279,7 @@ public final class PlacementInput {
 
   /** Returns why a node's beat keeps a group away. The record's obstacles have scores already. */
   private Optional<String> notReady(GroupSpec group, String node) {
-    // The node counts as online, but only for the groups that it keeps.
-    if (record.node(node).standby()
-        && kept.containsValue(node)
-        && !node.equals(kept.get(group.name()))) {
-      return Optional.of("it is on standby");
-    }
+
     LivenessVerdict verdict = verdicts.get(node);
     if (!node.equals(record.group(group.name()).owner())) {
       if (verdict instanceof LivenessVerdict.Unreadable) {

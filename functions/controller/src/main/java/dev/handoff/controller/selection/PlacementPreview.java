@@ -1,12 +1,13 @@
 package dev.handoff.controller.selection;
 
-import dev.handoff.controller.liveness.BackupReachUpdate;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.NodeStatusUpdate;
 import dev.handoff.controller.liveness.Primaries;
+import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Probe;
@@ -61,7 +62,7 @@ public final class PlacementPreview {
   private static PlacementPreview updated(
       ClusterRecord stored, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord record = NodeStatusUpdate.apply(stored, verdicts, now);
-    return new PlacementPreview(BackupReachUpdate.update(record, verdicts, now), verdicts, now);
+    return new PlacementPreview(Reachability.update(record, verdicts, now), verdicts, now);
   }
 
   /** Returns why placement cannot finish in bounded time; empty if it can. */
@@ -93,6 +94,15 @@ public final class PlacementPreview {
   /** Returns the best node that may run the whole group. */
   public Optional<String> node(String group) {
     return placed.unit(group).filter(UnitPlacement::complete).flatMap(UnitPlacement::node);
+  }
+
+  /** Returns the node that may run all that a group requires, if not its optional resources. */
+  public Optional<String> server(GroupSpec group) {
+    return placed
+        .unit(group.name())
+        .filter(unit ->
+            unit.members().stream().allMatch(m -> m.node() != null || !group.requires(m.member())))
+        .flatMap(UnitPlacement::node);
   }
 
   /**
@@ -188,7 +198,7 @@ public final class PlacementPreview {
    * such a node if no other one can run the group.
    */
   public Optional<String> unreached(String group, String node) {
-    return record.node(node).fitness(group).unreachedAsBackup();
+    return record.node(node).fitness(group).finding().map(OutsideResult.Finding::describe);
   }
 
   /**

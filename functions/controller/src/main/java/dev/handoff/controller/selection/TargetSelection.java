@@ -7,6 +7,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.GroupSpec;
@@ -36,9 +37,9 @@ import org.jspecify.annotations.Nullable;
  *       it even as a last resort, or an operator moves it.
  *   <li>{@link GatedMoves}: a group that serves stays until its target has passed its gate, and
  *       while its move would stop another group, unless it may not stay.
- *   <li>{@link Moves#inForce}: a manual move, a drain or a refusal by the cloud counts only while
- *       the group can run elsewhere. Standby, bans and drains do not count on the node that keeps a
- *       group after a failed move; see {@link KeptGroups}.
+ *   <li>{@link Moves#inForce}: a manual move, a drain, a failed outside check or a refusal by the
+ *       cloud counts only while the group can run elsewhere. Bans and drains do not count on the
+ *       node that keeps a group after the cloud has failed its move; see {@link KeptGroups}.
  *   <li>{@link LastResort}: failures count only while the group can run elsewhere.
  * </ol>
  *
@@ -55,11 +56,9 @@ public final class TargetSelection {
     ClusterRecord record = gated.inForce();
     // The bans by which GatedMoves steers placement are no operator's, so they explain no move.
     ClusterRecord given =
-        record.withConstraints(
-            record.constraints().stream()
-                .filter(
-                    c -> c.kind() != RuntimeConstraint.Kind.BAN || asked.constraints().contains(c))
-                .toList());
+        RuntimeConstraints.remove(
+            record,
+            c -> c.kind() == RuntimeConstraint.Kind.BAN && !asked.constraints().contains(c));
     Map<String, PlacementDecision> choices = new TreeMap<>();
     for (GroupSpec group : record.spec().groups()) {
       UnitPlacement placed = gated.unit(group);
@@ -103,7 +102,7 @@ public final class TargetSelection {
               .or(() ->
                   owner.equals(best)
                       ? Optional.empty()
-                      : failedTakeover(record, group, owner, returns))
+                      : failedTakeover(record, group, owner, best))
               .or(() -> returns ? Optional.of(new Cause.MoveFailed(owner)) : Optional.empty())
               .or(() -> owner.equals(best) ? Optional.empty() : against(record, group, owner))
               .or(() ->
@@ -126,12 +125,12 @@ public final class TargetSelection {
   }
 
   private static Optional<Cause> failedTakeover(
-      ClusterRecord record, GroupSpec group, String owner, boolean returns) {
-    return KeptGroups.failedProbations(record, group.name())
-        .filter(probation -> returns || (!probation.over() && owner.equals(probation.failedOn())))
-        .findFirst()
+      ClusterRecord record, GroupSpec group, String owner, @Nullable String best) {
+    return record
+        .failedProbation(group.name(), owner)
         .map(probation ->
-            new Cause.TakeoverFailed(owner, Objects.requireNonNull(probation.failure()), returns));
+            new Cause.TakeoverFailed(
+                owner, Objects.requireNonNull(probation.failure()), probation.from().equals(best)));
   }
 
   /** Finds a failure that puts the whole node on standby. */
@@ -173,7 +172,7 @@ public final class TargetSelection {
     if (allUnwanted) {
       return Optional.of(new Cause.TargetRoleStopped());
     }
-    if (record.node(node).standby() && !node.equals(KeptGroups.nodes(record).get(group.name()))) {
+    if (record.node(node).standby()) {
       return Optional.of(new Cause.NodeStandby(node));
     }
     if (record.node(node).staysSelfFenced() && !group.controlledServices().isEmpty()) {
@@ -227,7 +226,7 @@ public final class TargetSelection {
                   constraint.until(),
                   "handoff clear " + constraint.group(),
                   constraint.requester()));
-      case DRAIN ->
+      case AT_RISK, DRAIN ->
           Optional.ofNullable(record.noticeOf(constraint.node()))
               .map(notice -> new Cause.NodeDraining(constraint.node(), notice));
       case ADDRESS_REFUSED -> Optional.of(new Cause.AddressRefused(constraint.node()));

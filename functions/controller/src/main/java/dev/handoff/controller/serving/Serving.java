@@ -3,14 +3,17 @@ package dev.handoff.controller.serving;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.Primaries;
+import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
+import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
@@ -154,8 +157,8 @@ public final class Serving {
     if (node != null && status.state() != ServiceStatus.State.NOT_SERVED) {
       status = withoutPrimary(group, node).orElse(status);
     }
-    if (status.isServed()) {
-      status = unreached(group).orElse(status);
+    if (node != null && status.isServed() && !record.maintenance()) {
+      status = unreached(group, node).orElse(status);
     }
     Optional<String> unfinished = record.awaitsSecondStep(group.name());
     if (unfinished.isPresent() && status.isServed()) {
@@ -200,16 +203,17 @@ public final class Serving {
         .map(check -> new Primaries(record, group, check, Liveness.judge(evidence())));
   }
 
-  private Optional<ServiceStatus> unreached(GroupSpec group) {
-    String owner = record.group(group.name()).owner();
-    Instant since =
-        owner == null ? null : record.node(owner).fitness(group.name()).unreachedSince();
-    return since == null
-        ? Optional.empty()
-        : new Reachability(record, group, Liveness.judge(evidence()), now)
-            .finding()
-            .map(how ->
-                ServiceStatus.notServed(owner, "its outside-check fails: " + how).withSince(since));
+  private Optional<ServiceStatus> unreached(GroupSpec group, String node) {
+    Fitness known = record.node(node).fitness(group.name());
+    if (known.failingSince().isEmpty() && known.finding().isEmpty()) {
+      return Optional.empty();
+    }
+    return new Reachability(record, group, Liveness.judge(evidence()), now)
+        .result(node)
+        .map(OutsideResult::finding)
+        .map(found -> Reachability.describe(node, found.by(), found.detail()))
+        .map(how -> ServiceStatus.notServed(node, "its outside-check fails: " + how))
+        .map(status -> status.withSince(known.failingSince().orElse(null)));
   }
 
   private Evidence evidence() {

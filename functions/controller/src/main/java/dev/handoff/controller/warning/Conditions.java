@@ -3,6 +3,7 @@ package dev.handoff.controller.warning;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.Primaries;
+import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
@@ -13,10 +14,10 @@ import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
-import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -113,8 +114,10 @@ public final class Conditions {
 
   private void ofOutsideCheck(Reachability check) {
     String group = check.group().name();
+    String owner = String.valueOf(record.group(group).owner());
     check
-        .finding()
+        .findingOnOwner()
+        .map(finding -> Reachability.describe(owner, finding.by(), finding.detail()))
         .ifPresent(
             detail -> found.add(new Warning(WarningKind.NOT_REACHED, group, null, null, detail)));
     Optional<String> failure = check.unprovenFailure();
@@ -133,22 +136,26 @@ public final class Conditions {
         continue;
       }
       Fitness fitness = record.node(name).fitness(group.name());
-      var warning =
-          new Warning(
-              WarningKind.BACKUP_NOT_REACHED,
-              group.name(),
-              null,
-              name,
-              fitness.unreachedAsBackup().orElse(""));
-      // The operator reboots the backup, which does not help. That must not be mailed as a repair.
-      boolean awaitsPass =
-          fitness.asBackup() != null
-              && !fitness.asBackup().passes()
-              && !name.equals(record.group(group.name()).owner());
-      if (fitness.unreachedAsBackup().isPresent()) {
-        found.add(warning);
-      } else if (awaitsPass) {
-        keepIfRaised(warning);
+      boolean owns = name.equals(record.group(group.name()).owner());
+      Optional<String> finding = fitness.finding().map(OutsideResult.Finding::describe);
+      var closed =
+          new Warning(WarningKind.BACKUP_NOT_REACHED, group.name(), null, name, finding.orElse(""));
+      boolean awaitsPass = !owns && OutsideResult.awaitsPass(record, group, name);
+      if (finding.isPresent() && !owns) {
+        found.add(closed);
+      } else if (finding.isPresent() || awaitsPass) {
+        // The node gets the group, or its reboot does not help. Neither may be mailed as a repair.
+        keepIfRaised(closed);
+      }
+      Fitness.Setback setback = fitness.setback();
+      if (setback != null) {
+        var failed =
+            new Warning(WarningKind.TAKEOVER_FAILED, group.name(), null, name, setback.why());
+        if (owns) {
+          keepIfRaised(failed);
+        } else {
+          found.add(failed);
+        }
       }
     }
   }
@@ -258,7 +265,7 @@ public final class Conditions {
       if (mark.kind() == RuntimeConstraint.Kind.KEPT
           && mark.group().equals(group.name())
           && KeptGroups.isOnItsNode(record, mark)) {
-        String why = KeptGroups.describe(record, mark);
+        String why = KeptGroups.describe(mark);
         found.add(new Warning(WarningKind.MOVE_FAILED, group.name(), null, mark.node(), why));
       }
     }

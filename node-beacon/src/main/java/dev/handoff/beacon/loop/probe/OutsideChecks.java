@@ -60,6 +60,9 @@ public final class OutsideChecks {
    * @param peer the node that has this address; null: it is the group's shared address
    * @param boot that peer's boot, if it is asked as a backup. A pass from before its reboot says
    *     nothing about the firewall that it has now. Null: the owner is asked
+   * @param movedTo the node at which the shared address has arrived. Until then the former owner
+   *     may answer, and its pass says nothing about the new one. Null: not known, or not that
+   *     address
    */
   private record Target(
       String group,
@@ -67,7 +70,8 @@ public final class OutsideChecks {
       long epoch,
       OutsideCheck check,
       String address,
-      @Nullable String boot) {
+      @Nullable String boot,
+      @Nullable String movedTo) {
     String name() {
       return peer != null && boot != null
           ? Action.RunMonitor.backupName(group, peer)
@@ -139,7 +143,8 @@ public final class OutsideChecks {
                         order.epoch(),
                         check,
                         ip,
-                        OutsideReport.bootId(peer.boot())))
+                        OutsideReport.bootId(peer.boot()),
+                        null))
                 .stream());
   }
 
@@ -151,7 +156,9 @@ public final class OutsideChecks {
     OutsideCheck check = Objects.requireNonNull(group.outside());
     Optional<String> shared = group.sharedAddress();
     if (shared.isPresent()) {
-      return Stream.of(new Target(group.name(), null, order.epoch(), check, shared.get(), null));
+      return Stream.of(
+          new Target(
+              group.name(), null, order.epoch(), check, shared.get(), null, order.movedTo()));
     }
     Map<String, String> addresses = new TreeMap<>();
     for (LinkPeer peer : peers) {
@@ -160,8 +167,8 @@ public final class OutsideChecks {
           .ifPresent(ip -> addresses.put(peer.node(), ip));
     }
     return addresses.entrySet().stream()
-        .map(
-            at -> new Target(group.name(), at.getKey(), order.epoch(), check, at.getValue(), null));
+        .map(at ->
+            new Target(group.name(), at.getKey(), order.epoch(), check, at.getValue(), null, null));
   }
 
   /** Records a result. Ignores those of other checks. */

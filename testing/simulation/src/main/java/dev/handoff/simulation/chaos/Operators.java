@@ -38,13 +38,14 @@ final class Operators {
           case 1 -> Lifetime.FOREVER;
           default -> Lifetime.of(Duration.ofSeconds(random.between(5, 600)));
         };
+    boolean agrees = lifetime != null; // Three of four operators add --yes.
     return switch (random.below(9)) {
       case 0 -> new OperatorCommand.Move(target, node, lifetime);
       case 1 -> new OperatorCommand.Move(target, null, lifetime);
-      case 2 -> new OperatorCommand.Ban(target, orNull(node, random), lifetime);
+      case 2 -> new OperatorCommand.Ban(target, orNull(node, random), lifetime, agrees);
       case 3 -> new OperatorCommand.Clear(target, orNull(node, random));
       case 4 -> new OperatorCommand.Cleanup(target, orNull(node, random));
-      case 5 -> new OperatorCommand.Standby(node);
+      case 5 -> new OperatorCommand.Standby(node, agrees);
       case 6 -> new OperatorCommand.Online(node);
       case 7 -> new OperatorCommand.Maintenance(random.chance(0.5), lifetime);
       default -> new OperatorCommand.Cleanup(group.name(), null);
@@ -60,10 +61,10 @@ final class Operators {
           List.of(
               new OperatorCommand.Maintenance(true, Lifetime.FOREVER),
               new OperatorCommand.Maintenance(false));
-      case 1 -> List.of(new OperatorCommand.Standby(node), new OperatorCommand.Online(node));
+      case 1 -> List.of(new OperatorCommand.Standby(node, true), new OperatorCommand.Online(node));
       default ->
           List.of(
-              new OperatorCommand.Ban(group, node, Lifetime.FOREVER),
+              new OperatorCommand.Ban(group, node, Lifetime.FOREVER, true),
               new OperatorCommand.Clear(group, node));
     };
   }

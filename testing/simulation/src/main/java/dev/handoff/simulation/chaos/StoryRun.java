@@ -197,7 +197,7 @@ final class StoryRun {
       }
       case STANDBY -> {
         onStandby = node.name();
-        operate(new OperatorCommand.Standby(node.name()));
+        operate(new OperatorCommand.Standby(node.name(), true));
         yield () -> operate(new OperatorCommand.Online(node.name()));
       }
       case ONLINE -> {

@@ -32,7 +32,7 @@ final class EligibleTargetOnly implements Invariant {
   private static final Duration RETURNS_WITHIN = Duration.ofSeconds(10).plus(UNSETTLED);
 
   /**
-   * A group has left a node on standby.
+   * A group has left a node in a switchover.
    *
    * @param untilNanos until when it may return; the maximum while no other node serves it
    */
@@ -56,6 +56,7 @@ final class EligibleTargetOnly implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     trouble.observe(fact, violations.nowNanos());
     if (fact instanceof Fact.Committed commit) {
+      checkWithdrawals(commit, truth, violations);
       commit.events().forEach(event -> noteBar(event, violations.nowNanos()));
       commit.events().forEach(event -> noteDeparture(event, violations.nowNanos()));
     }
@@ -77,11 +78,7 @@ final class EligibleTargetOnly implements Invariant {
       violations.excuse(Excuse.BLOCKED_GROUP);
     } else if (unfit.isPresent() && hasCloudFailed(asked.node()) && call.isKept(asked.address())) {
       violations.excuse(Excuse.FAILED_MOVE);
-    } else if (unfit.isPresent()
-        && mayReturn(asked, violations.nowNanos())
-        && mayHaveFailedToTakeOver(call)
-        && call.isOnlyOnStandby(asked.address())) {
-      violations.excuse(Excuse.FAILED_MOVE);
+
     } else if (unfit.isPresent()) {
       violations.report(asked.line() + ", but " + unfit.get());
       return;
@@ -97,9 +94,9 @@ final class EligibleTargetOnly implements Invariant {
 
   private void noteBar(ClusterEvent event, long nowNanos) {
     switch (event) {
-      case ClusterEvent.OperatorActed(OperatorCommand.Standby(String node), _) ->
+      case ClusterEvent.OperatorActed(OperatorCommand.Standby(String node, _), _) ->
           barredNanos.put(node, nowNanos);
-      case ClusterEvent.OperatorActed(OperatorCommand.Ban(_, String node, _), _)
+      case ClusterEvent.OperatorActed(OperatorCommand.Ban(_, String node, _, _), _)
           when node != null ->
           barredNanos.put(node, nowNanos);
       default -> {}
@@ -108,7 +105,8 @@ final class EligibleTargetOnly implements Invariant {
 
   private void noteDeparture(ClusterEvent event, long nowNanos) {
     switch (event) {
-      case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NodeStandby(String node)) ->
+      case ClusterEvent.HandoverBegun(String group, String node, _, _, Cause cause)
+          when node != null && cause.isSwitchover() ->
           departures.put(group, new Departure(node, Long.MAX_VALUE));
       case ClusterEvent.HandoverBegun begun ->
           departures.computeIfPresent(
@@ -131,26 +129,43 @@ final class EligibleTargetOnly implements Invariant {
     return nowNanos <= departure.untilNanos() || hasCloudFailed(departure.from());
   }
 
-  /** Returns whether a group has left the target for its standby, and no successor has lasted. */
-  private boolean mayReturn(Fact.MoveRequested asked, long nowNanos) {
-    Departure departure = departures.get(asked.group());
-    return departure != null
-        && departure.from().equals(asked.node())
-        && isOpen(departure, nowNanos);
+  /** The controller may withdraw a standby only if its switchover can have failed. */
+  private void checkWithdrawals(Fact.Committed commit, GroundTruth truth, Violations violations) {
+    Ledger before = truth.formerLedger();
+    for (ClusterEvent event : commit.events()) {
+      if (before != null
+          && event instanceof ClusterEvent.OperatorActed(OperatorCommand.Online online, _)
+          && !online.equals(truth.commandOf(commit.view()))
+          && before.spec().groups().stream()
+              .noneMatch(group ->
+                  mayStayOrReturn(group.name(), online.node(), before, violations.nowNanos())
+                      && mayHaveFailedToTakeOver(group, online.node(), before, truth))) {
+        violations.report(
+            "the standby of " + online.node() + " was withdrawn, but no switchover had failed");
+      }
+    }
+  }
+
+  /** Returns whether a group has not left a node yet, or no successor has lasted. */
+  private boolean mayStayOrReturn(String group, String node, Ledger ledger, long nowNanos) {
+    Departure departure = departures.get(group);
+    return ledger.announced().group(group).parties().contains(node)
+        || (departure != null && departure.from().equals(node) && isOpen(departure, nowNanos));
   }
 
   /** Returns whether anything has been wrong with a successor. A healthy one keeps the group. */
-  private boolean mayHaveFailedToTakeOver(Call call) {
-    long sinceNanos = barredNanos.getOrDefault(call.target(), 0L) - UNSETTLED.toNanos();
-    return hasCloudFailed(call.target())
+  private boolean mayHaveFailedToTakeOver(
+      GroupSpec group, String from, Ledger ledger, GroundTruth truth) {
+    long sinceNanos = barredNanos.getOrDefault(from, 0L) - UNSETTLED.toNanos();
+    return hasCloudFailed(from)
         || unreachedNanos >= sinceNanos
-        || call.ledger().spec().nodes().stream()
-            .filter(node -> !node.name().equals(call.target()))
-            .map(node -> call.truth().node(node.name()))
+        || ledger.spec().nodes().stream()
+            .filter(node -> !node.name().equals(from))
+            .map(node -> truth.node(node.name()))
             .anyMatch(node ->
                 node.anyFault().heldSince(sinceNanos)
                     || node.mayCountAsGone(sinceNanos)
-                    || call.group().services().stream().anyMatch(node::mayHaveFailed));
+                    || group.services().stream().anyMatch(node::mayHaveFailed));
   }
 
   /** Trouble that was over before the operator's command cannot have made its move fail. */
@@ -172,15 +187,10 @@ final class EligibleTargetOnly implements Invariant {
       return ledger.bar(group.name(), target, truth, nowNanos).or(() -> unfitness(address));
     }
 
-    /** After a failed move, a group stays with its former owner, even on standby or under a ban. */
+    /** After a failed move, a group stays with its former owner, even under a ban. */
     boolean isKept(String address) {
       return ledger.announced().staysOrReturns(group.name(), target)
-          && ledger.announced().presence(target) == Announced.Presence.ONLINE
-          && unfitness(address).isEmpty();
-    }
-
-    boolean isOnlyOnStandby(String address) {
-      return !ledger.intent().demandsBan(group.name(), target, truth, nowNanos)
+          && !ledger.intent().isOnStandby(target)
           && ledger.announced().presence(target) == Announced.Presence.ONLINE
           && unfitness(address).isEmpty();
     }

@@ -140,7 +140,7 @@ public final class Intent {
         yield without(e -> e.bans(group, to) || (e.kind() == Kind.MOVE && e.group().equals(group)))
             .with(Kind.MOVE, group, to, expiry.apply(lifetime));
       }
-      case OperatorCommand.Ban(String target, String node, Lifetime lifetime) -> {
+      case OperatorCommand.Ban(String target, String node, Lifetime lifetime, _) -> {
         String group = groupOf(target);
         yield banning(
             group,
@@ -150,7 +150,7 @@ public final class Intent {
       case OperatorCommand.Clear(String target, String node) ->
           without(
               e -> e.group().equals(groupOf(target)) && (node == null || e.node().equals(node)));
-      case OperatorCommand.Standby(String node) -> with(Kind.STANDBY, "", node, Expiry.NEVER);
+      case OperatorCommand.Standby(String node, _) -> with(Kind.STANDBY, "", node, Expiry.NEVER);
       case OperatorCommand.Online(String node) -> without(e -> e.is(Kind.STANDBY, "", node));
       case OperatorCommand.Maintenance(boolean on, Lifetime lifetime) -> {
         Intent off = without(effect -> effect.kind() == Kind.MAINTENANCE);

@@ -71,6 +71,8 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
           case ClusterEvent.OperatorActed(OperatorCommand named, _)
               when named.equals(given) || named.equals(new OperatorCommand.Maintenance(false)) ->
               named;
+          // EligibleTargetOnly demands a failure for each standby that the controller withdraws.
+          case ClusterEvent.OperatorActed(OperatorCommand.Online withdrawal, _) -> withdrawal;
           default -> null;
         };
     if (granted != null) {

@@ -75,6 +75,8 @@ final class NoInventedReason implements Invariant {
                   : "a second step is taken, although no spec waits for one";
           case ClusterEvent.SpecApplied _ when !(given instanceof OperatorCommand.Apply) ->
               "the spec has changed, which no operator has asked for";
+          // EligibleTargetOnly demands a failure for each standby that the controller withdraws.
+          case ClusterEvent.OperatorActed(OperatorCommand.Online _, _) -> null;
           case ClusterEvent.OperatorActed(OperatorCommand named, _)
               when !named.equals(given) && !isEndOfLifetime(named, truth, nowNanos) ->
               "'" + named.describe() + "' is carried out, which no operator has asked for";

@@ -237,7 +237,7 @@ class PeerLinkTest extends ScriptedCluster {
   void operatorCanTakeAGroupFromAnOwnerInFailsafe() {
     start(SPEC);
     fault("a", FaultKind.CUT);
-    functions.operate("c", new OperatorCommand.Standby("a"), _ -> {});
+    functions.operate("c", new OperatorCommand.Standby("a", true), _ -> {});
     assertEquals(List.of("b"), running("httpd"));
   }
 
@@ -295,7 +295,7 @@ class PeerLinkTest extends ScriptedCluster {
     functions.operate("c", new OperatorCommand.Apply(((SpecResult.Valid) shorter).spec()), _ -> {});
     assertServedByAFor(Duration.ofMinutes(2));
 
-    functions.operate("c", new OperatorCommand.Standby("a"), _ -> {});
+    functions.operate("c", new OperatorCommand.Standby("a", true), _ -> {});
 
     assertEquals(List.of("b"), running("httpd"));
   }
@@ -314,7 +314,7 @@ class PeerLinkTest extends ScriptedCluster {
   @Test
   void ownerWhoseProbeChangesInFailsafeKeepsServingIfNoOtherNodeMayStart() {
     start(SPEC + "probes: {gateway: {type: ping, hosts: [192.0.2.1]}}\n");
-    functions.operate("c", new OperatorCommand.Standby("b"), _ -> {});
+    functions.operate("c", new OperatorCommand.Standby("b", true), _ -> {});
     fault("a", FaultKind.CUT);
 
     begin("a", FaultKind.GATEWAY_LOST);
@@ -387,7 +387,7 @@ class PeerLinkTest extends ScriptedCluster {
                     "groups:\n  db: {resources: {sql: {type: process, command: [/bin/sql], stop-timeout: 1s}}}\n")
                 .replace("INFINITY", "0")
             + "  - {type: location, group: db, node: a, score: 100}\n");
-    functions.operate("c", new OperatorCommand.Ban("db", "a", null), _ -> {});
+    functions.operate("c", new OperatorCommand.Ban("db", "a", null, true), _ -> {});
     assertEquals(List.of("b"), running("sql"));
     Runnable end = fault("a", FaultKind.CUT);
 

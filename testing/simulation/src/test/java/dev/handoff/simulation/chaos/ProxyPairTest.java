@@ -287,7 +287,7 @@ class ProxyPairTest extends ScriptedCluster {
     apply(boot(SPEC.replace("ADDRESS", address)));
     // Otherwise the first owner is whichever node is ready first.
     pass(Duration.ofSeconds(1));
-    operate(new OperatorCommand.Standby("b"));
+    operate(new OperatorCommand.Standby("b", true));
     pass(Duration.ofMinutes(1));
     operate(new OperatorCommand.Online("b"));
     assertEquals(List.of("a", "b"), running("httpd"));

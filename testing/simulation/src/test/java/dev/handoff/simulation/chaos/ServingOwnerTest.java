@@ -45,7 +45,7 @@ class ServingOwnerTest extends ScriptedCluster {
     start(SPEC);
     maintenance(true);
     pass(Duration.ofMinutes(1));
-    operate(new OperatorCommand.Standby("a"));
+    operate(new OperatorCommand.Ban("web", "a", null, true));
     loseTheCloud();
 
     maintenance(false);

@@ -60,7 +60,7 @@ final class SurvivorRebootsTest extends ScriptedCluster {
   void aStoppedGroupStaysAwayFromTheDeadNodeWhenTheSurvivorOnlyRegainsTheStore() {
     start(SPEC);
     fault("a", FaultKind.NODE_CRASH);
-    operate(new OperatorCommand.Standby("b"));
+    operate(new OperatorCommand.Standby("b", true));
     targets.clear();
     Runnable back = fault("b", FaultKind.CUT);
     pass(Duration.ofMinutes(1));

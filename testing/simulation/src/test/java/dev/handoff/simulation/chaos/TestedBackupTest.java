@@ -12,7 +12,6 @@ import dev.handoff.controller.serving.Takeover;
 import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.json.Json;
@@ -143,6 +142,60 @@ class TestedBackupTest extends ScriptedCluster {
   }
 
   @Test
+  void anOwnerThatRestartsItsProxyRanksAboveAClosedBackup() {
+    serve(SPEC);
+    fault("b", FaultKind.DROPS_CLIENTS);
+    pass(Duration.ofMinutes(1));
+
+    fault("a", FaultKind.SERVICE_CRASH);
+
+    assertEquals(1, events(ClusterEvent.HandoverBegun.class).size());
+  }
+
+  @Test
+  void aClosedBackupGetsTheGroupOnceTheOutageHasPaged() {
+    serve(SPEC);
+    fault("b", FaultKind.DROPS_CLIENTS);
+    pass(Duration.ofMinutes(1));
+    begin("a", FaultKind.START_FAILS);
+
+    fault("a", FaultKind.SERVICE_CRASH);
+    pass(Duration.ofMinutes(5));
+
+    assertEquals("b", owner());
+    assertEquals(2, events(ClusterEvent.HandoverBegun.class).size());
+  }
+
+  @Test
+  void aClosedBackupPagesWhenItHasBecomeTheOwner() {
+    serve(SPEC);
+    fault("b", FaultKind.DROPS_CLIENTS);
+    pass(Duration.ofMinutes(1));
+
+    fault("a", FaultKind.NODE_CRASH);
+
+    assertTrue(raised().contains(WarningKind.GROUP_DOWN), mails::toString);
+    assertEquals(List.of(), events(ClusterEvent.WarningCleared.class));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClosedOwnerLosesTheGroupToAReturningNodeUnlessItWasRepaired(boolean repaired) {
+    serve(SPEC);
+    Runnable repair = fault("b", FaultKind.DROPS_CLIENTS);
+    pass(Duration.ofMinutes(1));
+    Runnable boot = fault("a", FaultKind.NODE_CRASH);
+    if (repaired) {
+      repair.run();
+    }
+
+    boot.run();
+    pass(Duration.ofMinutes(1));
+
+    assertEquals(repaired ? "b" : "a", owner());
+  }
+
+  @Test
   void aFailoverPrefersABackupThatAnswers() {
     serve(SPEC.replace("eni-2}}", "eni-2}, c: {instance: i-3, interface: eni-3}}"));
     fault("b", FaultKind.DROPS_CLIENTS);
@@ -158,10 +211,6 @@ class TestedBackupTest extends ScriptedCluster {
     serve(
         SPEC
             + "limits: {failback-delay: 5s}\nconstraints: [{type: location, group: web, node: a, score: INFINITY}]");
-    operate(new OperatorCommand.Standby("a"));
-    pass(Duration.ofMinutes(1));
-    operate(new OperatorCommand.Online("a"));
-    pass(Duration.ofMinutes(2));
 
     Runnable boot = fault("a", FaultKind.NODE_LEAVE);
     Runnable repair = begin("a", FaultKind.DROPS_CLIENTS);

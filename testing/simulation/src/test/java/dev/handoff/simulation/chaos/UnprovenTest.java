@@ -100,7 +100,7 @@ final class UnprovenTest extends ScriptedCluster {
         "route, destination: 0.0.0.0/0, tables: [rtb-1], otherwise: nat-0123456789abcdef0";
     String good = spec(HTTPD).replace("elastic-ip, allocation: eipalloc-1", route);
     start(good);
-    machines.keySet().forEach(node -> operate(new OperatorCommand.Standby(node)));
+    machines.keySet().forEach(node -> operate(new OperatorCommand.Standby(node, true)));
     pass(Duration.ofMinutes(1));
 
     apply(good.replace(HTTPD, MISTYPED));

@@ -68,13 +68,13 @@ class EligibleTargetOnlyTest {
 
   @ParameterizedTest
   @CsvSource({"0, 0", "5, 1"})
-  void anAddressReturnsToANodeOnStandbyOnlyIfTheCloudHasFailedSinceTheCommand(
+  void anAddressReturnsToABannedNodeOnlyIfTheCloudHasFailedSinceTheCommand(
       int minutesBefore, int violations) {
     cluster.settles("node-b");
     Fault down = new Fault(FaultKind.CLOUD_DOWN, cluster.nowNanos, 1, 0, 0, 1, 0);
     cluster.see(new Fact.FaultBegan("shop", down, ""));
     cluster.pass(Duration.ofMinutes(minutesBefore));
-    cluster.grants(new OperatorCommand.Standby("node-b"));
+    cluster.grants(new OperatorCommand.Ban("web", "node-b", null));
 
     cluster.asksFor("node-b");
 

@@ -3,9 +3,9 @@ package dev.handoff.packages.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.serving.Reachability;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;

@@ -67,7 +67,7 @@ class OrderAsInPacemakerTest extends OrderedCluster {
     String started = simulate(cib(mandatory, symmetrical, colocated), folder);
 
     if (change.startsWith("standby")) {
-      actionsAfter(() -> operate(new OperatorCommand.Standby("a")));
+      actionsAfter(() -> operate(new OperatorCommand.Standby("a", true)));
       String bans =
           CHAIN.stream()
               .map(each -> location(each, "a", "-INFINITY"))

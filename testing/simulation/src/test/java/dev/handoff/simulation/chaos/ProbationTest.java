@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -20,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The owner a goes on standby, and a patch has broken its successor b. */
-final class StandbyReturnsTest extends ScriptedCluster {
+/** The healthy owner a gives its group away, and a patch has broken its successor b. */
+final class ProbationTest extends ScriptedCluster {
 
   private static final OperatorCommand STANDBY = new OperatorCommand.Standby("a");
   private static final String PAIR =
@@ -81,10 +84,7 @@ final class StandbyReturnsTest extends ScriptedCluster {
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(3, events(ClusterEvent.HandoverBegun.class).size());
-    String why = KeptGroups.failureOf(record(), STANDBY).orElseThrow();
-    assertTrue(
-        why.startsWith("a still serves web: the group has returned because httpd failed on b"),
-        why);
+    assertTrue(failure().startsWith("httpd failed on b"), this::failure);
   }
 
   @ParameterizedTest
@@ -135,7 +135,7 @@ final class StandbyReturnsTest extends ScriptedCluster {
     operate(STANDBY);
 
     assertEquals(List.of("a"), running("httpd"));
-    assertTrue(KeptGroups.failureOf(record(), STANDBY).orElseThrow().contains("outside-check"));
+    assertTrue(failure().contains("outside-check"));
   }
 
   @Test
@@ -199,13 +199,13 @@ final class StandbyReturnsTest extends ScriptedCluster {
     start(PAIR);
     fault("b", FaultKind.NODE_CRASH);
 
-    operate(STANDBY);
+    operate(STANDBY.withConsent());
 
     assertEquals(List.of(), running("httpd"));
   }
 
   @Test
-  void aCleanupAfterTheRepairLetsTheGroupLeave() {
+  void aStandbyCanBeRepeatedAfterTheRepair() {
     start(PAIR);
     Runnable repair = begin("b", FaultKind.START_FAILS);
     operate(STANDBY);
@@ -213,6 +213,7 @@ final class StandbyReturnsTest extends ScriptedCluster {
     repair.run();
 
     operate(new OperatorCommand.Cleanup("web", null));
+    operate(STANDBY);
 
     assertEquals(List.of("b"), running("httpd"));
     assertNull(record().group("web").probation());
@@ -244,5 +245,101 @@ final class StandbyReturnsTest extends ScriptedCluster {
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(1, running("sql").size());
     assertFalse(record().awaitsProbation());
+  }
+
+  @Test
+  void aFailedStandbyIsWithdrawnSoThatACleanupStopsNothing() {
+    start(PAIR);
+    handOver();
+    fault("b", FaultKind.NODE_CRASH);
+
+    operate(new OperatorCommand.Cleanup("web", null));
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertFalse(record().node("a").standby());
+  }
+
+  @Test
+  void twoStandbysAtOnceLeaveOneServer() {
+    start(PAIR);
+    List<Operator.Reply> replies = new ArrayList<>();
+
+    functions.operate("c", STANDBY, replies::add);
+    functions.operate("c", new OperatorCommand.Standby("b"), replies::add);
+
+    assertEquals(1, running("httpd").size());
+    assertEquals(1, replies.stream().filter(Operator.Reply.Refused.class::isInstance).count());
+  }
+
+  @Test
+  void aMoveAwayTriesAnotherNodeBeforeItRollsBack() {
+    start(TRIO + "    outside-check: {tcp: 80}\n");
+    begin("b", FaultKind.DROPS_CLIENTS);
+
+    operate(new OperatorCommand.Move("web", null, null));
+
+    assertEquals(List.of("c"), running("httpd"));
+  }
+
+  @Test
+  void theProbationWaitsForASlowCheckToFail() {
+    start(PAIR + "    outside-check: {tcp: 80, interval: 20s, timeout: 10s}\n");
+    begin("b", FaultKind.DROPS_CLIENTS);
+
+    operate(new OperatorCommand.Move("web", "b", null));
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void aSlowCheckThatFailedBeforeTheNewOwnerServedRollsNothingBack() {
+    start(PAIR + "    outside-check: {tcp: 80, interval: 40s}\n");
+    Runnable open = begin("b", FaultKind.DROPS_CLIENTS);
+    queue.after(Duration.ofSeconds(10), open);
+
+    operate(new OperatorCommand.Move("web", "b", null));
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void aColocatedGroupIsRolledBackWithOneThatIsNotReached() {
+    start(
+        PAIR
+            + """
+                outside-check: {tcp: 80}
+              db: {resources: {sql: {type: process, command: [/bin/sql]}}}
+            constraints: [{type: colocation, group: web, with: db, score: INFINITY}]
+            """);
+    begin("b", FaultKind.DROPS_CLIENTS);
+
+    operate(new OperatorCommand.Move("db", "b", null));
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(List.of("a"), running("sql"));
+  }
+
+  @Test
+  void aFailedStartKeepsWarningButNoLongerBarsAFailover() {
+    start(PAIR);
+    Runnable repair = begin("b", FaultKind.START_FAILS);
+    operate(STANDBY);
+    pass(Duration.ofMinutes(20));
+    boolean warned = warnsOfAFailedTakeover();
+    repair.run();
+
+    begin("a", FaultKind.NODE_CRASH);
+
+    assertTrue(warned);
+    assertEquals(List.of("b"), running("httpd"));
+    assertFalse(warnsOfAFailedTakeover());
+  }
+
+  private boolean warnsOfAFailedTakeover() {
+    return ActiveWarning.raised(record(), WarningKind.TAKEOVER_FAILED, "web").isPresent();
+  }
+
+  private String failure() {
+    return String.valueOf(Objects.requireNonNull(record().group("web").probation()).failure());
   }
 }

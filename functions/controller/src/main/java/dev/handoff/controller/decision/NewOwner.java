@@ -1,0 +1,172 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.liveness.Reachability;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OutsideResult;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Probation;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Judges whether a node has passed or failed its {@link Probation}.
+ *
+ * @param node the owner, or the node to which the addresses are going ahead
+ */
+record NewOwner(
+    ClusterRecord record,
+    GroupSpec group,
+    String node,
+    Probation probation,
+    Map<String, LivenessVerdict> verdicts,
+    Instant now) {
+
+  /**
+   * A failure of the node.
+   *
+   * @param phrase what went wrong; it names the node
+   * @param isFinding whether the outside check has found it
+   */
+  record Failure(Instant began, String phrase, boolean isFinding) {}
+
+  /** Returns whether a node without a failure has served for long enough, and has been checked. */
+  boolean hasPassed() {
+    return hasReportedSinceItsTime() && !awaitsCheck();
+  }
+
+  /** Returns whether a failure began after the probation, which no evaluation had ended yet. */
+  boolean hadPassedBefore(Failure failure) {
+    Instant until = probation.until();
+    return until != null && !failure.began().isBefore(until) && !awaitsCheck();
+  }
+
+  /** Returns how the node has failed since the switchover began; empty: it has not. */
+  Optional<Failure> failure() {
+    LivenessVerdict verdict = verdicts.get(node);
+    if (verdict instanceof LivenessVerdict.Unreachable unreachable) {
+      return failed(now.minus(unreachable.unreachableFor()), node + " became unreachable");
+    }
+    if (verdict == null || verdict.isOffline() || verdict.isShuttingDown()) {
+      // The last beat of a shutdown comes only when the services have stopped.
+      Duration took =
+          Optional.ofNullable(verdict)
+              .flatMap(LivenessVerdict::lastBeat)
+              .map(beat -> beat.beacon().shutdownTook())
+              .orElse(Duration.ZERO);
+      return failed(now.minus(took), node + " shut down");
+    }
+    // FailedMoves has ended the probation if the cloud refused the first node. This is a second
+    // one.
+    if (assignment().phase() instanceof Phase.Moving moving
+        && moving.refusal() != null
+        && probation.failedOn() != null
+        && node.equals(assignment().destination())) {
+      return failed(now, "the cloud refused the move to " + node);
+    }
+    return verdict.heard().flatMap(beat -> ofServices(beat).or(() -> asOwner(beat)));
+  }
+
+  private Optional<Failure> ofServices(Beat beat) {
+    for (Service service : group.services()) {
+      NodeRecord.Failures failures = record.node(node).failures(service.name());
+      Instant last = failures.last();
+      if (group.requires(service.name())
+          && last != null
+          && last.isAfter(probation.since())
+          && !isRetriedStart(service, failures.count(), last)) {
+        Duration unnoticed =
+            beat.resource(service.name()).map(ResourceReport::timeToNotice).orElse(Duration.ZERO);
+        String detail = Objects.requireNonNullElse(failures.detail(), "no reason given");
+        return failed(
+            last.minus(unnoticed), "%s failed on %s: %s".formatted(service.name(), node, detail));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** With {@code start-failure-is-fatal: false}, the spec asks for more than one attempt. */
+  private boolean isRetriedStart(Service service, int failCount, Instant last) {
+    Instant until = probation.until();
+    return !record.spec().startFailureIsFatal()
+        && (until == null || !last.isAfter(until.minus(Probation.LENGTH)))
+        && !group.options(service.name()).meta().isAtThreshold(failCount);
+  }
+
+  /** The threshold limits those attempts, unless a script waits to shut the former owner down. */
+  private boolean mayRetryBeyondDeadline() {
+    return !record.spec().startFailureIsFatal() && !record.node(probation.from()).standby();
+  }
+
+  private Optional<Failure> asOwner(Beat beat) {
+    if (!node.equals(assignment().owner())) {
+      return Optional.empty();
+    }
+    if (!beat.boot().equals(assignment().ownerBoot())) {
+      return failed(now, node + " rebooted");
+    }
+    boolean overdue =
+        assignment().phase() instanceof Phase.Starting starting
+            ? !now.isBefore(starting.deadline()) && !mayRetryBeyondDeadline()
+            : hasReportedSinceItsTime();
+    if (overdue && !new Eligibility(record, group, beat).serves()) {
+      return failed(probation.since(), node + " did not serve it in time");
+    }
+    return new Reachability(record, group, verdicts, now)
+        .findingOnOwner()
+        .map(_ -> new Failure(probation.since(), "the outside-check fails on " + node, true));
+  }
+
+  private static Optional<Failure> failed(Instant began, String phrase) {
+    return Optional.of(new Failure(began, phrase, false));
+  }
+
+  /**
+   * Returns whether an outside check that counts is failing, or may still report a failure. If no
+   * node has reported by then, there may be none left to run it.
+   */
+  private boolean awaitsCheck() {
+    OutsideCheck check = group.outside();
+    if (check == null
+        || !OutsideResult.countsOnOwners(record, group)
+        || new Reachability(record, group, verdicts, now).passes(node)) {
+      return false;
+    }
+    Instant served = Objects.requireNonNull(probation.until()).minus(Probation.LENGTH);
+    return record.node(node).fitness(group.name()).failingSince().isPresent()
+        || now.isBefore(served.plus(record.spec().beat().timeToReport(check.timeToFail())));
+  }
+
+  private boolean hasReportedSinceItsTime() {
+    Instant time = probation.until();
+    LastBeat last = record.node(node).lastBeat();
+    if (time == null
+        || last == null
+        || last.since().isBefore(time)
+        || !(verdicts.get(node) instanceof LivenessVerdict.Alive alive)) {
+      return false;
+    }
+    // A newer beat alone is not stored, so the last one of a dead node looks new to each
+    // evaluation. If the node's clock is behind, it must have outlived a beat timeout instead.
+    BeatSpec timing = record.timingOf(node);
+    return !alive.beat().sent().isBefore(time)
+        || now.isAfter(time.plus(timing.timeout()).plus(timing.quietDelay()));
+  }
+
+  private Assignment assignment() {
+    return record.group(group.name());
+  }
+}

@@ -1,0 +1,310 @@
+package dev.handoff.controller.liveness;
+
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OutsideResult;
+import dev.handoff.controller.record.OutsideResult.Finding;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.record.RuntimeConstraints;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.OutsideReport;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Keeps each node's {@link OutsideResult} for one group. The backups check the owner, and the owner
+ * checks the backups if they run the services too.
+ *
+ * <p>It keeps one rule: <em>a finding belongs to the node, and time is no repair</em>. For example,
+ * a backup reboots and loses the firewall rule for its port. Later the owner dies, so the backup
+ * gets the group, and nobody is left to check it. Its finding stays, and pages the operator.
+ */
+public record Reachability(
+    ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
+
+  /** How long the check must fail on a backup. A reload of a firewall takes less. */
+  private static final Duration BACKUP_PATIENCE = Duration.ofMinutes(1);
+
+  /** Returns the record with what the newest beats show. It must know their boots already. */
+  public static ClusterRecord update(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+    ClusterRecord next = record;
+    for (GroupSpec group : record.spec().groups()) {
+      var check = new Reachability(record, group, verdicts, now);
+      for (String node : verdicts.keySet()) {
+        next =
+            next.withFitness(
+                node, group.name(), f -> f.withOutside(check.result(node).orElse(null)));
+      }
+      next = new Reachability(next, group, verdicts, now).withMoveOnFailure();
+    }
+    return next;
+  }
+
+  /**
+   * Whether a group's check, as the spec has it now, has ever passed with this node as the owner.
+   */
+  public static boolean hasPassed(ClusterRecord record, GroupSpec group, String node) {
+    return OutsideResult.of(record, group, node).filter(OutsideResult::passedAsOwner).isPresent();
+  }
+
+  /**
+   * Whether a node reports that a group's shared address no longer answers, and that is news.
+   * Something else may have moved that address.
+   */
+  public static boolean suggestsDrift(
+      ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
+    String owner = record.group(group.name()).owner();
+    return owner != null
+        && group.sharedAddress().isPresent()
+        && hasPassed(record, group, owner)
+        && record.node(owner).fitness(group.name()).finding().isEmpty()
+        && readings.values().stream()
+            .anyMatch(reading ->
+                reading instanceof NodeReading.Heard(Beat beat, _)
+                    && beat.outside(group, owner).filter(r -> !r.passes()).isPresent());
+  }
+
+  /** Returns a node's stored result, updated by the newest beats; empty: there is none. */
+  public Optional<OutsideResult> result(String node) {
+    OutsideCheck check = group.outside();
+    if (check == null) {
+      return Optional.empty();
+    }
+    OutsideResult none = OutsideResult.none(check.id());
+    OutsideResult known = OutsideResult.of(record, group, node).orElse(none);
+    return Optional.of(updated(node, known.withPassesAsBackup(false), check))
+        .filter(result -> !result.equals(none));
+  }
+
+  private OutsideResult updated(String node, OutsideResult known, OutsideCheck check) {
+    Map<String, OutsideReport> reports = reports(node);
+    Finding before = known.finding();
+    // One node that gets through is enough. The others may have a fault of their own.
+    if (reports.values().stream().anyMatch(OutsideReport::passes)) {
+      return passed(node, known);
+    }
+    if (reports.isEmpty() || !reportsHealthy(node) || !countsOn(node)) {
+      return known
+          .withFailingSince(null)
+          .withFinding(before != null && isExplained(node, before) ? null : before);
+    }
+    // A wrong clock may have written the time.
+    Instant since =
+        Collections.min(List.of(Objects.requireNonNullElse(known.failingSince(), now), now));
+    if (now.isBefore(since.plus(patience(node, before != null, check)))) {
+      return known.withFailingSince(since);
+    }
+    Map.Entry<String, OutsideReport> first = reports.entrySet().iterator().next();
+    var found =
+        new Finding(
+            first.getKey(),
+            Objects.requireNonNull(first.getValue().failure()).detail(),
+            assignment().epoch(),
+            isAskedAtSharedAddress(node),
+            !owns(node) || isOnProbation(node) || (before != null && before.evicts()));
+    return known.withFailingSince(since).withFinding(found);
+  }
+
+  private OutsideResult passed(String node, OutsideResult known) {
+    // A firewall drops only what is sent to the floating address. If a pass at the node's own
+    // address cleared that finding, the failback would be repeated for ever.
+    Finding finding = known.finding();
+    boolean stays = finding != null && finding.atSharedAddress() && !owns(node);
+    return new OutsideResult(
+        known.check(),
+        known.passedAsOwner() || owns(node),
+        known.passedAtOwnAddress() || !isAskedAtSharedAddress(node),
+        !owns(node),
+        null,
+        stays ? finding : null);
+  }
+
+  /**
+   * Returns whether a finding on an owner turns out to be no fault of the node. For example, a
+   * server hangs, and the check notices that before the server's monitor does, or before a database
+   * elects another primary. That is handled, and alerted, as a failure of the service.
+   */
+  private boolean isExplained(String node, Finding finding) {
+    return !finding.evicts()
+        && (owns(node)
+            ? finding.epoch() == assignment().epoch()
+                && current(node).isPresent()
+                && !reportsHealthy(node)
+            : record.spec().followedBy(group.name()).isPresent());
+  }
+
+  /**
+   * Returns how long the check must fail. After a beat timeout, an owner that has died is known to
+   * be unreachable, and its failover says more.
+   */
+  private Duration patience(String node, boolean hasFinding, OutsideCheck check) {
+    if (!owns(node)) {
+      return hasFinding ? Duration.ZERO : BACKUP_PATIENCE;
+    }
+    // The check has failed while a healthy new owner was still starting. With a long interval, that
+    // report would send the group away before the next attempt could pass.
+    Duration nextAttempt = check.interval().plus(check.timeout()).plusSeconds(1);
+    Duration usual = record.spec().beat().timeout();
+    return hasFinding || isOnProbation(node) ? Collections.max(List.of(usual, nextAttempt)) : usual;
+  }
+
+  /** Returns the record with the one move that {@code on-fail: move} asks for. */
+  private ClusterRecord withMoveOnFailure() {
+    OutsideCheck check = group.outside();
+    String owner = assignment().owner();
+    Predicate<RuntimeConstraint> isMark =
+        c -> c.kind() == Kind.NOT_REACHED && c.group().equals(group.name());
+    if (check == null) {
+      return RuntimeConstraints.remove(record, isMark);
+    }
+    if (owner == null || assignment().isMovingAhead()) {
+      return record;
+    }
+    if (check.onFail() != OutsideCheck.OnFail.MOVE
+        || !hasPassed(record, group, owner)
+        || record.node(owner).fitness(group.name()).failingSince().isEmpty()
+        || findingOnOwner().filter(finding -> !finding.evicts()).isEmpty()) {
+      return RuntimeConstraints.remove(record, isMark.and(c -> c.isOn(owner)));
+    }
+    // If the group has left a node for this reason already, the fault is probably not the owner's.
+    if (record.constraints().stream().anyMatch(isMark)) {
+      return record;
+    }
+    // An operator's move to that node is withdrawn, or a cleanup would repeat it.
+    return RuntimeConstraints.add(
+        RuntimeConstraints.remove(
+            record, c -> c.kind().isMove() && c.group().equals(group.name()) && c.isOn(owner)),
+        new RuntimeConstraint(group.name(), owner, Kind.NOT_REACHED, null));
+  }
+
+  /** Returns the owner's stored finding, if it was made or confirmed since it got the group. */
+  public Optional<Finding> findingOnOwner() {
+    return Optional.ofNullable(assignment().owner())
+        .flatMap(owner -> record.node(owner).fitness(group.name()).finding())
+        .filter(finding -> finding.epoch() == assignment().epoch());
+  }
+
+  /** Returns whether the group has a check that has not passed on any owner yet. */
+  public boolean isUnproven() {
+    return group.outside() != null && !OutsideResult.countsOnOwners(record, group);
+  }
+
+  /** Returns how a check that has never passed fails on the owner now; otherwise empty. */
+  public Optional<String> unprovenFailure() {
+    String owner = assignment().owner();
+    if (owner == null || !isUnproven() || passes(owner) || !reportsHealthy(owner)) {
+      return Optional.empty();
+    }
+    return reports(owner).entrySet().stream()
+        .map(r ->
+            describe(owner, r.getKey(), Objects.requireNonNull(r.getValue().failure()).detail()))
+        .findFirst();
+  }
+
+  /** Returns the sentence about an owner that another node cannot reach. */
+  public static String describe(String owner, String by, String detail) {
+    return "%s reports that it runs, but %s finds: %s".formatted(owner, by, detail);
+  }
+
+  /** Returns whether another node reports that the check passes on this one. */
+  public boolean passes(String node) {
+    return reports(node).values().stream().anyMatch(OutsideReport::passes);
+  }
+
+  private boolean countsOn(String node) {
+    return owns(node)
+        ? OutsideResult.countsOnOwners(record, group)
+        : OutsideResult.countsOnBackups(record, group);
+  }
+
+  /** Returns whether a node reports that it runs what the check needs. */
+  private boolean reportsHealthy(String node) {
+    Beat beat =
+        Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).orElse(null);
+    if (beat == null || record.maintenance()) {
+      return false;
+    }
+    if (owns(node)) {
+      return beat.group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent();
+    }
+    var there = new Eligibility(record, group, beat);
+    return !beat.beacon().shuttingDown()
+        && group.services().stream()
+            .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+            .allMatch(service -> !group.requires(service.name()) || there.isUp(service));
+  }
+
+  /** Returns the current reports about a node, by the node that made them. */
+  private Map<String, OutsideReport> reports(String node) {
+    Map<String, OutsideReport> reports = new TreeMap<>();
+    OutsideCheck check = group.outside();
+    for (String other : verdicts.keySet()) {
+      current(other).stream()
+          .filter(_ -> !other.equals(node))
+          .flatMap(beat -> owns(node) ? aboutOwner(node, beat) : aboutBackup(node, beat))
+          .filter(r ->
+              check != null && r.epoch() == assignment().epoch() && r.check().equals(check.id()))
+          .forEach(report -> reports.put(other, report));
+    }
+    return reports;
+  }
+
+  /** An owner may not answer yet before its handover has ended, or no longer if it is suspect. */
+  private Stream<OutsideReport> aboutOwner(String owner, Beat other) {
+    return assignment().phase() instanceof Phase.Settled
+            && verdicts.get(owner) instanceof LivenessVerdict.Alive
+            && verdicts.get(other.node()) instanceof LivenessVerdict.Alive
+        ? other.outside(group, owner).stream()
+        : Stream.empty();
+  }
+
+  /** Only the owner checks a backup, and only a report about the backup's present boot counts. */
+  private Stream<OutsideReport> aboutBackup(String backup, Beat other) {
+    return current(backup).stream()
+        .filter(_ -> owns(other.node()) && reportsHealthy(backup))
+        .map(beat -> OutsideReport.bootId(beat.boot()))
+        .flatMap(boot -> other.outside().stream().filter(report -> boot.equals(report.boot())))
+        .filter(report -> report.group().equals(group.name()) && backup.equals(report.peer()));
+  }
+
+  /** Returns a node's beat, unless it is old. A node in failsafe is alive, but sends none. */
+  private Optional<Beat> current(String node) {
+    return Optional.ofNullable(verdicts.get(node))
+        .filter(
+            verdict -> !(verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null))
+        .flatMap(LivenessVerdict::heard);
+  }
+
+  private boolean isOnProbation(String owner) {
+    return assignment().isOnProbation() && !assignment().mayRollBackTo(owner);
+  }
+
+  private boolean isAskedAtSharedAddress(String node) {
+    return owns(node) && group.sharedAddress().isPresent();
+  }
+
+  private boolean owns(String node) {
+    return node.equals(assignment().owner());
+  }
+
+  private Assignment assignment() {
+    return record.group(group.name());
+  }
+}

@@ -1,0 +1,137 @@
+package dev.handoff.controller.operation;
+
+import dev.handoff.controller.decision.Probations;
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.operation.OperationResult.Granted;
+import dev.handoff.controller.operation.OperationResult.Refused;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.KeptGroups;
+import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.GroupSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps one rule: <em>no command stops the last server without consent</em>. It judges the record
+ * that is about to be committed. So if a job puts both nodes on standby at once, the second command
+ * loses the compare-and-swap, is decided again, and is refused.
+ */
+final class LastServer {
+  private final Evidence evidence;
+  private final ClusterRecord next;
+  private final PlacementPreview before;
+  private final PlacementPreview after;
+
+  /** Compares the record of the evidence with the one after a command. */
+  LastServer(Evidence evidence, ClusterRecord next) {
+    this.evidence = evidence;
+    this.next = next;
+    this.before = PlacementPreview.of(evidence);
+    this.after = before.with(next);
+  }
+
+  /** Returns a granted command as it may be committed, or its refusal. */
+  static OperationResult guard(Evidence evidence, OperatorCommand command, Granted granted) {
+    return switch (command) {
+      case OperatorCommand.Standby _, OperatorCommand.Ban _ -> {
+        var change = new LastServer(evidence, granted.next());
+        yield change
+            .refusal("add --yes to do it")
+            .filter(_ -> command.lacksConsent())
+            .orElseGet(() -> new Granted(change.withProbations(), granted.message()));
+      }
+      // The cloud has failed the move after a ban, and the other node is away by now. These
+      // commands
+      // end the group's stay, so that the ban would stop it.
+      case OperatorCommand.Cleanup _, OperatorCommand.Clear _, OperatorCommand.Online _
+          when !KeptGroups.nodes(evidence.record()).equals(KeptGroups.nodes(granted.next())) ->
+          new LastServer(evidence, granted.next())
+              .refusal("lift the ban with 'handoff clear' first")
+              .orElse(granted);
+      default -> granted;
+    };
+  }
+
+  private Optional<OperationResult> refusal(String remedy) {
+    List<String> risks = risks();
+    return risks.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Refused("nothing was changed: " + String.join("; ", risks) + "; " + remedy));
+  }
+
+  /** Returns one line for each group that clients may lose. An ordinary switchover is no risk. */
+  List<String> risks() {
+    Serving serving = new Serving(evidence.record(), evidence.readings(), Map.of(), evidence.now());
+    return next.spec().groups().stream()
+        .filter(group -> isChanged(group) && (next.maintenance() || !serving.of(group).isDown()))
+        .flatMap(group -> risk(group).stream())
+        .toList();
+  }
+
+  private Optional<String> risk(GroupSpec group) {
+    String name = group.name();
+    String to = after.server(group).orElse(null);
+    if (to == null) {
+      return Optional.of(
+          "%s STOPS, because no node may run it then (%s)"
+              .formatted(name, String.join("; ", after.reasons(name, null))));
+    }
+    if (next.maintenance() && mustLeave(group)) {
+      return Optional.of(
+          name
+              + " has to leave its node when the maintenance ends, and STOPS if no other node can run it then");
+    }
+    return after
+        .unreached(name, to)
+        .filter(_ -> !to.equals(next.group(name).owner()))
+        .map(why -> "%s goes to %s, which MAY NOT ANSWER clients: %s".formatted(name, to, why));
+  }
+
+  /**
+   * Returns the record with a probation for each group that has to leave for another node. That
+   * node may die before the handover begins, and the operator has not agreed to a stop. An agreed
+   * stop ends a probation instead, so that nothing rolls it back.
+   */
+  private ClusterRecord withProbations() {
+    ClusterRecord record = next;
+    for (GroupSpec group : next.spec().groups()) {
+      Assignment now = next.group(group.name());
+      String owner = now.owner();
+      if (owner == null || !isChanged(group) || next.maintenance()) {
+        continue;
+      }
+      if (after.server(group).isEmpty()) {
+        record = record.withGroup(group.name(), now.withProbation(null));
+      } else if (mustLeave(group)) {
+        record = Probations.begin(record, group.name(), owner, evidence.now());
+      }
+    }
+    return record;
+  }
+
+  /**
+   * Returns whether the command takes a group from its owner, or from the node that it is due on.
+   */
+  private boolean isChanged(GroupSpec group) {
+    Optional<String> node = before.server(group);
+    return group.isManaged()
+        && node.isPresent()
+        && (!node.equals(after.server(group))
+            || (mustLeave(group) && !isBarred(evidence.record(), group)));
+  }
+
+  private boolean mustLeave(GroupSpec group) {
+    return isBarred(next, group);
+  }
+
+  private static boolean isBarred(ClusterRecord record, GroupSpec group) {
+    String owner = record.group(group.name()).owner();
+    return owner != null && Eligibility.isBarred(record, group, owner);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.handoff.controller.record;
+
+import dev.handoff.controller.record.RuntimeConstraint.Ending;
+import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The only class that changes a record's list of {@link RuntimeConstraint}s. The list has at most
+ * one constraint of each kind for a group and a node. It is sorted, so the order in which the
+ * constraints were added decides nothing.
+ */
+public final class RuntimeConstraints {
+  private static final Comparator<RuntimeConstraint> ORDER =
+      Comparator.comparing(RuntimeConstraint::group)
+          .thenComparing(RuntimeConstraint::node)
+          .thenComparing(RuntimeConstraint::kind);
+
+  private RuntimeConstraints() {}
+
+  /** Returns whether the record has such a constraint, even one that has just expired. */
+  public static boolean has(ClusterRecord record, Kind kind, String group, String node) {
+    return record.constraints().stream().anyMatch(c -> c.is(kind, group, node));
+  }
+
+  /** Returns the record with a constraint, in place of one of the same kind, group and node. */
+  public static ClusterRecord add(ClusterRecord record, RuntimeConstraint added) {
+    return add(record, Stream.of(added));
+  }
+
+  /**
+   * Returns the record with these constraints, in place of those of the same kind, group and node.
+   */
+  public static ClusterRecord add(ClusterRecord record, Stream<RuntimeConstraint> added) {
+    Set<RuntimeConstraint> all = new TreeSet<>(ORDER);
+    Stream.concat(added, record.constraints().stream()).forEach(all::add);
+    return all.isEmpty() ? record : record.withConstraints(List.copyOf(all));
+  }
+
+  /** Returns the record without the matching constraints. */
+  public static ClusterRecord remove(ClusterRecord record, Predicate<RuntimeConstraint> gone) {
+    return record.constraints().stream().anyMatch(gone)
+        ? record.withConstraints(record.constraints().stream().filter(gone.negate()).toList())
+        : record;
+  }
+
+  /**
+   * Returns the record without the constraints that an event ends.
+   *
+   * @param concerned selects the groups and nodes that the event is about
+   */
+  public static ClusterRecord end(
+      ClusterRecord record, Ending event, Predicate<RuntimeConstraint> concerned) {
+    return remove(record, c -> c.kind().isEndedBy(event) && concerned.test(c));
+  }
+
+  /** Returns the record without the constraints that have expired. */
+  public static ClusterRecord expire(ClusterRecord record, Instant now) {
+    return remove(record, c -> c.isOver(now));
+  }
+}
