@@ -69,6 +69,8 @@ steps:
   - run: "move web node1"
   - expect: {group: web, node: node1, state: active, within: 60s}
   - status: "(6) moved to node1"
+  # During the probation of 10 s, the first failure would roll the move back.
+  - expect: {still: 12s, group: web, node: node1}
   - kill: {node: node1, resource: httpd}
   - expect: {resource: httpd, node: node1, fail-count: 1, within: 30s}
   - expect: {resource: httpd, node: node1, state: running, within: 60s}
@@ -86,6 +88,7 @@ steps:
   - expect: {resource: httpd, node: node1, fail-count: 0, within: 30s}
   - run: "move web node1"
   - expect: {group: web, node: node1, state: active, within: 60s}
+  - expect: {still: 12s, group: web, node: node1}
   - run: "ban web node2 --lifetime forever"
   - kill: {node: node1, resource: httpd}
   - expect: {resource: httpd, node: node1, fail-count: 1, within: 30s}

@@ -53,8 +53,8 @@ public final class MoveOutcome {
    * Returns when each group that a command moves has passed its {@link Probation}, or has stopped
    * as the operator agreed. After other commands it returns at once.
    *
-   * @throws ClusterClientException if a group stays where it was, or a new owner has failed, or a
-   *     move is stuck, or the cluster's state cannot be read
+   * @throws ClusterClientException if a group is not where it was asked to be, or its owner has
+   *     failed, or a move is stuck, or the cluster's state cannot be read
    */
   public static void await(RecordReader client, OperatorCommand command, Time time)
       throws ClusterClientException {
@@ -126,7 +126,10 @@ public final class MoveOutcome {
                 .map(why -> why + KeptGroups.describeWithdrawal(record, command)));
   }
 
-  /** Returns what has become of a group whose new owner has failed; null: none has. */
+  /**
+   * Returns what has become of a group whose new owner has failed; null: none has, or the outcome
+   * is what was asked all the same.
+   */
   private @Nullable String failedProbation(String group) {
     Assignment now = record.group(group);
     Probation probation = now.probation();
@@ -139,6 +142,9 @@ public final class MoveOutcome {
         || now.phase().handoverUnderWay() != null) {
       return "%s may not be served, and has not returned to %s: %s; see 'handoff status'"
           .formatted(group, probation.from(), probation.failure());
+    }
+    if (!owner.equals(probation.from()) && misplaced(group) == null) {
+      return null; // The command has named no target, so a third node is as good.
     }
     return owner.equals(probation.from())
         ? "%s still serves %s: the switchover was rolled back, because %s. Fix that, run 'handoff cleanup %s', and repeat the command"

@@ -212,7 +212,7 @@ public final class OperatorVerbs {
       name = "standby",
       description = {
         "Move everything off a node and keep it empty.",
-        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It succeeds only when each new owner has served for 10 s and has passed the outside-check. If one fails before that, the command fails, and the group goes to another node or comes back. If it comes back, the standby is withdrawn. During maintenance nothing moves: for a node that has a group the command asks first and then fails, and the standby takes effect when the maintenance ends."
+        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It succeeds only when each new owner has served for 10 s and has passed the outside-check. If one fails before that, the group goes to another node or comes back. If it comes back, the command fails, and the standby is withdrawn. During maintenance nothing moves: for a node that has a group the command asks first and then fails, and the standby takes effect when the maintenance ends."
       },
       footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {

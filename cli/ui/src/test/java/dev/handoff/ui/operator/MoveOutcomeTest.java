@@ -8,7 +8,6 @@ import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -93,13 +92,22 @@ class MoveOutcomeTest {
   }
 
   @Test
-  void standbyFailsAndNamesTheNodeThatServesInsteadOfOneThatHasFailed() {
-    records.add(
-        onProbation("c", failedOnB()).withNode("a", NodeRecord.NEVER_SEEN.withStandby(true)));
+  void aMoveFailsAndNamesTheNodeThatServesInsteadOfItsTarget() {
+    records.add(onProbation("c", failedOnB()));
 
     assertEquals(
         "c serves " + GROUP + ", because httpd failed on b",
-        assertThrows(ClusterClientException.class, this::await).getMessage());
+        assertThrows(
+                ClusterClientException.class,
+                () -> await(new OperatorCommand.Move(GROUP, "b", null)))
+            .getMessage());
+  }
+
+  @Test
+  void standbySucceedsIfASecondSuccessorServes() throws ClusterClientException {
+    records.add(onProbation("c", failedOnB()));
+
+    await();
   }
 
   @Test

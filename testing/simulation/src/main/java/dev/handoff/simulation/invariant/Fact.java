@@ -228,6 +228,14 @@ public sealed interface Fact {
     }
   }
 
+  /** The owner's outside check of a backup has got no good answer. */
+  record BackupNotReached(String cluster, String group, String node) implements Fact {
+    @Override
+    public @Nullable String line() {
+      return null;
+    }
+  }
+
   /** The client is served again, or the cluster is gone. */
   record OutageEnded(String cluster, String address, Duration lasted) implements Fact {
     @Override

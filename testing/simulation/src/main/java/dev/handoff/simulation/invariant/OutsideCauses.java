@@ -8,11 +8,13 @@ import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +35,11 @@ final class OutsideCauses {
   private final Map<Site, Long> unservedNanos = new HashMap<>();
   private final Map<String, Departure> departures = new HashMap<>();
 
-  /** By group, the node that it has left if its last handover was a switchover. */
-  private final Map<String, String> origins = new HashMap<>();
+  /**
+   * The nodes that have failed the check as a backup, or have got the group in a switchover, and
+   * have not passed as its owner since. The group may leave those without {@code on-fail: move}.
+   */
+  private final Set<Site> unverified = new HashSet<>();
 
   /** A failure counts as a cause for so long. */
   OutsideCauses(long recentNanos) {
@@ -50,6 +55,8 @@ final class OutsideCauses {
         check(event, commit.view(), ledger, truth, violations);
         forgetDepartures(event);
       }
+    } else if (fact instanceof Fact.BackupNotReached(_, String group, String node)) {
+      unverified.add(new Site(group, node));
     } else if (fact instanceof Fact.Stored) {
       departures.clear();
     }
@@ -62,8 +69,9 @@ final class OutsideCauses {
           departures.clear();
       case ClusterEvent.HandoverBegun(String group, _, String to, _, _) ->
           departures.computeIfPresent(group, (_, left) -> left.node().equals(to) ? null : left);
-      case ClusterEvent.OwnerChanged done ->
-          origins.compute(done.group(), (_, _) -> done.cause().isFailure() ? null : done.from());
+      case ClusterEvent.OwnerChanged done
+          when done.cause().isSwitchover() || done.cause() instanceof Cause.TakeoverFailed ->
+          unverified.add(new Site(done.group(), done.to()));
       default -> {}
     }
   }
@@ -71,6 +79,9 @@ final class OutsideCauses {
   private void note(Fact.CheckedFromOutside check, Ledger ledger, long nowNanos) {
     String group = check.group();
     if (check.passed()) {
+      if (check.node() != null && ledger.announced().group(group).isServedBy(check.node())) {
+        unverified.remove(new Site(group, check.node()));
+      }
       passed.addAll(List.of(new Site(group, check.node()), new Site(group, null)));
       return;
     }
@@ -92,11 +103,17 @@ final class OutsideCauses {
     if (event
         instanceof
         ClusterEvent.HandoverBegun(String group, _, _, _, Cause.NotReached(String node))) {
-      // A switchover is taken back if the check has passed on the node that the group came from.
       Site site = new Site(group, node);
-      Site proven =
-          passed.contains(site) ? site : new Site(group, origins.getOrDefault(group, node));
-      demandCause(event, site, proven, truth, violations);
+      Optional<Site> closed =
+          ledger.spec().colocatedWith(Set.of(group)).stream()
+              .map(tied -> new Site(tied, node))
+              .filter(tied -> unverified.contains(tied) && failedNanos.containsKey(tied))
+              .max(Comparator.comparingLong(tied -> failedNanos.getOrDefault(tied, 0L)));
+      if (closed.isPresent()) {
+        demandCause(event, closed.get(), new Site(closed.get().group(), null), truth, violations);
+        return;
+      }
+      demandCause(event, site, site, truth, violations);
       Departure last = departures.put(group, new Departure(node, view.boot(node)));
       if (ledger
           .spec()

@@ -50,6 +50,7 @@ public final class RunStatistics {
           Fact.Appended _,
           Fact.OutageBegan _,
           Fact.CheckedFromOutside _,
+          Fact.BackupNotReached _,
           Fact.Unanswered _,
           Fact.OutageEnded _,
           Fact.Commanded _,

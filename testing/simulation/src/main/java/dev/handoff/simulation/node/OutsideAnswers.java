@@ -53,6 +53,8 @@ final class OutsideAnswers {
               target == null ? null : target.name(),
               open && serves,
               arrives && serves));
+    } else if (target != null && !(arrives && serves)) {
+      history.emit(new Fact.BackupNotReached(truth.spec().cluster(), group, target.name()));
     }
     if (arrives) {
       TaskResult result = serves ? TaskResult.OK : new TaskResult.Failed("connection refused");
