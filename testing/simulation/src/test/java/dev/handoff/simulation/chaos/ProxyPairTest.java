@@ -346,4 +346,15 @@ class ProxyPairTest extends ScriptedCluster {
 
     assertEquals(List.of(Severity.WARNING, Severity.CRITICAL), severitiesOfFailingEverywhere());
   }
+
+
+  @Test
+  void anOwnerThatCanNeitherRestartNorCheckItsProxyLosesToANodeThatPassesAgain() {
+    serve(ELASTIC);
+    fault("b", FaultKind.SERVICE_CRASH);
+
+    fault("a", FaultKind.NO_PROCESSES);
+
+    assertEquals(AT_B, place());
+  }
 }
