@@ -43,6 +43,9 @@ public final class PlacementPreview {
   /** By group; empty until one is needed. One run of placement explains them all. */
   private final Map<String, Explanation> explanations = new HashMap<>();
 
+  /** The previews in which only one node is left, by that node; empty until one is needed. */
+  private final Map<String, PlacementPreview> withOneNode = new HashMap<>();
+
   /** Runs placement on a record that knows these verdicts already. */
   public PlacementPreview(ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     this.verdicts = verdicts;
@@ -159,7 +162,24 @@ public final class PlacementPreview {
               .isEmpty()
           && new PlacementPreview(elected, verdicts, now).couldTake(group, node);
     }
-    return isAllowed(group, node) || isAllowedOnceCleaned(group, node);
+    return isAllowed(group, node) || isAllowedOnceCleaned(group, node) || wouldFollow(group, node);
+  }
+
+  /**
+   * Returns whether a colocated group would go to a node if no other one were left. For example,
+   * mail must run beside web. That rules out the backup only until web fails over too.
+   */
+  private boolean wouldFollow(String group, String node) {
+    return isOnlyHeldByColocation(group, node)
+        && withOneNode.computeIfAbsent(node, this::withOnly).node(group).equals(Optional.of(node));
+  }
+
+  private PlacementPreview withOnly(String node) {
+    ClusterRecord only = wanted.asked();
+    for (String other : verdicts.keySet()) {
+      only = other.equals(node) ? only : only.withNode(other, only.node(other).withStandby(true));
+    }
+    return new PlacementPreview(only, verdicts, now);
   }
 
   /**

@@ -59,6 +59,7 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
     return Optional.ofNullable(obstacle(List.of(node)))
         .or(() ->
             bar(group, node)
+                // Two groups must stay apart. No repair of this node would let it take both.
                 .filter(_ ->
                     isOverdue.test(node) || !preview.isOnlyHeldByColocation(group.name(), node))
                 .map(Barred::why)
