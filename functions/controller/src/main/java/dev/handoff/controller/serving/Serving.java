@@ -1,5 +1,6 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.Primaries;
@@ -7,6 +8,7 @@ import dev.handoff.controller.liveness.Reachability;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Fallback;
@@ -20,9 +22,12 @@ import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -180,7 +185,44 @@ public final class Serving {
           "it starts when exactly one node is the primary"
               + primaries(group).orElseThrow().failures());
     }
+    Optional<ServiceStatus> failing = failingStart(group);
+    if (failing.isPresent()) {
+      return failing.get().withSince(status.since());
+    }
     return isProgressing(group) ? status.withOutage(Outage.TRANSIENT) : status;
+  }
+
+  /**
+   * Returns the judgement of a group whose owner retries a start in vain. For example, the
+   * configuration is broken on the last node. Its handover never ends, but that is no progress.
+   */
+  private Optional<ServiceStatus> failingStart(GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    String owner = assignment.owner();
+    if (owner == null
+        || isOverdue(owner)
+        || !(readings.get(owner) instanceof NodeReading.Heard(Beat beat, _))
+        || !assignment.ordersStart(owner, beat.boot())) {
+      return Optional.empty();
+    }
+    var there = new Eligibility(record, group, beat);
+    return group.controlledServices().stream()
+        .filter(service -> group.requires(service.name()) && !there.isUp(service))
+        .map(Service::name)
+        .filter(service -> !assignment.inactive().contains(service))
+        .filter(service -> keepsFailing(group, record.node(owner).failures(service)))
+        .findFirst()
+        .map(service ->
+            ServiceStatus.notServed(owner, service + " keeps failing to start on " + owner));
+  }
+
+  /** A failed start that is not fatal counts like a crash, so only the page tells them apart. */
+  private boolean keepsFailing(GroupSpec group, NodeRecord.Failures failures) {
+    return failures.times() > 1
+        && failures.passingSince() == null
+        && failures.onFail() == null
+        && (failures.count() >= ResourceReport.FATAL
+            || ActiveWarning.raised(record, WarningKind.GROUP_DOWN, group.name()).isPresent());
   }
 
   private Optional<ServiceStatus> withoutPrimary(GroupSpec group, String node) {
