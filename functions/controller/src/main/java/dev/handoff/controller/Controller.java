@@ -214,6 +214,11 @@ public final class Controller {
 
   /** Returns the last beat of a node that has not been heard since; null: it has, or has none. */
   private static @Nullable BeatId oldBeat(@Nullable LivenessVerdict verdict) {
+    // One read fails just as the hold ends. The next one finds the beat of a node that is long
+    // dead, and the grace period lets it pass for alive. The record may never have seen that beat.
+    if (verdict instanceof LivenessVerdict.Unreadable) {
+      return NodeRecord.UNREAD;
+    }
     return verdict == null || verdict.canTakeGroups()
         ? null
         : verdict.lastBeat().map(beat -> new BeatId(beat.boot(), beat.sequence())).orElse(null);

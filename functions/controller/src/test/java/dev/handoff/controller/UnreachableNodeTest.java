@@ -10,6 +10,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -116,6 +117,30 @@ class UnreachableNodeTest {
     assertEquals(
         List.of(new ClusterEvent.Held(null, new Hold.AllUnreachable())),
         cluster.events(ClusterEvent.Held.class));
+  }
+
+  @Test
+  void aDeadNodeThatWasUnreadableWhenTheHoldEndedGetsNoGroup() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.actors.values().forEach(TestNode::die);
+    cluster.schedule();
+    cluster.schedule();
+    cluster.channel.throttled("node-b", true);
+    cluster.node("node-a").resume();
+    cluster.node("node-a").beat();
+    cluster.evaluate();
+    assertEquals(1, cluster.events(ClusterEvent.HoldEnded.class).size());
+
+    cluster.channel.throttled("node-b", false);
+    cluster
+        .node("node-a")
+        .reports(
+            new ResourceReport(
+                "httpd", ResourceReport.State.FAILED, ResourceReport.FATAL, "broken"));
+    cluster.node("node-a").beat();
+    cluster.evaluate();
+
+    assertEquals("node-a", cluster.group().destination());
   }
 
   /** The third time may be the one that lasts. */

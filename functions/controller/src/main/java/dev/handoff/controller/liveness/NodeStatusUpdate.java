@@ -163,6 +163,14 @@ public final class NodeStatusUpdate {
     return before != null && before.isMalformed(text) ? before : LastBeat.ofMalformed(text, now);
   }
 
+  private @Nullable BeatId doubtedBeat(NodeRecord known, Beat beat) {
+    boolean doubted =
+        NodeRecord.UNREAD.equals(known.doubtedBeat())
+            ? Liveness.looksOld(record, beat, now)
+            : known.isInDoubt(beat);
+    return doubted ? new BeatId(beat.boot(), beat.sequence()) : null;
+  }
+
   private NodeRecord heard(NodeRecord known, Beat beat, Presence presence) {
     LastBeat before = known.lastBeat();
     boolean newBoot = before == null || !before.boot().equals(beat.boot());
@@ -186,7 +194,7 @@ public final class NodeStatusUpdate {
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
             .withSelfFenced(selfFenced)
-            .withDoubtedBeat(known.isInDoubt(beat) ? known.doubtedBeat() : null);
+            .withDoubtedBeat(doubtedBeat(known, beat));
     next = newBoot ? next.withFitnessOfNewBoot() : next;
     if (PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {

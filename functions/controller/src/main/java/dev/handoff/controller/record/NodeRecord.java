@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param selfFenced null: its last beat reports no self-fencing
  * @param fitnessByGroup what this boot has shown for each group, by the name of the group
  * @param doubtedBeat its last beat, if that is from before a hold of the cluster, or was old when a
- *     peer came back from a reboot; otherwise null
+ *     peer came back from a reboot; {@link #UNREAD}: not known yet; otherwise null
  */
 @RecordBuilder
 public record NodeRecord(
@@ -50,6 +50,9 @@ public record NodeRecord(
 
   /** A beat is assumed to be at most two reboots late. */
   public static final int MAX_ENDED_BOOTS = 2;
+
+  /** The doubted beat of a node that could not be read when a hold ended, until it is read. */
+  public static final BeatId UNREAD = new BeatId("", 0);
 
   public static final NodeRecord NEVER_SEEN =
       new NodeRecord(Presence.NEVER_SEEN, false, null, Map.of())
