@@ -31,12 +31,4 @@ public record Incident(String about, String id, Instant since, int times, @Nulla
   public boolean isExpired(Instant now) {
     return over != null && !now.isBefore(over.plus(QUIET));
   }
-
-  /**
-   * Whether to alert: only for the first, second, fourth, eighth … occurrence in a row. A mail for
-   * each recurrence of a known problem would hide the other alerts.
-   */
-  public boolean shouldAlert() {
-    return times <= 0 || Integer.bitCount(times) == 1;
-  }
 }

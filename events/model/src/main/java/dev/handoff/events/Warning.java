@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param node the affected node; null: none in particular
  * @param detail the reason as one line of at most 400 characters; may be empty
  * @param mild whether this is the {@linkplain WarningDefinition.MildCase mild case} of its kind
+ * @param about for {@code flapping}, the subject of the {@link Incident} that returns; otherwise
+ *     null
  */
 public record Warning(
     WarningKind kind,
@@ -23,7 +25,8 @@ public record Warning(
     @Nullable String resource,
     @Nullable String node,
     String detail,
-    @OmittedIfFalse boolean mild) {
+    @OmittedIfFalse boolean mild,
+    @Nullable String about) {
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(group|resource|node|detail)}");
 
@@ -38,17 +41,21 @@ public record Warning(
       @Nullable String resource,
       @Nullable String node,
       String detail) {
-    this(kind, group, resource, node, detail, false);
+    this(kind, group, resource, node, detail, false, null);
   }
 
   /** Returns a copy that is, or is not, the mild case of its kind. */
   public Warning withMild(boolean isMild) {
-    return new Warning(kind, group, resource, node, detail, isMild);
+    return new Warning(kind, group, resource, node, detail, isMild, about);
   }
 
-  /** Returns what identifies the condition while its detail changes. */
+  /**
+   * Returns what identifies the condition while its detail changes. That of {@code flapping} never
+   * does.
+   */
   public String key() {
-    return Kebab.of(kind) + word(group) + word(resource) + word(node);
+    return Kebab.of(kind)
+        + (about != null ? word(about) + word(detail) : word(group) + word(resource) + word(node));
   }
 
   private static String word(@Nullable String name) {

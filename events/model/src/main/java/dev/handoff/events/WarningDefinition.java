@@ -66,6 +66,8 @@ public record WarningDefinition(
     URGENT,
     /** Once it is raised, it does not end merely because its node sends no beats. */
     STAYS_WHILE_UNREACHABLE,
+    /** Episodes that are shorter than the delay add up, if they follow each other closely. */
+    ADDS_UP,
     /** It only recalls what an operator has set, so its mail blames no change of the spec. */
     REMINDER
   }

@@ -3,6 +3,7 @@ package dev.handoff.events;
 import static dev.handoff.events.Severity.CRITICAL;
 import static dev.handoff.events.Severity.INFO;
 import static dev.handoff.events.Severity.WARNING;
+import static dev.handoff.events.WarningDefinition.Trait.ADDS_UP;
 import static dev.handoff.events.WarningDefinition.Trait.ALLOWS_A_RESTART;
 import static dev.handoff.events.WarningDefinition.Trait.LISTED_IN_STATUS;
 import static dev.handoff.events.WarningDefinition.Trait.NORMAL_AT_FIRST;
@@ -119,7 +120,7 @@ public enum WarningKind {
               "This has lasted too long for a restart or a failover. This alert is repeated daily.")
           .withCommand("explain {group}", "shows what would start it")
           .withEndSubject("warning cleared (it was not served)")
-          .withTraits(URGENT)),
+          .withTraits(URGENT, ADDS_UP)),
 
   SEVERAL_PRIMARIES(
       WarningDefinition.of(CRITICAL, "{group} has more than one primary")
@@ -204,7 +205,8 @@ public enum WarningKind {
           .withSubject("it cannot fail over")
           .withAdvice("If the node that serves it fails, no other one can take over.")
           .withCommand("explain {group}", "shows what keeps it off each node")
-          .withEndSubject("warning cleared (it could not fail over)")),
+          .withEndSubject("warning cleared (it could not fail over)")
+          .withTraits(ADDS_UP)),
 
   CANNOT_LEAVE(
       WarningDefinition.of(
@@ -251,6 +253,17 @@ public enum WarningKind {
               "Failover still works, but a dead node is noticed later, and a node that loses only its connection to the store is taken for dead. Allow the link's UDP port between the nodes, in the cloud and on the hosts.")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS)),
+
+  FLAPPING(
+      WarningDefinition.of(WARNING, "a problem keeps returning")
+          .withCondition(
+              "a problem has [occurred for the third time in a row](#a-condition-that-keeps-returning). It ends when the problem has been gone for 30 min")
+          .withSubject("a problem keeps returning: {detail}")
+          .withAdvice(
+              "Handoff no longer sends an alert each time that this problem begins or ends. Assume that it is still there until this warning is cleared, 30 minutes after its last end. Critical alerts and changes of the owner are still sent.")
+          .withStatusCommand()
+          .withCommand("history", "lists each occurrence")
+          .withEndSubject("warning cleared (it kept returning: {detail})")),
 
   DECISION_LOOP(
       WarningDefinition.of(CRITICAL, "the controller does not come to a decision")

@@ -74,7 +74,7 @@ enum AlertScenario {
         cluster.advance(2);
       }),
   NODE_UNREACHABLE_AGAIN_AND_AGAIN(
-      "a node that is lost and comes back five times: the third and the fifth time nobody is told",
+      "a node that is lost and comes back five times: from the third time on it is one warning",
       Specs.twoNodes(),
       cluster -> {
         for (int i = 0; i < 5; i++) {
@@ -128,7 +128,7 @@ enum AlertScenario {
         cluster.advance(4);
       }),
   RESTARTED(
-      "a service that fails and is restarted, three times: the third time nobody is told",
+      "a service that fails and is restarted, three times: the third time raises a warning",
       Specs.twoNodes().meta(Specs.failing(5, Duration.ZERO)),
       cluster -> {
         for (int i = 0; i < 3; i++) {

@@ -119,7 +119,9 @@ class WarningsTest {
     takeAddress();
 
     assertEquals(
-        List.of("something else keeps taking 203.0.113.10: its last place was: at i-stranger"),
+        List.of(
+            "something else keeps taking 203.0.113.10: its last place was: at i-stranger",
+            "a problem keeps returning: something else moves an address of web"),
         raised());
   }
 
@@ -131,7 +133,7 @@ class WarningsTest {
 
     cluster.after(Duration.ofMinutes(30));
 
-    assertEquals(List.of(WarningKind.ADDRESS_CONTESTED), cleared());
+    assertEquals(List.of(WarningKind.ADDRESS_CONTESTED, WarningKind.FLAPPING), cleared());
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.warning.Flapping;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
@@ -226,6 +227,9 @@ public final class Alerts {
   }
 
   private static @Nullable AlertContent content(JournalEntry entry) {
+    if (Flapping.covers(entry)) {
+      return null;
+    }
     return switch (entry.details()) {
       case ClusterEvent.HandoverBegun h -> GroupAlerts.begun(h);
       case ClusterEvent.OwnerChanged h -> GroupAlerts.moved(entry, h);
@@ -235,9 +239,9 @@ public final class Alerts {
       case ClusterEvent.FallbackEnded h -> FallbackAlerts.ended(entry, h);
       case ClusterEvent.StartFailed h -> FailureAlerts.startFailed(h);
       case ClusterEvent.AddressMoveRefused h -> FailureAlerts.stuck(h);
-      case ClusterEvent.DriftFound h -> FailureAlerts.drifted(entry, h);
+      case ClusterEvent.DriftFound h -> FailureAlerts.drifted(h);
       case ClusterEvent.ResourceFailed h -> FailureAlerts.failed(h);
-      case ClusterEvent.ResourceRecovered h -> FailureAlerts.recovered(entry, h);
+      case ClusterEvent.ResourceRecovered h -> FailureAlerts.recovered(h);
       case ClusterEvent.MemberChanged h -> PoolAlerts.of(entry, h);
       case ClusterEvent.NodeUnreachable h -> ClusterAlerts.unreachable(entry, h);
       case ClusterEvent.NodeReturned h -> ClusterAlerts.returned(entry, h);

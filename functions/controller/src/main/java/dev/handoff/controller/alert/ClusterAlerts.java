@@ -25,7 +25,7 @@ final class ClusterAlerts {
   static @Nullable AlertContent unreachable(
       JournalEntry entry, ClusterEvent.NodeUnreachable unreachable) {
     Incident incident = entry.incident();
-    if (incident != null && !(incident.id().equals(entry.id()) && incident.shouldAlert())) {
+    if (incident != null && !incident.id().equals(entry.id())) {
       return null;
     }
     return AlertContent.of(
@@ -41,7 +41,7 @@ final class ClusterAlerts {
   /** The return of a node is alerted only if it was alerted as unreachable. */
   static @Nullable AlertContent returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
     Incident incident = entry.incident();
-    if (incident == null || !incident.shouldAlert()) {
+    if (incident == null) {
       return null;
     }
     Duration away = Duration.between(incident.since(), entry.at());

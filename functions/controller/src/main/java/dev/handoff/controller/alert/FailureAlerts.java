@@ -3,8 +3,6 @@ package dev.handoff.controller.alert;
 import static dev.handoff.events.text.TimeText.span;
 
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Incident;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
 import dev.handoff.events.SuggestedCommand;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -51,11 +49,7 @@ final class FailureAlerts {
         .withWhy(List.of("the cloud's answer for " + stuck.address() + ": " + stuck.detail()));
   }
 
-  static @Nullable AlertContent drifted(JournalEntry entry, ClusterEvent.DriftFound drift) {
-    Incident incident = entry.incident();
-    if (incident != null && !incident.shouldAlert()) {
-      return null;
-    }
+  static AlertContent drifted(ClusterEvent.DriftFound drift) {
     String place = drift.foundAt() == null ? "unassigned" : drift.foundAt();
     return AlertContent.of(
             Severity.WARNING,
@@ -96,12 +90,7 @@ final class FailureAlerts {
         .withWhy(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
   }
 
-  static @Nullable AlertContent recovered(
-      JournalEntry entry, ClusterEvent.ResourceRecovered recovered) {
-    Incident incident = entry.incident();
-    if (incident != null && !incident.shouldAlert()) {
-      return null;
-    }
+  static AlertContent recovered(ClusterEvent.ResourceRecovered recovered) {
     String after = recovered.lasted().isZero() ? "at once" : "after " + span(recovered.lasted());
     String what = recovered.resource();
     if (recovered.failCount() == 0) {

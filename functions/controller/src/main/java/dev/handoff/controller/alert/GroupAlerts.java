@@ -55,9 +55,6 @@ final class GroupAlerts {
 
   static @Nullable AlertContent moved(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Incident incident = entry.incident();
-    if (changed.cause() instanceof Cause.Drift && incident != null && !incident.shouldAlert()) {
-      return null;
-    }
     if (changed.cause() instanceof Cause.FallbackEnded && incident == null) {
       return null; // The end of the fallback has its own alert.
     }

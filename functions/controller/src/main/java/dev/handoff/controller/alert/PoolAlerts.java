@@ -28,7 +28,7 @@ final class PoolAlerts {
                   "The new node can take over. No action is needed.",
                   STATUS);
           case REMOVED ->
-              incident == null || !incident.shouldAlert()
+              incident == null
                   ? null
                   : AlertContent.of(
                       Severity.INFO,

@@ -6,6 +6,11 @@ final class Runbook {
   /** For each entry a line with its name after {@code #}, and then its steps. */
   static final String STEPS =
       """
+      # flapping
+      1. Run 'handoff status' to see whether the problem is there now.
+      2. Follow the steps in the first alert about the problem.
+      3. Compare its times with scheduled jobs and with the load on the node. To list them:
+          handoff history
       # move-failed
       1. Run 'handoff doctor', and then the command that it prints. If the cloud's API is down, wait until it is back.
       2. If only the dry run of a ban, a drain or a failback has failed, Handoff asks again each minute. If the group has returned, allow another attempt:

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param claimedAt when an evaluation claimed the outbox to send its alerts; null: none has
  * @param incidents the open and recently ended incidents
  * @param warnings the conditions that wait for a person
+ * @param episodes the short episodes of conditions that may return
  * @param latestApply the latest change of the spec; null: none since the cluster was created
  */
 @RecordBuilder
@@ -26,6 +27,7 @@ public record Alerting(
     @Nullable Instant claimedAt,
     List<Incident> incidents,
     List<ActiveWarning> warnings,
+    List<Episodes> episodes,
     @Nullable LatestApply latestApply)
     implements AlertingBuilder.With {
 
@@ -33,6 +35,7 @@ public record Alerting(
     outbox = List.copyOf(outbox);
     incidents = List.copyOf(incidents);
     warnings = List.copyOf(warnings);
+    episodes = List.copyOf(episodes);
   }
 
   Alerting withNumbersFrom(long entry) {

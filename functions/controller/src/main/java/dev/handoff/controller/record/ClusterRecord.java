@@ -116,7 +116,7 @@ public record ClusterRecord(
         UnprovenServices.NONE,
         null,
         null,
-        new Alerting(nextEntry, outbox, null, List.of(), List.of(), null),
+        new Alerting(nextEntry, outbox, null, List.of(), List.of(), List.of(), null),
         ObservationCache.NONE);
   }
 
@@ -357,6 +357,7 @@ public record ClusterRecord(
             alerting.claimedAt(),
             assigned.incidents(),
             warnings(),
+            alerting.episodes(),
             apply == null ? alerting.latestApply() : apply));
   }
 

@@ -36,11 +36,15 @@ record WarningDelay(ClusterRecord record, Map<String, LivenessVerdict> verdicts,
       return warning.severity().compareTo(active.warning().severity()) > 0
           || !now.isBefore(active.raised().plus(REMINDER));
     }
-    WarningDefinition definition = warning.kind().definition();
-    Duration delay =
-        definition.delay(warning.mild() || active.isAnnounced()).plus(restartTime(warning));
-    return active.occurrences().size() >= definition.occurrences()
+    Duration delay = of(active, warning);
+    return active.occurrences().size() >= warning.kind().definition().occurrences()
         && (delay.isZero() || !now.isBefore(active.since().plus(delay)));
+  }
+
+  /** Returns how long a condition must last before its first alert. */
+  Duration of(ActiveWarning active, Warning warning) {
+    WarningDefinition definition = warning.kind().definition();
+    return definition.delay(warning.mild() || active.isAnnounced()).plus(restartTime(warning));
   }
 
   /** Returns how long a restart may take, for a condition that one can cause; otherwise zero. */
@@ -82,8 +86,9 @@ record WarningDelay(ClusterRecord record, Map<String, LivenessVerdict> verdicts,
         || record.isInTransit(node)
         || record.warnings().stream()
             .map(ActiveWarning::warning)
-            // That one has said that the node can still take over.
+            // These do not say that the node is out now.
             .filter(other -> other.kind() != WarningKind.CANNOT_RESTART)
+            .filter(other -> other.kind() != WarningKind.FLAPPING)
             .anyMatch(other -> node.equals(other.node()))) {
       return true;
     }

@@ -50,7 +50,13 @@ public final class Warnings {
     if (record.hold() == null) {
       conditions.addAll(Conditions.of(record, verdicts, snapshot.places(), now));
     }
-    return update(record, conditions, verdicts, now);
+    conditions.addAll(Flapping.conditions(record, now));
+    var totals = new EpisodeTotals(snapshot.record(), record, now);
+    for (Warning over : totals.expire()) {
+      record = record.withEvent(now, new ClusterEvent.WarningCleared(over));
+    }
+    record = update(record, conditions, totals, verdicts, now);
+    return Flapping.raise(record.withAlerting(record.alerting().withEpisodes(totals.all())), now);
   }
 
   /** Returns whether the outbox has a page about an outage. */
@@ -64,6 +70,7 @@ public final class Warnings {
   private static ClusterRecord update(
       ClusterRecord record,
       List<Warning> conditions,
+      EpisodeTotals totals,
       Map<String, LivenessVerdict> verdicts,
       Instant now) {
     Map<String, Warning> current = new LinkedHashMap<>();
@@ -73,8 +80,7 @@ public final class Warnings {
     }
     Map<String, ActiveWarning> tracked = new LinkedHashMap<>();
     record.warnings().forEach(active -> tracked.put(active.warning().key(), active));
-    current.forEach((key, warning) ->
-        tracked.putIfAbsent(key, new ActiveWarning(warning, now, null, List.of())));
+    current.forEach((key, warning) -> tracked.putIfAbsent(key, totals.begin(warning)));
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
     WarningDelay warningDelay =
@@ -93,6 +99,8 @@ public final class Warnings {
           active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
       Warning warning = recent ? active.warning() : current.get(active.warning().key());
       String node = active.warning().node();
+      Duration delay = warningDelay.of(active, warning == null ? active.warning() : warning);
+      Optional<Duration> total = totals.dueTotal(active, delay);
       if (record.hold() != null && active.warning().kind() != WarningKind.GROUP_DOWN) {
         kept.add(active);
       } else if (warning != null && warningDelay.isOver(active, warning)) {
@@ -101,9 +109,16 @@ public final class Warnings {
                 now,
                 new ClusterEvent.WarningRaised(warning, Duration.between(active.since(), now)));
         kept.add(new ActiveWarning(warning, active.since(), now, active.occurrences()));
+        if (active.raised() == null) {
+          totals.forget(warning); // This episode was long enough, so its end clears the warning.
+        }
+      } else if (warning != null && total.isPresent()) {
+        Warning explained = totals.explain(active, warning, delay);
+        next = next.withEvent(now, new ClusterEvent.WarningRaised(explained, total.get()));
+        kept.add(new ActiveWarning(warning, active.since(), now, active.occurrences()));
       } else if (warning != null || (node != null && isUnheard(verdicts.get(node), active))) {
         kept.add(active);
-      } else if (active.raised() != null) {
+      } else if (totals.end(active, delay) && active.raised() != null) {
         next = next.withEvent(now, new ClusterEvent.WarningCleared(active.warning()));
       }
     }

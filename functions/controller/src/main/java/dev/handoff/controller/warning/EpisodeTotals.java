@@ -1,0 +1,129 @@
+package dev.handoff.controller.warning;
+
+import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Episodes;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningDefinition.Trait;
+import dev.handoff.events.text.TimeText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Adds up the episodes of a condition that are each shorter than its delay, until it has been gone
+ * for as long as that delay. For example, an owner drops clients for 40 s of every minute. That
+ * pages once, and the page stays open. Between episodes the condition is no {@link ActiveWarning},
+ * so decisions and {@code status} see only the present.
+ */
+final class EpisodeTotals {
+
+  private final ClusterRecord read;
+  private final ClusterRecord decided;
+  private final Instant now;
+  private final Map<String, Episodes> byKey = new LinkedHashMap<>();
+
+  EpisodeTotals(ClusterRecord read, ClusterRecord decided, Instant now) {
+    this.read = read;
+    this.decided = decided;
+    this.now = now;
+    decided.alerting().episodes().stream()
+        .filter(past -> past.raised() != null || !isHandingOver(past.warning()))
+        .forEach(past -> byKey.put(past.warning().key(), past));
+  }
+
+  /** Returns what the record has to keep. */
+  List<Episodes> all() {
+    return List.copyOf(byKey.values());
+  }
+
+  /** Forgets the conditions that have not returned in time, and returns the warnings to clear. */
+  List<Warning> expire() {
+    List<Warning> cleared = new ArrayList<>();
+    for (Episodes past : all()) {
+      String key = past.warning().key();
+      boolean present = decided.warnings().stream().anyMatch(a -> a.warning().key().equals(key));
+      // Every node is unreachable. That must not be mailed as the end of a warning.
+      boolean held = past.raised() != null && decided.hold() != null;
+      if (!present && !held && !now.isBefore(past.ended().plus(past.delay()))) {
+        byKey.remove(key);
+        if (past.raised() != null) {
+          cleared.add(past.warning());
+        }
+      }
+    }
+    return cleared;
+  }
+
+  /** Returns a new episode. It counts as raised if the alert of the earlier ones is still open. */
+  ActiveWarning begin(Warning warning) {
+    Episodes past = byKey.get(warning.key());
+    return new ActiveWarning(warning, now, past == null ? null : past.raised(), List.of());
+  }
+
+  /**
+   * Returns the total time of a condition that is not raised yet, once it has reached the delay.
+   */
+  Optional<Duration> dueTotal(ActiveWarning active, Duration delay) {
+    return Optional.of(including(active, delay))
+        .filter(total -> total.raised() == null && byKey.containsKey(active.warning().key()))
+        .filter(total -> total.lasted().compareTo(total.delay()) >= 0)
+        .map(Episodes::lasted);
+  }
+
+  /** Returns the warning for a total, which says when it ends. */
+  Warning explain(ActiveWarning active, Warning warning, Duration delay) {
+    String detail =
+        "%s; this keeps returning, and is cleared once it has been gone for %s"
+            .formatted(warning.detail(), TimeText.span(including(active, delay).delay()));
+    return new Warning(warning.kind(), warning.group(), warning.resource(), warning.node(), detail);
+  }
+
+  /** Forgets the earlier episodes of a condition. */
+  void forget(Warning warning) {
+    byKey.remove(warning.key());
+  }
+
+  /** Ends an episode, and returns whether that ends its condition too. */
+  boolean end(ActiveWarning active, Duration delay) {
+    Warning warning = active.warning();
+    Episodes total = including(active, delay);
+    boolean isShort =
+        now.isBefore(active.since().plus(total.delay()))
+            && (active.raised() == null || byKey.containsKey(warning.key()));
+    if (warning.kind().has(Trait.ADDS_UP) && isShort && !isHandingOver(warning)) {
+      byKey.put(warning.key(), total);
+      return false;
+    }
+    forget(warning);
+    return true;
+  }
+
+  private Episodes including(ActiveWarning active, Duration delay) {
+    Episodes past = byKey.get(active.warning().key());
+    Duration lasted = Duration.between(active.since(), now);
+    return new Episodes(
+        active.warning(),
+        past == null ? lasted : lasted.plus(past.lasted()),
+        past == null ? delay : Collections.max(List.of(delay, past.delay())),
+        now,
+        active.raised());
+  }
+
+  /**
+   * Returns whether a handover resets the total. For example, an operator moves a service that
+   * needs 20 s to start three times in a row. That must not page.
+   */
+  private boolean isHandingOver(Warning warning) {
+    String group = Objects.requireNonNull(warning.group());
+    return Stream.of(read, decided)
+        .anyMatch(record -> record.group(group).phase().handoverUnderWay() != null);
+  }
+}
