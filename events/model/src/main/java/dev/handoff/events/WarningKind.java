@@ -331,7 +331,7 @@ public enum WarningKind {
               "The group goes to this node only if no other one can run it, and would probably be refused again.")
           .withCommand("doctor", "checks permissions and suggests fixes")
           .withCommand("cleanup {group} {node}", "after the fix: lets the group move there again")
-          .withTraits(STAYS_WHILE_UNREACHABLE)),
+          .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
   MAINTENANCE_ENDING(
       WarningDefinition.of(WARNING, "maintenance ends soon")

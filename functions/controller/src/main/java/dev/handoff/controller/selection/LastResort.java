@@ -144,10 +144,12 @@ final class LastResort {
     if (owner == null || heard(verdicts, owner).isEmpty()) {
       return true;
     }
-    // The owner's service has died, and the node can neither restart nor check it. Elsewhere a check
+    // The owner's service has died, and the node can neither restart nor check it. Elsewhere a
+    // check
     // that cannot be made counts as up, but here the last known result is a failure.
     boolean hasPassedSince =
-        givenUp(record, group, owner).allMatch(s -> record.node(owner).failures(s.name()).passingSince() != null);
+        givenUp(record, group, owner)
+            .allMatch(s -> record.node(owner).failures(s.name()).passingSince() != null);
     if (hasPassedSince && isUp(record, group, owner, verdicts)) {
       return false;
     }

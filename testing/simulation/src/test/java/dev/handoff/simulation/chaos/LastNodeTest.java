@@ -55,7 +55,10 @@ final class LastNodeTest extends ScriptedCluster {
         events(WarningRaised.class).stream()
             .filter(e -> e.warning().kind() == WarningKind.FAILS_EVERYWHERE)
             .count());
-    assertEquals(List.of(), record().warnings());
+    // Nothing has shown that the other node can start the service again.
+    assertEquals(
+        List.of(WarningKind.TAKEOVER_FAILED),
+        record().warnings().stream().map(active -> active.warning().kind()).toList());
   }
 
   @Test

@@ -347,11 +347,12 @@ class ProxyPairTest extends ScriptedCluster {
     assertEquals(List.of(Severity.WARNING, Severity.CRITICAL), severitiesOfFailingEverywhere());
   }
 
-
   @Test
   void anOwnerThatCanNeitherRestartNorCheckItsProxyLosesToANodeThatPassesAgain() {
     serve(ELASTIC);
-    fault("b", FaultKind.SERVICE_CRASH);
+    apply(SPEC.replace("ADDRESS", ELASTIC).replace("threshold: 1", "threshold: 3"));
+    fault("b", FaultKind.SERVICE_AILS).run();
+    pass(Duration.ofMinutes(3));
 
     fault("a", FaultKind.NO_PROCESSES);
 
