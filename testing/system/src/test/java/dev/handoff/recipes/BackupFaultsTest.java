@@ -22,9 +22,6 @@ import org.junit.jupiter.api.Test;
 @OnDemand
 final class BackupFaultsTest extends RecipeCase {
 
-  static final String CLOSED_PORT =
-      "table inet site { chain wall { type filter hook input priority 0; tcp dport 80 drop; }; }";
-
   private static final String DIGEST = "/usr/local/lib/handoff/haproxy-digest";
   private static final String RENEW = "echo %s >/etc/haproxy/certs/site.pem";
 
@@ -60,10 +57,8 @@ final class BackupFaultsTest extends RecipeCase {
 
   @Test
   void aClosedPortIsReported() throws Exception {
-    assertReported(
-        WarningKind.BACKUP_NOT_REACHED,
-        () -> trial.bed.vpc().of(backup().host()).sh("nft \"$0\"", CLOSED_PORT),
-        () -> trial.bed.vpc().of(backup().host()).sh("nft delete table inet site"));
+    ClosedPort port = new ClosedPort(trial.bed, backup());
+    assertReported(WarningKind.BACKUP_NOT_REACHED, port::add, port::remove);
   }
 
   @Test

@@ -28,8 +28,7 @@ final class BrokenHaproxyPatchTest extends PatchCase {
   @Test
   void stopsAtAClosedPort() throws Exception {
     assertStopsAt(
-        "echo '%s' >/etc/nftables.conf; systemctl enable nftables"
-            .formatted(BackupFaultsTest.CLOSED_PORT),
+        "echo '%s' >/etc/nftables.conf; systemctl enable nftables".formatted(ClosedPort.RULE),
         "has yet to pass the outside-check");
   }
 

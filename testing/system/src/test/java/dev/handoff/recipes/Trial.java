@@ -1,5 +1,6 @@
 package dev.handoff.recipes;
 
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.recipes.LongConnection.Fate;
@@ -8,6 +9,7 @@ import dev.handoff.testbed.Host;
 import dev.handoff.testbed.LambdaService.Start;
 import dev.handoff.testbed.Mail;
 import dev.handoff.testbed.Namespace;
+import dev.handoff.testbed.StoredCluster;
 import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Program;
@@ -202,6 +204,20 @@ final class Trial {
     for (String server : recipe.servers()) {
       bed.await("an answer from " + server, () -> Program.of(request(server)).run().code() == 0);
     }
+  }
+
+  /** Waits until the controller has seen the outside-check pass on the owner, so that it counts. */
+  void awaitOutsideCheck() throws Exception {
+    StoredCluster stored = bed.stored(spec.cluster());
+    bed.await(
+        "a pass of the outside-check",
+        () ->
+            stored
+                .beat(bed.peerOf(owner()))
+                .flatMap(beat -> beat.outside(spec.groups().getFirst(), owner().name()))
+                .filter(OutsideReport::passes)
+                .isPresent());
+    bed.lambda().runSchedule();
   }
 
   private Outcome measure(Event event, VirtualMachine struck) throws Exception {
