@@ -12,7 +12,7 @@ permissions:
 jobs:
   chaos:
     runs-on: ubuntu-24.04
-    # The rest is for the build, for the table of two events, and for shrinking what has failed.
+    # The rest is for the build, for the tables of stories, and for shrinking what has failed.
     timeout-minutes: 75
     strategy:
       fail-fast: false

@@ -1,14 +1,7 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.invariant.History;
-import dev.handoff.simulation.invariant.Violation;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /**
  * The table of two events: every ordered pair of {@linkplain EverydayEvent everyday events}, on
@@ -16,22 +9,6 @@ import java.util.stream.Stream;
  * tell a plain story such as "one node has been dead for a while, and the other one reboots".
  */
 public final class EventTable {
-
-  /**
-   * How a story went.
-   *
-   * @param longestWait the longest time for which a client waited although a node might serve it
-   * @param violations the first of each check
-   * @param lines the timeline, if it was asked for
-   */
-  public record Played(
-      Story story, Duration longestWait, List<Violation> violations, List<History.Line> lines) {
-
-    /** Returns the timeline as text. */
-    public List<String> timeline() {
-      return lines.stream().map(Trace::line).toList();
-    }
-  }
 
   private EventTable() {}
 
@@ -64,26 +41,8 @@ public final class EventTable {
             || events.stream().anyMatch(EverydayEvent::silencesANode));
   }
 
-  /**
-   * Returns the stories whose names match a pattern, in which {@code *} stands for any text. Parts
-   * that are left out at the end match anything, as in {@code follows/standby}.
-   */
+  /** Returns the stories whose names {@linkplain TableRow#matching match} a pattern. */
   public static List<Story> stories(String pattern) {
-    Pattern names = Pattern.compile(Pattern.quote(pattern).replace("*", "\\E.*\\Q") + "(/.*)?");
-    return stories().stream().filter(story -> names.matcher(story.name()).matches()).toList();
-  }
-
-  /**
-   * Returns the results in the order of the stories, which are played as the stream is consumed.
-   *
-   * @param workers how many stories are played concurrently, at least one
-   * @param recording whether the results have a timeline
-   */
-  public static Stream<Played> play(
-      List<Story> stories, Provider provider, int workers, boolean recording) {
-    return stories.stream()
-        .gather(
-            Gatherers.mapConcurrent(
-                workers, story -> new StoryRun(story, provider, recording).play()));
+    return TableRow.matching(stories(), pattern);
   }
 }

@@ -1,9 +1,11 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.simulation.fault.Provider;
 import java.util.Locale;
 
 /** One cell of the {@link EventTable}: two events that meet a cluster which serves. */
-public record Story(EverydaySpec spec, EverydayEvent first, Gap gap, EverydayEvent second) {
+public record Story(EverydaySpec spec, EverydayEvent first, Gap gap, EverydayEvent second)
+    implements TableRow {
 
   /** What lies between the two events. */
   public enum Gap {
@@ -20,7 +22,18 @@ public record Story(EverydaySpec spec, EverydayEvent first, Gap gap, EverydayEve
   }
 
   /** Returns its name, for example {@code haproxy/owner-loses-power/then/owner-reboots}. */
+  @Override
   public String name() {
     return String.join("/", spec.key(), first.key(), gap.key(), second.key());
+  }
+
+  @Override
+  public String section() {
+    return spec.key();
+  }
+
+  @Override
+  public Played play(Provider provider, boolean recording) {
+    return new StoryRun(this, provider, recording).play();
   }
 }

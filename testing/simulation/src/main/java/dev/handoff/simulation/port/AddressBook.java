@@ -26,6 +26,7 @@ public final class AddressBook {
 
   private final Map<String, Entry> entries = new HashMap<>();
   private final Set<String> known = new HashSet<>();
+  private final Set<String> forbidden = new HashSet<>();
   private final History history;
   private final EventQueue queue;
 
@@ -37,6 +38,15 @@ public final class AddressBook {
   /** Creates an unassigned address. */
   public void create(Address address) {
     known.addAll(Fact.Led.slots(address));
+  }
+
+  /** Lets the cloud refuse each move to an interface, as it does if a tag is missing there. */
+  public void forbid(String networkInterface) {
+    forbidden.add(networkInterface);
+  }
+
+  boolean isForbidden(@Nullable String networkInterface) {
+    return forbidden.contains(networkInterface);
   }
 
   boolean exists(Address address) {

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cloud's network as a function sees it. Calls are throttled, slow, lost, late or half done;
@@ -66,13 +67,15 @@ final class SimulatedAddresses implements Addresses {
     for (Located located : locate(spec, addresses)) {
       Address address = located.address();
       boolean refused =
-          !isOci() && !(address instanceof Address.PrivateIp) && isRefused(spec, address);
+          !isOci()
+              && !(address instanceof Address.PrivateIp)
+              && isRefused(spec, address, target.networkInterface());
       answers.add(refused ? new Moved.Refused(address, "simulated: refused") : located.asDryRun());
     }
     return answers;
   }
 
-  private boolean isRefused(ClusterSpec spec, Address address) {
+  private boolean isRefused(ClusterSpec spec, Address address, @Nullable String networkInterface) {
     if (function.strikes(FaultKind.CLOUD_REFUSES_ONE)) {
       List<Address> all = spec.addresses().toList();
       Fault fault = function.cloud().faults().of(FaultKind.CLOUD_REFUSES_ONE);
@@ -80,7 +83,7 @@ final class SimulatedAddresses implements Addresses {
         return true;
       }
     }
-    return function.strikes(FaultKind.CLOUD_REFUSES);
+    return function.strikes(FaultKind.CLOUD_REFUSES) || book.isForbidden(networkInterface);
   }
 
   /** Reads one address once, and returns whether the cloud shows it at this place. */
@@ -233,7 +236,7 @@ final class SimulatedAddresses implements Addresses {
     if (function.strikes(FaultKind.ETAGS_CHANGE)) {
       return Attempt.TURNED_AWAY;
     }
-    if (isRefused(spec, address)) {
+    if (isRefused(spec, address, networkInterface)) {
       return Attempt.REFUSED;
     }
     if (function.strikes(FaultKind.CLOUD_DOWN)) {

@@ -72,7 +72,7 @@ final class EventTableTest {
     assertFalse(stories.isEmpty());
     assertEquals(
         List.of(),
-        EventTable.play(stories, provider, Runtime.getRuntime().availableProcessors(), false)
+        TableRow.playAll(stories, provider, Runtime.getRuntime().availableProcessors(), false)
             .filter(played -> !played.violations().isEmpty())
             .map(played -> played.story().name() + ": " + played.violations())
             .toList());

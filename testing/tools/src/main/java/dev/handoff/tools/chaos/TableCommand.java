@@ -1,17 +1,17 @@
 package dev.handoff.tools.chaos;
 
 import dev.handoff.simulation.chaos.EventTable;
-import dev.handoff.simulation.chaos.EventTable.Played;
-import dev.handoff.simulation.chaos.EverydaySpec;
-import dev.handoff.simulation.chaos.Story;
+import dev.handoff.simulation.chaos.Played;
+import dev.handoff.simulation.chaos.TableRow;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Violation;
+import dev.handoff.tools.chaos.switchover.Switchover;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.ProgressReporter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,17 +19,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Plays the table of two events. */
+/** Plays the table of two events, and that of switchovers. */
 @Command(
     name = "table",
     description = {
-      "Simulate every pair of everyday events.",
+      "Simulate pairs of everyday events, and switchovers that fail.",
       "A story gives the same result on every machine. If only one is chosen, its timeline is"
           + " printed. The exit code is 1 if a story goes wrong."
     },
     footer = {
       "handoff chaos table",
       "handoff chaos table 'follows/*/at-once' --cloud oci",
+      "handoff chaos table switchover/nginx/move",
       "handoff chaos table haproxy/owner-loses-power/then/owner-reboots"
     })
 final class TableCommand extends BaseCommand {
@@ -37,7 +38,9 @@ final class TableCommand extends BaseCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "STORIES",
-      description = "SPEC/EVENT/GAP/EVENT, or its beginning. * stands for any text. Default: all.")
+      description =
+          "SPEC/EVENT/GAP/EVENT or switchover/SPEC/TRIGGER/FAULT/PAST, or its beginning."
+              + " * stands for any text. Default: all.")
   private String pattern = "*";
 
   @Option(
@@ -54,7 +57,8 @@ final class TableCommand extends BaseCommand {
 
   @Override
   public Integer call() {
-    List<Story> stories = EventTable.stories(pattern);
+    List<TableRow> stories = new ArrayList<>(EventTable.stories(pattern));
+    stories.addAll(TableRow.matching(Switchover.all(cloud), pattern));
     if (stories.isEmpty()) {
       throw usageError(
           "no story is named '" + pattern + "'; internals/faults.md explains their names");
@@ -63,14 +67,16 @@ final class TableCommand extends BaseCommand {
       throw usageError("--jobs is at least 1");
     }
     ProgressReporter progress = new ProgressReporter(err(), System::nanoTime);
-    Map<EverydaySpec, List<Played>> bySpec = new EnumMap<>(EverydaySpec.class);
-    EventTable.play(stories, cloud, jobs, stories.size() == 1)
+    Map<String, List<Played>> bySpec = new LinkedHashMap<>();
+    TableRow.playAll(stories, cloud, jobs, stories.size() == 1)
         .forEachOrdered(played -> {
           print(played);
-          bySpec.computeIfAbsent(played.story().spec(), _ -> new ArrayList<>()).add(played);
+          bySpec.computeIfAbsent(played.story().section(), _ -> new ArrayList<>()).add(played);
           progress.report(() -> "at " + played.story().name());
         });
-    out().println("spec         stories  wrong  longest wait beside a node that may serve");
+    out()
+        .println(
+            "spec                   stories  wrong  longest wait beside a node that may serve");
     bySpec.forEach(this::printRow);
     return bySpec.values().stream().allMatch(all -> wrong(all) == 0)
         ? ExitCode.DONE
@@ -87,16 +93,16 @@ final class TableCommand extends BaseCommand {
     }
   }
 
-  private void printRow(EverydaySpec spec, List<Played> all) {
-    Played slowest = all.stream().max(Comparator.comparing(Played::longestWait)).orElseThrow();
+  private void printRow(String section, List<Played> all) {
+    Played slowest = all.stream().max(Comparator.comparing(Played::waited)).orElseThrow();
     out()
         .printf(
             Locale.ROOT,
-            "%-12s %,7d  %,5d  %3d s in %s%n",
-            spec.key(),
+            "%-22s %,7d  %,5d  %3d s in %s%n",
+            section,
             all.size(),
             wrong(all),
-            slowest.longestWait().toSeconds(),
+            slowest.waited().toSeconds(),
             slowest.story().name());
   }
 
