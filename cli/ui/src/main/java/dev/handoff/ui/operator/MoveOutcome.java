@@ -96,7 +96,7 @@ public final class MoveOutcome {
           .multipliedBy(record.spec().nodes().size());
     }
     boolean mayBegin =
-        !record.maintenance() && failedAttempt().isEmpty() && first(this::misplaced).isPresent();
+        !record.maintenance() && failedAttempt().isEmpty() && describe(this::misplaced).isPresent();
     return mayBegin ? record.spec().beat().timeToReport(Duration.ZERO) : Duration.ZERO;
   }
 
@@ -110,7 +110,7 @@ public final class MoveOutcome {
 
   private Optional<String> failure() {
     return failedAttempt()
-        .or(() -> first(this::misplaced))
+        .or(() -> describe(this::misplaced))
         .or(() ->
             undecided()
                 .findFirst()
@@ -122,7 +122,7 @@ public final class MoveOutcome {
   private Optional<String> failedAttempt() {
     return KeptGroups.failureOf(record, command)
         .or(() ->
-            first(this::failedProbation)
+            describe(this::failedProbation)
                 .map(why -> why + KeptGroups.describeWithdrawal(record, command)));
   }
 
@@ -139,9 +139,14 @@ public final class MoveOutcome {
     String owner = now.owner();
     if (owner == null
         || owner.equals(probation.failedOn())
-        || now.phase().handoverUnderWay() != null) {
-      return "%s may not be served, and has not returned to %s: %s; see 'handoff status'"
-          .formatted(group, probation.from(), probation.failure());
+        || now.phase().handoverUnderWay() != null
+        || record.node(owner).fitness(group).finding().isPresent()) {
+      String next =
+          RuntimeConstraints.has(record, Kind.BAN, group, probation.from())
+              ? "'handoff clear %s %s' lifts the ban from its former owner"
+                  .formatted(group, probation.from())
+              : "see 'handoff status'";
+      return "%s may not be served: %s; %s".formatted(group, probation.failure(), next);
     }
     if (!owner.equals(probation.from()) && misplaced(group) == null) {
       return null; // The command has named no target, so a third node is as good.
@@ -179,8 +184,10 @@ public final class MoveOutcome {
         : null;
   }
 
-  private Optional<String> first(Function<String, @Nullable String> problem) {
-    return groups().flatMap(group -> Stream.ofNullable(problem.apply(group))).findFirst();
+  private Optional<String> describe(Function<String, @Nullable String> problem) {
+    return groups()
+        .flatMap(group -> Stream.ofNullable(problem.apply(group)))
+        .reduce((one, other) -> one + ". " + other);
   }
 
   /** Returns the groups whose switchover may still fail, or whose rollback has not ended. */

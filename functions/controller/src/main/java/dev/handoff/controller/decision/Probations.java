@@ -71,8 +71,11 @@ public record Probations(
         || !cause.isSwitchover()
         || from == null
         || to == null
-        || from.equals(to)
-        || before.mayRollBackTo(from)) {
+        || from.equals(to)) {
+      return record;
+    }
+    // A second command sends the group on. The way back still leads to the node that has served.
+    if (before.isOnProbation() && !before.mayRollBackTo(to)) {
       return record;
     }
     boolean joinsAFailover =
@@ -131,11 +134,12 @@ public record Probations(
       return next;
     }
     var setback = new Fitness.Setback(now, failure.phrase(), true);
+    Instant until = RuntimeConstraint.startFailed(group, node, now).until();
     return RuntimeConstraints.add(
         next.withFitness(node, group.name(), fitness -> fitness.withSetback(setback)),
         tied().stream()
-            .flatMap(name -> record.spec().group(name).stream())
-            .map(each -> RuntimeConstraint.startFailed(each, node, now)));
+            .map(each ->
+                new RuntimeConstraint(each, node, RuntimeConstraint.Kind.START_FAILED, until)));
   }
 
   /** Returns the record in which the group leaves a failed node, if it has anywhere to go. */

@@ -9,11 +9,9 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.KeptGroups;
 import dev.handoff.controller.selection.PlacementPreview;
-import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -67,9 +65,9 @@ final class LastServer {
 
   /** Returns one line for each group that clients may lose. An ordinary switchover is no risk. */
   List<String> risks() {
-    Serving serving = new Serving(evidence.record(), evidence.readings(), Map.of(), evidence.now());
+
     return next.spec().groups().stream()
-        .filter(group -> isChanged(group) && (next.maintenance() || !serving.of(group).isDown()))
+        .filter(this::isChanged)
         .flatMap(group -> risk(group).stream())
         .toList();
   }
@@ -108,7 +106,7 @@ final class LastServer {
       }
       if (after.server(group).isEmpty()) {
         record = record.withGroup(group.name(), now.withProbation(null));
-      } else if (mustLeave(group)) {
+      } else if (mustLeave(group) && !now.isOnProbation()) {
         record = Probations.begin(record, group.name(), owner, evidence.now());
       }
     }

@@ -329,10 +329,12 @@ public final class Operations {
                 .withFailures(forgiven(known.failures(), resources))
                 .withFitness(group.name(), known.fitness(group.name()).withCleanup())
             : known);
+    // A failed probation has also marked the groups that must run beside this one.
+    Set<String> tied = before.spec().colocatedWith(Set.of(group.name()));
     return RuntimeConstraints.end(
         request.resetMoveLimit(before, group.name()).withNodes(nodes),
         Ending.CLEANUP,
-        c -> c.group().equals(group.name()) && (node == null || c.isOn(node)));
+        c -> tied.contains(c.group()) && (node == null || c.isOn(node)));
   }
 
   private static Map<String, Failures> forgiven(
@@ -368,6 +370,13 @@ public final class Operations {
                 .formatted(group.name()));
       }
     }
+    for (GroupSpec group : record.spec().groups()) {
+      if (!record.maintenance() && isBeingVerified(record.group(group.name()))) {
+        return new Refused(
+            "the switchover of %s is on probation, and maintenance would prevent its rollback; try again in a few seconds"
+                .formatted(group.name()));
+      }
+    }
     String unserved =
         halfMoved.stream()
             .map(group ->
@@ -388,6 +397,14 @@ public final class Operations {
         ? new Unchanged("maintenance is already on")
         : request.granted(
             next, "maintenance is on " + end + ": nothing is moved, started or stopped" + unserved);
+  }
+
+  /** Returns whether a new owner serves on probation, and the result is not overdue. */
+  private boolean isBeingVerified(Assignment group) {
+    Instant until = group.probation() == null ? null : group.probation().until();
+    return group.isOnProbation()
+        && until != null
+        && request.now().isBefore(until.plus(HANDOVER_MARGIN));
   }
 
   private boolean isHalfMoved(GroupSpec group) {

@@ -79,8 +79,7 @@ public final class Moves {
   static boolean ranksLast(ClusterRecord record, String group, String node) {
     OutsideResult.Finding finding = record.node(node).fitness(group).finding().orElse(null);
     Assignment now = record.group(group);
-    // The new owner's network is broken, which also made the former owner look closed.
-    if (finding == null || now.mayRollBackTo(node)) {
+    if (finding == null) {
       return false;
     }
     // The group had to go to a closed node, and the operator has opened the port. When the only

@@ -335,6 +335,66 @@ final class ProbationTest extends ScriptedCluster {
     assertFalse(warnsOfAFailedTakeover());
   }
 
+  @Test
+  void aMoveAwayFromAClosedOwnerIsNotRolledBackIntoTheOutage() {
+    start(PAIR + "    outside-check: {tcp: 80}\n");
+    fault("a", FaultKind.DROPS_CLIENTS);
+    handOver();
+    pass(Duration.ofSeconds(3));
+
+    begin("b", FaultKind.SERVICE_CRASH);
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void aFailedOutsideCheckIsNoConsentToStopTheLastServer() {
+    start(PAIR + "    outside-check: {tcp: 80}\n");
+    fault("b", FaultKind.PORT_BLOCKED);
+    operate(new OperatorCommand.Standby("b"));
+
+    assertInstanceOf(Operator.Reply.Refused.class, operate(STANDBY));
+  }
+
+  @Test
+  void oneCleanupFreesTheNodeForAllColocatedGroups() {
+    start(
+        PAIR
+            + """
+              mail: {resources: {ip2: {type: elastic-ip, allocation: eipalloc-2}}}
+            constraints: [{type: colocation, group: mail, with: web, score: INFINITY}]
+            """);
+    Runnable repair = begin("b", FaultKind.START_FAILS);
+    operate(STANDBY);
+    pass(Duration.ofMinutes(1));
+    repair.run();
+
+    operate(new OperatorCommand.Cleanup("web", null));
+
+    assertEquals(List.of(), record().constraints());
+  }
+
+  @Test
+  void aSecondCommandDuringTheProbationKeepsTheWayBack() {
+    start(TRIO + "    outside-check: {tcp: 80}\n");
+    begin("b", FaultKind.DROPS_CLIENTS);
+    begin("c", FaultKind.DROPS_CLIENTS);
+    handOver();
+
+    operate(new OperatorCommand.Standby("b"));
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void maintenanceIsRefusedDuringTheProbation() {
+    start(PAIR);
+    handOver();
+    pass(Duration.ofSeconds(3));
+
+    assertInstanceOf(Operator.Reply.Refused.class, operate(new OperatorCommand.Maintenance(true)));
+  }
+
   private boolean warnsOfAFailedTakeover() {
     return ActiveWarning.raised(record(), WarningKind.TAKEOVER_FAILED, "web").isPresent();
   }

@@ -1,12 +1,12 @@
 package dev.handoff.tools.chaos.switchover;
 
-import dev.handoff.simulation.chaos.StoryCluster;
 import static dev.handoff.tools.chaos.switchover.Switchover.FORMER;
 import static dev.handoff.tools.chaos.switchover.Switchover.TARGET;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.chaos.SpecText;
+import dev.handoff.simulation.chaos.StoryCluster;
 import dev.handoff.simulation.fault.Provider;
 
 /** The specs of the table. They have the timings of the recipes. */
