@@ -44,7 +44,7 @@ class FaultTableTest {
       A second table plays every ordered pair of everyday events in the [simulation](invariants.md), with the real beacon's loop. Its 4,396 stories are judged instead of printed, and take about nine CPU minutes.
 
       ```sh
-      ./handoff chaos table                           # all stories; add --cloud oci for Oracle Cloud
+      ./handoff chaos table                           # all stories and switchovers; add --cloud oci for Oracle Cloud
       ./handoff chaos table 'follows/*/at-once'       # some of them
       ./handoff chaos table haproxy/owner-loses-power/then/owner-reboots   # one, with its timeline
       ```
@@ -67,6 +67,43 @@ class FaultTableTest {
       | `status-agrees` | Whenever the cluster has settled, `status` says what the clients get. It may say "unknown" only about a node that cannot report. |
 
       `EventTableTest` plays one story in 41 on each cloud at the full level, and the nightly workflow plays all. Each story has one fixed seed, and its cloud and store work, so races are left to the [random runs](long-run.md).
+
+      ## Switchovers
+
+      A third table asks a healthy node-a to give its group to a node-b with a latent fault, which nobody repairs. It then watches the clients for an hour.
+      It uses the command's own waits and `status`, so it is in `testing/tools`. It takes up to eight CPU minutes for each cloud.
+
+      ```sh
+      ./handoff chaos table switchover                  # all rows; add --cloud oci for Oracle Cloud
+      ./handoff chaos table 'switchover/*/standby'      # some of them
+      ./handoff chaos table switchover/nginx/move/closed-port/was-backup   # one, with its timeline
+      ```
+
+      A row is named `switchover/SPEC/TRIGGER/FAULT/PAST`.
+
+      | part | values |
+      | --- | --- |
+      | spec | `haproxy` and `nginx`, as in their recipes; `fenced`, nginx with self-fencing and a fence that works; `three-nodes`, nginx with a healthy third node |
+      | trigger that allows a rollback | `move`, `move-away`, `drill` (only its move), `standby`, `failback` after a reboot, `expired-move`, a changed `score`, and a `rebalance` recommendation |
+      | trigger that forbids it | `ban`, a spec in which node-a is `forbidden`, and a `spot-notice`. For the two notices node-a is in a pool, so they are played only on AWS |
+      | fault from the beginning | `closed-port`, `start-fails`, or a move that is `refused` by the cloud |
+      | fault that waits for the group | `port-closes` when the address moves (only `haproxy`); the server `exits` whenever it has had clients for a second; the node `loses-power` after three seconds. `none` is the control |
+      | past | `was-backup`: node-b was a healthy backup before the fault. `never-backup`: it was the first owner (`failback` and `expired-move`), or has had the fault since the installation |
+
+      The checkers of the invariants watch each row, and so do these. They see only what a client or an operator sees.
+
+      | check | what it demands |
+      | --- | --- |
+      | `rolled-back` | Clients lose at most 45 s in the hour, if node-a or a third node may have the group. The summary shows the largest loss. |
+      | `arrives` | A healthy node-b gets the group. |
+      | `closed-backup-avoided` | If the check of a backup can see the closed port, and node-a may keep the group, nothing moves and no request is lost. |
+      | `finding-stays` | Unless node-b serves in the end, `status` is not OK then. |
+      | `exit-agrees` | A command without `--yes` exits with 0 if, and only if, clients are then served for a minute where it asked. |
+      | `status-agrees` | Whenever nothing has changed for clients for a minute, `status` says what they get, and does not call an outage MOVING. |
+      | `mails-agree` | A move or an outage is mailed, and a failed switchover warns. A loss of three minutes pages. One of up to 45 s does not, unless the cloud refuses. The last mail does not contradict what clients get. |
+
+      The controls, and the rows in which no healthy node may have the group, end after twelve minutes. Each row has one fixed seed and one group. A simulated start takes up to a third of its `start-timeout`.
+      `SwitchoverTableTest` plays two rows at the default level, and one in 43 on each cloud at the full level. The nightly workflow plays all.
 
       ## Faults that need other settings or a real machine
 
