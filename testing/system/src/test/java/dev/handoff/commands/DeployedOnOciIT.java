@@ -113,7 +113,7 @@ final class DeployedOnOciIT {
     done("clear vip");
     site.awaitAt("node1", "the move is lifted");
     site.awaitSettled("node1");
-    done("maintenance on");
+    awaitOutput("maintenance on", "maintenance is on"); // Refused during the probation.
     awaitOutput("status", "maintenance");
     done("maintenance off");
     done("cleanup vip");
@@ -150,7 +150,7 @@ final class DeployedOnOciIT {
     assertTrue(err.contains("oci setup config"), err);
   }
 
-  /** Repeats a read-only command, because {@code status} fails while a beat is late. */
+  /** Repeats a command, because for example {@code status} fails while a beat is late. */
   private void awaitOutput(String line, String text) {
     site.await(
         "'" + text + "' from " + line, () -> handoff(line) == ExitCode.DONE && out.contains(text));

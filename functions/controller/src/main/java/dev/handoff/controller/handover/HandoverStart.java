@@ -279,6 +279,16 @@ final class HandoverStart {
                   .failingSince()
                   .filter(c.now()::isAfter)
                   .map(since -> Duration.between(since, c.now()));
+          // The new owner has reported that it runs, but clients have had no answer since the
+          // switchover.
+          case Cause.TakeoverFailed(String node, _, _) ->
+              c.record()
+                  .node(node)
+                  .fitness(c.group().name())
+                  .finding()
+                  .flatMap(_ -> c.record().failedProbation(c.group().name(), node))
+                  .map(probation -> Duration.between(probation.since(), c.now()))
+                  .filter(Duration::isPositive);
           case Cause.NewPrimary _ ->
               c.record().warnings().stream()
                   .filter(active -> active.warning().kind() == WarningKind.GROUP_DOWN)

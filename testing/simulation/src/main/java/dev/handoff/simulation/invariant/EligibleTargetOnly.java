@@ -31,14 +31,12 @@ final class EligibleTargetOnly implements Invariant {
    */
   private static final Duration RETURNS_WITHIN = Duration.ofSeconds(10).plus(UNSETTLED);
 
-  /**
-   * A group has left a node in a switchover.
-   *
-   * @param untilNanos until when it may return; the maximum while no other node serves it
-   */
-  private record Departure(String from, long untilNanos) {}
+  /** A group has left a node in a switchover. */
+  private record Departure(String group, String from) {}
 
-  private final Map<String, Departure> departures = new HashMap<>();
+  /** Until when each group may return; the maximum while no other node serves it. */
+  private final Map<Departure, Long> returnsUntilNanos = new HashMap<>();
+
   private final CloudTrouble trouble = new CloudTrouble();
 
   /** When an operator last sent groups away from each node. */
@@ -104,29 +102,25 @@ final class EligibleTargetOnly implements Invariant {
   }
 
   private void noteDeparture(ClusterEvent event, long nowNanos) {
-    switch (event) {
-      case ClusterEvent.HandoverBegun(String group, String node, _, _, Cause cause)
-          when node != null && cause.isSwitchover() ->
-          departures.put(group, new Departure(node, Long.MAX_VALUE));
-      case ClusterEvent.HandoverBegun begun ->
-          departures.computeIfPresent(
-              begun.group(),
-              (_, was) -> isOpen(was, nowNanos) ? new Departure(was.from(), Long.MAX_VALUE) : null);
-      case ClusterEvent.OwnerChanged served ->
-          departures.computeIfPresent(
-              served.group(),
-              (_, was) ->
-                  was.from().equals(served.to())
-                      ? was
-                      : new Departure(
-                          was.from(),
-                          Math.min(was.untilNanos(), nowNanos + RETURNS_WITHIN.toNanos())));
-      default -> {}
+    if (event instanceof ClusterEvent.HandoverBegun(String group, String from, _, _, Cause cause)) {
+      returnsUntilNanos
+          .keySet()
+          .removeIf(was -> was.group().equals(group) && !isOpen(was, nowNanos));
+      returnsUntilNanos.replaceAll(
+          (was, until) -> was.group().equals(group) ? Long.MAX_VALUE : until);
+      if (from != null && cause.isSwitchover()) {
+        returnsUntilNanos.put(new Departure(group, from), Long.MAX_VALUE);
+      }
+    } else if (event instanceof ClusterEvent.OwnerChanged served) {
+      long endNanos = nowNanos + RETURNS_WITHIN.toNanos();
+      returnsUntilNanos.replaceAll(
+          (was, until) -> was.group().equals(served.group()) ? Math.min(until, endNanos) : until);
     }
   }
 
   private boolean isOpen(Departure departure, long nowNanos) {
-    return nowNanos <= departure.untilNanos() || hasCloudFailed(departure.from());
+    Long untilNanos = returnsUntilNanos.get(departure);
+    return untilNanos != null && (nowNanos <= untilNanos || hasCloudFailed(departure.from()));
   }
 
   /** The controller may withdraw a standby only if its switchover can have failed. */
@@ -148,9 +142,9 @@ final class EligibleTargetOnly implements Invariant {
 
   /** Returns whether a group has not left a node yet, or no successor has lasted. */
   private boolean mayStayOrReturn(String group, String node, Ledger ledger, long nowNanos) {
-    Departure departure = departures.get(group);
+
     return ledger.announced().group(group).parties().contains(node)
-        || (departure != null && departure.from().equals(node) && isOpen(departure, nowNanos));
+        || isOpen(new Departure(group, node), nowNanos);
   }
 
   /** Returns whether anything has been wrong with a successor. A healthy one keeps the group. */

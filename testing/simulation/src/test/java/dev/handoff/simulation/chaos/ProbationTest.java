@@ -361,7 +361,7 @@ final class ProbationTest extends ScriptedCluster {
     start(
         PAIR
             + """
-              mail: {resources: {ip2: {type: elastic-ip, allocation: eipalloc-2}}}
+              mail: {resources: {ip2: {type: route, destination: 192.168.2.1/32, tables: [rtb-2]}}}
             constraints: [{type: colocation, group: mail, with: web, score: INFINITY}]
             """);
     Runnable repair = begin("b", FaultKind.START_FAILS);
@@ -393,6 +393,18 @@ final class ProbationTest extends ScriptedCluster {
     pass(Duration.ofSeconds(3));
 
     assertInstanceOf(Operator.Reply.Refused.class, operate(new OperatorCommand.Maintenance(true)));
+  }
+
+  @Test
+  void theDurationOfARollbackIncludesTheTimeBehindTheClosedPort() {
+    start(PAIR + "    outside-check: {tcp: 80}\n");
+    begin("b", FaultKind.DROPS_CLIENTS);
+
+    operate(STANDBY);
+    pass(Duration.ofMinutes(1));
+
+    Duration unnoticed = events(ClusterEvent.OwnerChanged.class).getLast().detect();
+    assertTrue(unnoticed.toSeconds() >= 14, unnoticed::toString);
   }
 
   private boolean warnsOfAFailedTakeover() {

@@ -224,4 +224,15 @@ class EligibleTargetOnlyTest {
     cluster.truth.node(node).arrived("boot", 1, false, 0);
     cluster.commits();
   }
+
+  @Test
+  void aStandbyMayNotBeWithdrawnWithoutAFailure() {
+    cluster.settles("node-a");
+    cluster.grants(new OperatorCommand.Standby("node-a"));
+
+    cluster.commits(
+        new ClusterEvent.OperatorActed(new OperatorCommand.Online("node-a"), "the controller"));
+
+    assertEquals(1, cluster.broken().size());
+  }
 }
