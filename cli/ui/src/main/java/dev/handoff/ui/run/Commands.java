@@ -88,8 +88,9 @@ public final class Commands {
     return ExitCode.BAD_INPUT;
   }
 
-  /** Adds {@code -h} and {@code --help}. */
+  /** Adds {@code -h} and {@code --help}, also to nested subcommands. */
   public static void addHelp(CommandLine subcommand) {
+    subcommand.getSubcommands().values().forEach(Commands::addHelp);
     subcommand
         .getCommandSpec()
         .addOption(
