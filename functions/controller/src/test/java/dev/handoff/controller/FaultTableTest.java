@@ -100,7 +100,7 @@ class FaultTableTest {
       | `finding-stays` | Unless node-b serves in the end, `status` is not OK then. |
       | `exit-agrees` | A command without `--yes` exits with 0 if, and only if, clients are then served for a minute where it asked. |
       | `status-agrees` | Whenever nothing has changed for clients for a minute, `status` says what they get, and does not call an outage MOVING. |
-      | `mails-agree` | A move or an outage is mailed, and a failed switchover warns. A loss of three minutes pages. One of up to 45 s does not, unless the cloud refuses. The last mail does not contradict what clients get. |
+      | `mails-agree` | A move or an outage is mailed, and a failed switchover warns. A loss of three minutes pages. One of up to 45 s does not, unless the cloud refuses, or no healthy node may have the group. The last mail does not contradict what clients get. |
 
       The controls, and the rows in which no healthy node may have the group, end after twelve minutes. Each row has one fixed seed and one group. A simulated start takes up to a third of its `start-timeout`.
       `SwitchoverTableTest` plays two rows at the default level, and one in 43 on each cloud at the full level. The nightly workflow plays all.

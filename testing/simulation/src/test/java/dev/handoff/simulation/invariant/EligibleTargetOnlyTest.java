@@ -228,6 +228,8 @@ class EligibleTargetOnlyTest {
   @Test
   void aStandbyMayNotBeWithdrawnWithoutAFailure() {
     cluster.settles("node-a");
+    cluster.truth.node("node-b").impaired(false, 0);
+    cluster.pass(Duration.ofMinutes(5));
     cluster.grants(new OperatorCommand.Standby("node-a"));
 
     cluster.commits(

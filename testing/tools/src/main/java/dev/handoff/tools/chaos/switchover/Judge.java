@@ -87,8 +87,11 @@ record Judge(Switchover row, Observer observer, BiConsumer<String, String> broke
     if (observer.lost().compareTo(PAGED_WITHIN) > 0) {
       demand(hasMail("critical"), "mails-agree", "nobody was paged");
     }
-    // A cloud that would deny a failover pages although clients are served.
-    if (observer.lost().compareTo(MOST_LOST) <= 0 && row.fault() != LatentFault.REFUSED) {
+    // A cloud that would deny a failover pages although clients are served. So does a group that
+    // no node may run, while the proxy on a forbidden node happens to answer.
+    if (observer.lost().compareTo(MOST_LOST) <= 0
+        && row.fault() != LatentFault.REFUSED
+        && row.leavesAHealthyNode()) {
       demand(!hasMail("critical"), "mails-agree", "somebody was paged");
     }
     if (observer.isSteadyFor(STEADY) && !observer.mails().isEmpty()) {
