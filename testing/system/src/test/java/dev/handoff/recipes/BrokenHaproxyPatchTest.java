@@ -29,7 +29,7 @@ final class BrokenHaproxyPatchTest extends PatchCase {
   void stopsAtAClosedPort() throws Exception {
     assertStopsAt(
         "echo '%s' >/etc/nftables.conf; systemctl enable nftables".formatted(ClosedPort.RULE),
-        "has yet to pass the outside-check");
+        "fails the outside-check");
   }
 
   private void assertStopsAt(String patch, String reason) throws Exception {
