@@ -141,7 +141,9 @@ public final class Conditions {
       var closed =
           new Warning(WarningKind.BACKUP_NOT_REACHED, group.name(), null, name, finding.orElse(""));
       boolean awaitsPass = !owns && OutsideResult.awaitsPass(record, group, name);
-      if (finding.isPresent() && !owns) {
+      // While the group is still leaving a closed node, the mail would say that clients are served.
+      boolean atRest = record.group(group.name()).phase().handoverUnderWay() == null;
+      if (finding.isPresent() && !owns && atRest) {
         found.add(closed);
       } else if (finding.isPresent() || awaitsPass) {
         // The node gets the group, or its reboot does not help. Neither may be mailed as a repair.

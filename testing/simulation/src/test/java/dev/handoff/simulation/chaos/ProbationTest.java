@@ -407,6 +407,19 @@ final class ProbationTest extends ScriptedCluster {
     assertTrue(unnoticed.toSeconds() >= 14, unnoticed::toString);
   }
 
+  @Test
+  void aClosedNodeIsReportedAsABackupOnlyAfterTheRollback() {
+    start(PAIR + "    outside-check: {tcp: 80}\n");
+    begin("b", FaultKind.DROPS_CLIENTS);
+
+    operate(STANDBY);
+    pass(Duration.ofMinutes(1));
+
+    var last =
+        assertInstanceOf(ClusterEvent.WarningRaised.class, events(ClusterEvent.class).getLast());
+    assertEquals(WarningKind.BACKUP_NOT_REACHED, last.warning().kind());
+  }
+
   private boolean warnsOfAFailedTakeover() {
     return ActiveWarning.raised(record(), WarningKind.TAKEOVER_FAILED, "web").isPresent();
   }
