@@ -25,6 +25,8 @@ steps:
   - expect: {address: Cluster_VIP, node: node1}
   - expect: {resource: http, node: node1, state: running, within: 60s}
   - status: "(2) node1 is back, and so is the address"
+  # A failure during the probation of 10 s would count as a failed failback.
+  - expect: {still: 13s, group: vip, node: node1}
 
   # (3) With stickiness it stays. This time node1 does not shut down cleanly.
   - run: "apply sticky.yaml"
