@@ -320,7 +320,7 @@ public final class StatusText {
           case BAN -> "BANNED from " + constraint.node();
           case ADDRESS_REFUSED -> "the cloud refused to move it to " + constraint.node();
           case NOT_REACHED -> "its outside-check failed on " + constraint.node();
-          case START_FAILED -> "did not start on " + constraint.node();
+          case START_FAILED -> "failed to start or take over on " + constraint.node();
           case KEPT -> constraint.node() + " still serves it, because its move has failed";
         };
     Instant until = constraint.until();

@@ -237,7 +237,7 @@ public final class Explain {
               "Its outside-check failed on "
                   + node
                   + (inForce ? "" : ", but no other node can run it now");
-          case START_FAILED -> "It did not start on " + node;
+          case START_FAILED -> "It failed to start or take over on " + node;
           case KEPT ->
               KeptGroups.isOnItsNode(preview.record(), constraint)
                   ? node + " still serves it: " + KeptGroups.describe(constraint)
