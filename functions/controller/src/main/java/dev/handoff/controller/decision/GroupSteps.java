@@ -57,7 +57,9 @@ public final class GroupSteps {
             Sequencing.constrain(
                 group.name(), choices, snapshot.record(), record.withGroups(groups), verdicts);
       }
-      Step step = switchovers.waits().get(group.name());
+      // A database fails over, and its web server is due on another node. The server has to stop
+      // anyway. If it waited for its dry run, the groups before it would stop first.
+      Step step = choice.follows() == null ? switchovers.waits().get(group.name()) : null;
       if (step == null) {
         Step taken = step(snapshot, withoutCopies(record, group), verdicts, group, choice);
         RefusedNodes noted = RefusedNodes.after(taken, group.name(), withEvents, snapshot.now());
