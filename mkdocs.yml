@@ -29,7 +29,6 @@ theme:
     - content.code.copy
     - content.tabs.link
     - navigation.footer
-    - search.suggest
   palette:
     - media: "(prefers-color-scheme: light)"
       scheme: default
@@ -39,11 +38,7 @@ theme:
       primary: indigo
 
 plugins:
-  - search:
-      # The search box always splits 'all-unreachable' into two words, so the index must do so too.
-      separator: '[\s\-,:;!=\[\]()"`/#]+|\.(?!\d)'
-      # The default would drop words such as 'all', 'not' and 'cannot', of which alerts consist.
-      pipeline: [trimmer]
+  - search # It extracts the text and adds the search box. The engine is docs/theme/search.js.
 
 markdown_extensions:
   - admonition
@@ -83,7 +78,7 @@ nav:
       - Install the command: get-started/install.md
       - Set up on AWS: get-started/init.md
       - Install with SAM: get-started/sam.md
-      - Set up on AWS by hand: get-started/aws.md
+      - Set up on AWS manually: get-started/aws.md
       - Set up on Oracle Cloud: get-started/oci.md
       - Auto Scaling groups: guides/auto-scaling.md
       - Ansible: guides/ansible.md

@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Handoff</name>
-  <description>An event-driven serverless failover controller: it keeps one address alive.</description>
+  <description>A serverless failover controller that keeps a floating IP on a healthy node.</description>
 
   <licenses>
     <license>
@@ -50,14 +50,14 @@
     <checkstyle.version>14.4.0</checkstyle.version>
     <dynamodb-local.version>2.6.1</dynamodb-local.version>
     <error-prone.version>2.50.0</error-prone.version>
-    <dnsjava.version>3.6.4</dnsjava.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <gson.version>2.15.0</gson.version>
     <httpclient.version>4.5.14</httpclient.version>
     <httpcore.version>4.4.16</httpcore.version>
     <ipaddress.version>5.6.2</ipaddress.version>
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <jersey.version>3.0.17</jersey.version>
-    <jline.version>4.5.0</jline.version>
+    <jline.version>4.6.0</jline.version>
     <commonmark.version>0.29.0</commonmark.version>
     <json-schema-validator.version>3.0.0</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -73,26 +73,28 @@
     <fn.version>1.0.212</fn.version>
     <prometheus.version>1.10.0</prometheus.version>
     <oci.version>3.77.2</oci.version>
-    <!-- Not published with the others of 3.77.2. -->
+    <!-- This artifact was not published in version 3.77.2, which the rest of Oracle's SDK uses. -->
     <oci-core.version>3.78.0</oci-core.version>
     <packager.version>0.21.0</packager.version>
     <picocli.version>4.7.7</picocli.version>
     <record-builder.version>52</record-builder.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <selenium.version>4.53.0</selenium.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
 
     <!-- Modules add flags of their own; empty here so that surefire can always expand it. -->
     <test.jvm.flags/>
-    <!-- JUnit tags: "full" is that of @Slow and @Requires. The profiles of these names add their tests. -->
+    <!-- JUnit tags to skip. @Slow and @Requires tests have the tag "full". To include a tag's
+         tests, activate the profile with the same name. -->
     <test.excluded>full,on-demand</test.excluded>
     <test.level>default</test.level>
     <!-- The shards whose tests run, such as "fixed,3". See Shards in testing/fixtures. -->
     <test.shards>all</test.shards>
-    <!-- The JVMs of testing/system at the full level. Most of its tests wait for real time to pass, so each core takes two. -->
+    <!-- The number of test JVMs for testing/system at the full level. Its tests mostly wait, so two
+         JVMs share each core. -->
     <test.forks>2C</test.forks>
     <!-- The packages, the SBOMs and the release folder are built only by the profiles "full" and "release". -->
     <packages.phase>none</packages.phase>
@@ -263,7 +265,7 @@
         <version>${dnsjava.version}</version>
       </dependency>
       <dependency>
-        <!-- Reads the spec's YAML with the place of every node, which the error messages need. -->
+        <!-- Parses YAML and keeps line and column numbers for error messages. -->
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
         <version>${snakeyaml.version}</version>
@@ -305,8 +307,8 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <!-- From here to resilience4j: libraries of Oracle's SDK and of Fn, which ask for old versions.
-             Scanners report vulnerabilities in those, and each jar would come in a version of its own. -->
+        <!-- The entries from here to resilience4j override dependencies of Oracle's SDK and Fn.
+             Those request old, mismatched versions in which scanners report vulnerabilities. -->
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
@@ -463,14 +465,15 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- Runs the published JSON Schema of the spec over the same files as the reader. -->
+        <!-- Tests that the published JSON Schema and the spec reader agree on the same files. -->
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>
-        <!-- Reads YAML 1.2 as editors do, so that validator cross-checks scalar types. -->
+        <!-- For tests only. Parses YAML 1.2 as editors do, so that the schema tests see the same
+             value types as an editor. -->
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
@@ -608,7 +611,8 @@
             <targetTests>
               <param>dev.handoff.*</param>
             </targetTests>
-            <!-- pit.classes may name the classes of only one module. -->
+            <!-- A module may have no mutations, because pit.classes can select classes of other
+                 modules only. -->
             <failWhenNoMutations>false</failWhenNoMutations>
             <!-- PIT runs the tests itself; surefire need not run them before. -->
             <skipTests>false</skipTests>
@@ -673,7 +677,8 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- Without "path": DynamoDB Local's manifest lists jars that Maven keeps elsewhere. -->
+            <!-- The "path" warning is off because DynamoDB Local's manifest lists jars that Maven
+                 stores elsewhere. -->
             <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
             <arg>-Werror</arg>
             <!-- Inlines string concatenation. Otherwise each call site generates a class on
@@ -683,7 +688,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- With this file, the benchmarks' scripts start test classes without Maven. -->
+        <!-- Writes the test class path to a file, so that benchmark scripts can run without Maven. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -706,7 +711,8 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- Tests provoke errors, which are then logged. That output is in target/surefire-reports. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <!-- No test may find the developer's files, accounts or installation. See also Surroundings in testing/fixtures. -->
+          <!-- Isolates tests from the developer's files, cloud accounts and installation. See also
+               Surroundings in testing/fixtures. -->
           <environmentVariables>
             <HOME>${project.basedir}/target/home</HOME>
             <DDB_LOCAL_TELEMETRY>0</DDB_LOCAL_TELEMETRY>
@@ -759,8 +765,8 @@
       <build>
         <plugins>
           <plugin>
-            <!-- The compiler does not notice new arguments. It would keep the classes of an
-                 earlier build, and Error Prone would see nothing. -->
+            <!-- Forces recompilation. The compiler plugin ignores changed arguments, so it would
+                 reuse old classes and Error Prone would check nothing. -->
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
@@ -862,7 +868,7 @@
       </build>
     </profile>
     <profile>
-      <!-- With "full": also the tests marked @OnDemand. Name them with -Dtest. -->
+      <!-- Use together with "full" to include tests marked @OnDemand. Select them with -Dtest. -->
       <id>on-demand</id>
       <properties>
         <test.excluded>none</test.excluded>
@@ -876,7 +882,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- The build of ./handoff. It has its own folder, so it does not disturb running tests. -->
+      <!-- Used by ./handoff. Builds into a separate directory, so that running tests are not
+           disturbed. -->
       <id>launcher</id>
       <build>
         <directory>${project.basedir}/target/launcher</directory>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>node-beacon</artifactId>
   <name>Handoff: node-beacon</name>
-  <description>The agent of a node: monitors, recovery, publishing.</description>
+  <description>The agent on each node. It monitors and restarts services, sends heartbeats and carries out the controller's orders.</description>
 
   <dependencies>
     <dependency>
@@ -28,12 +28,12 @@
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
-      <!-- The nodes of the configuration's tree; config brings it anyway. -->
+      <!-- Reads the beacon's YAML configuration. The config module already depends on it. -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
-      <!-- The messages of the dns check. -->
+      <!-- Builds and parses the messages of the DNS health check. -->
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
@@ -43,7 +43,7 @@
       <artifactId>prometheus-metrics-model</artifactId>
     </dependency>
     <dependency>
-      <!-- Their text format, without Protobuf and without an HTTP server. -->
+      <!-- Writes metrics in the Prometheus text format, without Protobuf or an HTTP server. -->
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
@@ -121,7 +121,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Publishes stores on loopback and the program that measures, for the packages. -->
+        <!-- Publishes test helpers, such as fake state stores, for the tests of other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
@@ -144,7 +144,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>

@@ -33,6 +33,16 @@ jobs:
           cache: maven
       - run: ./mvnw --batch-mode verify
 
+  checkov:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - run: pipx install checkov==3.2.489
+      - run: .ci/checkov
+
   shards:
     strategy:
       fail-fast: false

@@ -33,7 +33,7 @@
       <artifactId>aws</artifactId>
       <exclusions>
         <exclusion>
-          <!-- The function's logger. The command prints its own messages. -->
+          <!-- Excludes the function's logger, because the command prints its own messages. -->
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-simple</artifactId>
         </exclusion>
@@ -44,12 +44,12 @@
       <artifactId>oci</artifactId>
       <exclusions>
         <exclusion>
-          <!-- As above. -->
+          <!-- Excludes the function's logger here too. -->
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-simple</artifactId>
         </exclusion>
         <exclusion>
-          <!-- Only the function needs it. -->
+          <!-- Only the deployed function needs the Fn runtime. -->
           <groupId>com.fnproject.fn</groupId>
           <artifactId>runtime</artifactId>
         </exclusion>
@@ -149,7 +149,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- For a stack, enroll attaches the nodes' policy to their roles. -->
+      <!-- In a SAM installation, handoff enroll attaches the node policy to the nodes' IAM roles. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>iam</artifactId>
       <exclusions>
@@ -175,7 +175,7 @@
       <artifactId>ipaddress</artifactId>
     </dependency>
     <dependency>
-      <!-- samconfig.toml. Oracle's SDK brings the rest of Jackson. -->
+      <!-- Reads samconfig.toml. The rest of Jackson comes with Oracle's SDK. -->
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-toml</artifactId>
     </dependency>
@@ -184,7 +184,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The licence of DynamoDB Local keeps it out of all that is shipped. -->
+        <!-- Keeps DynamoDB Local out of the release, because its licence forbids redistribution. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -255,7 +255,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -269,7 +269,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- The contract suites that every implementation of a port passes. -->
+          <!-- Contract tests for implementations of the controller's cloud interfaces. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <type>test-jar</type>

@@ -50,7 +50,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>

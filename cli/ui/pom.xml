@@ -11,7 +11,7 @@
   </parent>
   <artifactId>ui</artifactId>
   <name>Handoff: ui</name>
-  <description>What operators type and see, in the lab and on an installation: options, help, status, dashboard and reports.</description>
+  <description>The user interface code that the lab and the other commands share: options, help, status, dashboard and reports.</description>
 
   <dependencies>
     <dependency>
@@ -51,7 +51,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>

@@ -3,7 +3,11 @@
 import logging
 import posixpath
 import re
+import sys
 from pathlib import Path
+
+from mkdocs.exceptions import PluginError
+from mkdocs.structure.files import File
 
 log = logging.getLogger("mkdocs.hooks")
 
@@ -15,11 +19,35 @@ ENTRY = re.compile(r'<a id="([a-z-]+)"></a>\n\n(### .*)\n\n`\1` · (\w+)\n')
 LINK = re.compile(r"\[([^\]\n]+)\]\((\.\./[^)#]*)(#[^)]*)?\)")
 RECIPE_FILE = re.compile(r"^\[`[^`]+`\]\(\.\./\.\./(infra/(?:examples|ansible)/[^)]+)\)$", re.MULTILINE)
 LANGUAGES = {".yaml": "yaml", ".sh": "sh"}
+THEME_SEARCH = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
+
+# The npm packages of .ci/manual-search are installed in the same environment as MkDocs.
+NODE_MODULES = Path(sys.prefix) / "manual-search/node_modules"
+SEARCH_LIBRARIES = {"minisearch": ("dist/umd/index.js", "LICENSE.txt"), "stemmer": ("index.js", "license")}
+
+
+def on_files(files, config, **_):
+    """Adds the libraries that search.js loads to the site, each with its licence."""
+    if not NODE_MODULES.is_dir():
+        raise PluginError(f"The search libraries are not in {NODE_MODULES}. Run: sudo .ci/install-tools")
+    for name, paths in SEARCH_LIBRARIES.items():
+        script, licence = ((NODE_MODULES / name / path).read_text() for path in paths)
+        # The theme starts a classic web worker, which cannot load an ES module such as the stemmer.
+        script = re.sub(r"(?m)^export ", "", script)
+        files.append(File.generated(config, f"theme/{name}.js", content=f"/*\n{licence}*/\n{script}"))
+
+
+def on_post_page(html, **_):
+    """Points the search box to our search engine. The theme has no setting for that."""
+    return THEME_SEARCH.sub("theme/search.js", html)
+
+
+def on_post_template(html, **_):
+    """Does the same for 404.html."""
+    return on_post_page(html)
 
 
 def on_page_markdown(markdown, page, config, **_):
-    # The subject of an alert must lead to its entry. With a higher weight, so would every other search.
-    page.meta["search"] = {"boost": 2 if page.file.src_uri == "guides/paged.md" else 1}
     markdown = RECIPE_FILE.sub(lambda link: recipe_file(link, config), markdown)
     markdown = LINK.sub(lambda link: link_to_sources(link, page, config), markdown)
     markdown = ENTRY.sub(entry, markdown)
@@ -47,10 +75,9 @@ def link_to_sources(link, page, config):
 
 
 def entry(found):
-    """Moves the name of an alert into its heading, where the search ranks it above mere mentions."""
+    """Makes the name of an alert the anchor of its runbook entry, and shows its severity as a label."""
     name, heading, severity = found.groups()
-    label = heading.removeprefix("### ")
-    return f'{heading} `{name}` {{#{name} data-toc-label="{label}"}}\n\n{severity}\n{{.severity .{severity}}}\n'
+    return f'{heading} {{#{name}}}\n\n<span class="severity {severity}">{severity}</span> `{name}`\n'
 
 
 def admonition(alert):

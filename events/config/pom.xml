@@ -11,7 +11,7 @@
   </parent>
   <artifactId>config</artifactId>
   <name>Handoff: config</name>
-  <description>Reads and checks the YAML that people write; the JSON Schemas.</description>
+  <description>Reads and validates YAML configuration such as cluster.yaml, and provides the JSON Schemas.</description>
 
   <dependencies>
     <dependency>
@@ -30,7 +30,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>

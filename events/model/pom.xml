@@ -11,7 +11,7 @@
   </parent>
   <artifactId>model</artifactId>
   <name>Handoff: model</name>
-  <description>What travels: spec, beats, orders, operator commands, journal entries and alerts, with their codecs.</description>
+  <description>The shared data model and its JSON format: spec, heartbeats, orders, operator commands, journal entries and alerts.</description>
 
   <dependencies>
     <dependency>
@@ -84,7 +84,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>aws</artifactId>
   <name>Handoff: aws</name>
-  <description>Lambda entry point; DynamoDB, EC2 and SNS adapters.</description>
+  <description>The Lambda function that runs the controller, with adapters for DynamoDB, EC2 and SNS.</description>
 
   <properties>
     <artifact.name>handoff-aws-lambda</artifact.name>
@@ -27,7 +27,7 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>dynamodb</artifactId>
       <exclusions>
-        <!-- The JDK's own HTTP is enough, and these two are megabytes. -->
+        <!-- These HTTP clients would add megabytes, and the JDK's client is sufficient. -->
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>
           <artifactId>netty-nio-client</artifactId>
@@ -62,7 +62,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- HTTP by the JDK: the lightest transport of the SDK. -->
+      <!-- The SDK's smallest HTTP transport, based on the JDK's client. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
     </dependency>
@@ -179,7 +179,7 @@
             <configuration>
               <annotationProcessorPaths combine.children="append">
                 <path>
-                  <!-- Turns the wiring into classes, so that nothing is looked up by reflection. -->
+                  <!-- Generates the dependency injection code, which avoids reflection at run time. -->
                   <groupId>io.micronaut</groupId>
                   <artifactId>micronaut-inject-java</artifactId>
                   <version>${micronaut.version}</version>
@@ -234,7 +234,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -248,7 +248,8 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Runs the published JSON Schema of embedded metrics over those of the function. -->
+          <!-- Validates the function's metrics against the JSON Schema of the embedded metric
+               format. -->
           <groupId>com.networknt</groupId>
           <artifactId>json-schema-validator</artifactId>
           <scope>test</scope>
@@ -260,7 +261,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- The contract suites that every implementation of a port passes. -->
+          <!-- Contract tests for implementations of the controller's cloud interfaces. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <type>test-jar</type>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>controller</artifactId>
   <name>Handoff: controller</name>
-  <description>The pure core: liveness, handover; and the ports that it needs.</description>
+  <description>The cloud-independent failover logic, and the interfaces that each cloud implements for it.</description>
 
   <properties>
     <!-- Most other modules wait for this one, so its tests use both cores. -->
@@ -110,7 +110,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -143,13 +143,13 @@
             <artifactId>pitest-maven</artifactId>
             <configuration>
               <excludedTestClasses>
-                <!-- Too slow: each survivor would run hundreds of scenarios. -->
+                <!-- Too slow: each surviving mutant would run hundreds of scenarios. -->
                 <param>dev.handoff.controller.DeletionKillPointTest</param>
                 <param>dev.handoff.controller.ExplorationTest</param>
                 <param>dev.handoff.controller.FaultTableTest</param>
                 <param>dev.handoff.controller.KillPointTest</param>
                 <param>dev.handoff.controller.RandomScenesTest</param>
-                <!-- Reads classes, runs none. -->
+                <!-- This test inspects classes without running them, so it cannot catch a mutant. -->
                 <param>dev.handoff.controller.PurityTest</param>
               </excludedTestClasses>
             </configuration>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>dispatch</artifactId>
   <name>Handoff: dispatch</name>
-  <description>What a function does with what has invoked it, whatever cloud it runs in.</description>
+  <description>Handles function invocations and calls the controller. Shared by AWS and Oracle Cloud.</description>
 
   <dependencies>
     <dependency>
@@ -62,7 +62,7 @@
         <configuration>
           <archive>
             <manifest>
-              <!-- The function's answer to handoff doctor names its version. -->
+              <!-- Lets the function report its version to handoff doctor. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
@@ -73,7 +73,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -87,7 +87,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- The contract suites that every implementation of a port passes. -->
+          <!-- Contract tests for implementations of the controller's cloud interfaces. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <type>test-jar</type>

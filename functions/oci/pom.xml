@@ -11,7 +11,7 @@
   </parent>
   <artifactId>oci</artifactId>
   <name>Handoff: oci</name>
-  <description>OCI Functions entry point; Object Storage, Streaming, VCN, Compute and Notifications adapters.</description>
+  <description>The OCI function that runs the controller, with adapters for Object Storage, Streaming, VCN, Compute and Notifications.</description>
 
   <properties>
     <artifact.name>handoff-oci-function</artifact.name>
@@ -23,7 +23,7 @@
       <artifactId>dispatch</artifactId>
     </dependency>
     <dependency>
-      <!-- Calls the function by the contract of OCI Functions, which is that of Fn. -->
+      <!-- The runtime of Fn, the platform behind OCI Functions. It calls the entry point. -->
       <groupId>com.fnproject.fn</groupId>
       <artifactId>runtime</artifactId>
     </dependency>
@@ -46,18 +46,18 @@
       <artifactId>oci-java-sdk-common</artifactId>
     </dependency>
     <dependency>
-      <!-- The transport of the service clients: the SDK has this one and an older Jersey. -->
+      <!-- The SDK's HTTP transport. Its only alternative uses an older Jersey. -->
       <groupId>com.oracle.oci.sdk</groupId>
       <artifactId>oci-java-sdk-common-httpclient-jersey3</artifactId>
     </dependency>
     <dependency>
-      <!-- Records, the journal, orders and plans. Not the artifact without "generated": that adds
-           uploads in parts and client-side encryption. -->
+      <!-- Stores records, the journal, orders and plans. The "generated" artifact omits multipart
+           upload helpers and client-side encryption, which Handoff does not need. -->
       <groupId>com.oracle.oci.sdk</groupId>
       <artifactId>oci-java-sdk-objectstorage-generated</artifactId>
     </dependency>
     <dependency>
-      <!-- Beats. -->
+      <!-- Reads the nodes' heartbeats. -->
       <groupId>com.oracle.oci.sdk</groupId>
       <artifactId>oci-java-sdk-streaming</artifactId>
     </dependency>
@@ -77,7 +77,7 @@
       <artifactId>oci-java-sdk-ons</artifactId>
     </dependency>
     <dependency>
-      <!-- Calls the function, as the command line does. -->
+      <!-- Lets the command line invoke the function. -->
       <groupId>com.oracle.oci.sdk</groupId>
       <artifactId>oci-java-sdk-functions</artifactId>
     </dependency>
@@ -120,7 +120,7 @@
             <configuration>
               <annotationProcessorPaths combine.children="append">
                 <path>
-                  <!-- Turns the wiring into classes, so that nothing is looked up by reflection. -->
+                  <!-- Generates the dependency injection code, which avoids reflection at run time. -->
                   <groupId>io.micronaut</groupId>
                   <artifactId>micronaut-inject-java</artifactId>
                   <version>${micronaut.version}</version>
@@ -131,7 +131,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The assembly only adds files: jars of older versions would stay, and get into the image. -->
+        <!-- Deletes old jars. The assembly plugin only adds files, so they would end up in the
+             image. -->
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
@@ -177,7 +178,7 @@
         <configuration>
           <archive>
             <manifest>
-              <!-- The function's answer to handoff doctor names its version. -->
+              <!-- Lets the function report its version to handoff doctor. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
@@ -196,7 +197,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -210,7 +211,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- The contract suites that every implementation of a port passes. -->
+          <!-- Contract tests for implementations of the controller's cloud interfaces. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <type>test-jar</type>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>placement</artifactId>
   <name>Handoff: placement</name>
-  <description>Decides where each resource runs, by Pacemaker's rules. Pure.</description>
+  <description>Decides where each resource runs, using Pacemaker's scoring rules. Does no I/O.</description>
 
   <properties>
     <!-- The profile `benchmark` compiles its own sources in the place of the tests. -->
@@ -32,7 +32,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>

@@ -9,6 +9,8 @@
 # Tags are mutable. To pin the images you tested, pass the digests from `docker buildx imagetools inspect IMAGE`:
 #
 #     --build-arg JDK_IMAGE=eclipse-temurin:25-jdk@sha256:… --build-arg BASE_IMAGE=oraclelinux:9-slim@sha256:…
+# checkov:skip=CKV_DOCKER_2:OCI Functions starts and replaces the container, which has no port to check.
+# checkov:skip=CKV_DOCKER_7:The two arguments give each base image a tag.
 ARG JDK_IMAGE=eclipse-temurin:25-jdk
 ARG BASE_IMAGE=oraclelinux:9-slim
 

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>release</artifactId>
   <name>Handoff: release</name>
-  <description>The packages of the beacon and of the command, and all files of a release in target/release. They are made on Linux only.</description>
+  <description>Builds the packages of the beacon and the handoff command, and collects the release in target/release. Requires Linux.</description>
 
   <properties>
     <artifact.name>handoff-beacon</artifact.name>
@@ -63,7 +63,8 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- Only sets the build order: the files of the command and of both functions are collected. -->
+      <!-- These dependencies only set the build order. The release collects the files of the
+           command and both functions, so they must be built first. -->
       <groupId>dev.handoff</groupId>
       <artifactId>commands</artifactId>
       <version>${project.version}</version>
@@ -81,7 +82,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- It runs before the files are laid out, which adds the Java runtime to the SBOM. -->
+        <!-- Must run before the staging step, which adds the Java runtime to the SBOM. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
       </plugin>

@@ -150,6 +150,8 @@ Resources:
   # A protected table would keep a failed first deployment from rolling back. So "handoff enroll" turns on the deletion
   # protection of both tables, and "handoff enroll --remove" turns it off.
   Nodes:
+    # checkov:skip=CKV_AWS_119:The parameter KmsKeyArn sets your own key.
+    # checkov:skip=CKV_AWS_28:Heartbeats are outdated within seconds, and old orders must never be restored.
     Type: AWS::DynamoDB::Table
     DeletionPolicy: Delete
     UpdateReplacePolicy: Retain
@@ -174,6 +176,7 @@ Resources:
       Tags: [{Key: handoff, Value: !Ref Name}]
 
   Clusters:
+    # checkov:skip=CKV_AWS_119:The parameter KmsKeyArn sets your own key.
     Type: AWS::DynamoDB::Table
     DeletionPolicy: Delete
     UpdateReplacePolicy: Retain
@@ -215,6 +218,8 @@ Resources:
   # ------------------------------------------------------------------ the controller
 
   Controller:
+    # checkov:skip=CKV_AWS_116:Each trigger sends its failed events to the dead-letter queue.
+    # checkov:skip=CKV_AWS_117:The controller calls only AWS APIs, and must not depend on the network that it repairs.
     Type: AWS::Serverless::Function
     # The event source and the snapshot need the permissions at creation.
     DependsOn: FunctionPolicy
@@ -291,6 +296,7 @@ Resources:
 
   # Dead-letter queue for events and the sequence numbers of stream records. An alarm watches it.
   Failed:
+    # checkov:skip=CKV_AWS_27:SqsManagedSseEnabled encrypts the queue.
     Type: AWS::SQS::Queue
     DeletionPolicy: Delete
     UpdateReplacePolicy: Retain
@@ -757,13 +763,14 @@ Resources:
       GroupDescription: Handoff peer link - UDP and ICMP port unreachable between the nodes
       VpcId: !Ref VpcId
       # This rule matches no traffic. It replaces the default rule, which allows all outbound traffic.
-      SecurityGroupEgress: [{IpProtocol: "-1", CidrIp: 127.0.0.1/32}]
+      SecurityGroupEgress: [{IpProtocol: "-1", CidrIp: 127.0.0.1/32, Description: No traffic}]
       Tags: [{Key: Name, Value: !Sub "${Name}-link"}]
 
   LinkDatagramsIngress:
     Type: AWS::EC2::SecurityGroupIngress
     Condition: HasLink
     Properties:
+      Description: Datagrams of the peer link
       GroupId: !GetAtt LinkGroup.GroupId
       SourceSecurityGroupId: !GetAtt LinkGroup.GroupId
       IpProtocol: udp
@@ -774,6 +781,7 @@ Resources:
     Type: AWS::EC2::SecurityGroupEgress
     Condition: HasLink
     Properties:
+      Description: Datagrams of the peer link
       GroupId: !GetAtt LinkGroup.GroupId
       DestinationSecurityGroupId: !GetAtt LinkGroup.GroupId
       IpProtocol: udp
@@ -784,6 +792,7 @@ Resources:
     Type: AWS::EC2::SecurityGroupIngress
     Condition: HasLink
     Properties:
+      Description: Tells a stopped beacon from a lost machine
       GroupId: !GetAtt LinkGroup.GroupId
       SourceSecurityGroupId: !GetAtt LinkGroup.GroupId
       IpProtocol: icmp
@@ -794,6 +803,7 @@ Resources:
     Type: AWS::EC2::SecurityGroupEgress
     Condition: HasLink
     Properties:
+      Description: Tells a stopped beacon from a lost machine
       GroupId: !GetAtt LinkGroup.GroupId
       DestinationSecurityGroupId: !GetAtt LinkGroup.GroupId
       IpProtocol: icmp

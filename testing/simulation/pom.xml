@@ -11,7 +11,7 @@
   </parent>
   <artifactId>simulation</artifactId>
   <name>Handoff: simulation</name>
-  <description>A deterministic simulation around the production code: faults, invariants, and their checkers.</description>
+  <description>Runs the production controller and beacon logic in a deterministic simulation, injects faults and checks invariants.</description>
 
   <properties>
     <test.sources>src/test/java</test.sources>
@@ -55,12 +55,13 @@
         </property>
       </activation>
       <properties>
-        <!-- The optimizing compiler pays for all seeds. For the default level's samples it costs more than it saves. -->
+        <!-- Enables the optimizing JIT compiler, which speeds up a run of all seeds. It would slow
+             down the short runs of the default level. -->
         <test.jvm.flags>-XX:TieredStopAtLevel=4</test.jvm.flags>
       </properties>
     </profile>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -95,9 +96,9 @@
       <id>mutants</id>
       <properties>
         <test.sources>src/mutants/java</test.sources>
-        <!-- For so long the simulation searches for each mutant. -->
+        <!-- The CPU time that the simulation may spend trying to catch each mutant. -->
         <cpu-seconds>60</cpu-seconds>
-        <!-- With false, the simulation alone searches. -->
+        <!-- Set to false to skip the tests and use only the simulation. -->
         <with-tests>true</with-tests>
         <!-- Selects mutants by a regular expression that their source or name contains. -->
         <mutants></mutants>

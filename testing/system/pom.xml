@@ -11,7 +11,7 @@
   </parent>
   <artifactId>system</artifactId>
   <name>Handoff: system</name>
-  <description>The tests that need built packages, outside tools, booted machines or real time.</description>
+  <description>System tests, which need built packages, external tools, booted machines or real time.</description>
 
   <properties>
     <!-- Maven has no other module to build meanwhile, so the tests use both cores. -->
@@ -59,7 +59,8 @@
   <profiles>
     <profile>
       <id>full</id>
-      <!-- Also without -Pfull, which would compile and check all code again. -->
+      <!-- Activated by a property, so that it also works without -Pfull, which recompiles and
+           rechecks all code. -->
       <activation>
         <property>
           <name>test.level</name>
@@ -75,7 +76,8 @@
                 <id>default-test</id>
                 <configuration>
                   <forkCount>${test.forks}</forkCount>
-                  <!-- The booted machines and the tutorials begin, and the short classes fill the end. -->
+                  <!-- This order starts the long tests (booted machines, tutorials) first and the
+                       short ones last. -->
                   <runOrder>reversealphabetical</runOrder>
                   <properties>
                     <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
@@ -128,7 +130,7 @@
       </build>
     </profile>
     <profile>
-      <!-- There is nothing here but tests. -->
+      <!-- All dependencies are for tests, so the build of ./handoff skips them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -136,8 +138,8 @@
         </property>
       </activation>
       <dependencies>
-        <!-- These come first. The lab starts its processes with this class path, and a JVM opens every
-             jar on the way to a class, which would take a second of each start. -->
+        <!-- Keep these dependencies first. The lab starts its processes with this class path, and a
+             JVM searches the jars in order. Listing them later would add a second to each start. -->
         <dependency>
           <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>
@@ -170,7 +172,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- With Fn's runtime, which the command line leaves out. -->
+          <!-- Listed again to get the Fn runtime, which the command line excludes. -->
           <groupId>dev.handoff</groupId>
           <artifactId>oci</artifactId>
           <scope>test</scope>
@@ -283,7 +285,8 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- axe-core, the accessibility checker: only its script, which this jar has in it. -->
+          <!-- Provides the script of axe-core, the accessibility checker. Nothing else in the jar
+               is used. -->
           <groupId>com.deque.html.axe-core</groupId>
           <artifactId>selenium</artifactId>
           <version>${axe-core.version}</version>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>tools</artifactId>
   <name>Handoff: tools</name>
-  <description>The commands that test Handoff itself. They run in a clone and are not installed.</description>
+  <description>Developer commands that test Handoff itself. They run from a source checkout and are not part of a release.</description>
 
   <properties>
     <!-- Maven has no other module to build meanwhile, so the tests use both cores. -->
@@ -28,7 +28,7 @@
       <artifactId>simulation</artifactId>
     </dependency>
     <dependency>
-      <!-- An acceptance run starts commands on its instances. -->
+      <!-- Lets handoff acceptance run commands on its instances. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>ssm</artifactId>
       <exclusions>
@@ -43,7 +43,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- It receives the alerts from a queue. -->
+      <!-- Lets handoff acceptance receive alerts from a queue. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sqs</artifactId>
       <exclusions>
@@ -58,7 +58,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- It reads when EC2 accepted each move. -->
+      <!-- Lets handoff acceptance read when EC2 accepted each move. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>cloudtrail</artifactId>
       <exclusions>
@@ -73,7 +73,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- It reads the function's log. -->
+      <!-- Lets handoff acceptance read the function's log. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>cloudwatchlogs</artifactId>
       <exclusions>
@@ -102,7 +102,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <!-- Test dependencies are in a profile so that ./handoff can build without downloading them. -->
       <id>tests</id>
       <activation>
         <property>
@@ -116,7 +116,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- The contract suites that every implementation of a port passes. -->
+          <!-- Contract tests for implementations of the controller's cloud interfaces. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <type>test-jar</type>

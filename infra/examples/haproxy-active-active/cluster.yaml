@@ -1,4 +1,5 @@
-# Active-active over two zones: each node serves one Elastic IP, and both if the other fails.
+# Active-active across two Availability Zones. Each node serves one Elastic IP. If a node
+# fails, the other node serves both.
 cluster: two-addresses
 link: {}
 
@@ -22,12 +23,13 @@ groups:
       second:
         type: elastic-ip
         allocation: eipalloc-0ddd
-        # A private IP holds one Elastic IP, so each node needs a second one for this.
+        # Each Elastic IP needs its own private IP, so give each node a secondary one.
         private-ip: {node-a: 10.0.1.11, node-b: 10.0.2.11}
-      # The same name makes it the same service.
+      # Both groups use the same resource name, so they share one service.
       haproxy: *haproxy
 
-# These scores exceed the stickiness, so each address returns to its node.
+# These scores exceed the stickiness, so each address fails back to its preferred node after
+# that node recovers.
 constraints:
   - {type: location, group: left, node: node-a, score: 1000}
   - {type: location, group: right, node: node-b, score: 1000}

@@ -1,7 +1,7 @@
 # Check changes with 'handoff validate cluster.yaml'.
 cluster: web
 
-# The beacons also hear each other. They detect a lost node sooner and write fewer beats.
+# The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
 link: {}
 
 nodes:
@@ -22,13 +22,13 @@ groups:
       haproxy:
         type: systemd
         unit: haproxy
-        # HAProxy's worker must answer 'show info' on its stats socket. A hang fails that; dead backends, TLS and a full maxconn do not.
+        # Sends 'show info' to the stats socket to detect a hang. Dead backends, TLS and reaching maxconn do not affect this check.
         monitor: {haproxy: {}, interval: 1s}
         # A server that hangs is killed after this time.
         stop-timeout: 2s
-        # With this line it runs on all nodes. Without it, it is stopped on the backup.
+        # Run the service on all nodes. By default, it is stopped on the backup.
         runs: everywhere
-        # The first failure moves the address. The server is restarted, and can take over again once it has passed for a minute.
+        # Fail over on the first failure. The service is restarted, and can take over again after being healthy for a minute.
         migration-threshold: 1
-    # The other nodes connect to this port as a client would. It counts once it has passed.
+    # The other nodes test this port as clients. Failures count after the first success.
     outside-check: {tcp: 80}

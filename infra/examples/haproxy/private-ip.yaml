@@ -14,7 +14,8 @@ groups:
         unit: haproxy
         monitor: {haproxy: {}, interval: 1s}
         stop-timeout: 2s
-        # HAProxy must be able to start without the address; see its 'bind' below.
+        # HAProxy must be able to start without the address. See 'bind' in
+        # web.cfg.
         runs: everywhere
         migration-threshold: 1
     outside-check: {tcp: 80}

@@ -17,5 +17,5 @@ groups:
         stop: [/usr/lib/handoff-beacon/nat/flows, stop]
         monitor: {command: [/usr/lib/handoff-beacon/nat/flows, monitor], interval: 2s, timeout: 2s}
         backup-check: [/usr/lib/handoff-beacon/nat/flows, check]
-        # A restart in place repairs nothing.
+        # Fail over at once. A local restart would not help.
         migration-threshold: 1

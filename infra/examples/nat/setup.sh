@@ -1,5 +1,6 @@
 #!/bin/sh -e
 # Run this on each node, as root, once the beacon is installed.
 apt-get install -y nftables conntrack conntrackd
-# The network to translate, and the private IPs of the two nodes.
+# The arguments are the network to translate and both nodes'
+# private IPs.
 /usr/lib/handoff-beacon/nat/setup 10.0.0.0/16 10.0.1.10 10.0.2.10

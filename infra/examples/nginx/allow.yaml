@@ -1,3 +1,4 @@
-# Put this into beacon_settings. An edit of beacon.yaml on a node fails the next enroll.
+# Add this to beacon_settings. Do not edit beacon.yaml on a node, because the next
+# enrollment would fail.
 allow:
   commands: [[/usr/sbin/nginx, -t]]

@@ -1,6 +1,7 @@
 #!/bin/sh -e
-# For new machines. Run this once on each node, as root, in this folder.
-# dpkg knows the checksum of each configuration file that a package has brought.
+# For new machines only. Run once on each node, as root, from this directory.
+# Exit if a configuration file was added or edited, according to dpkg's
+# checksums.
 find -L /etc/nginx -type f 2>/dev/null | while read -r file; do
   grep -q "$(md5sum <"$file" | cut -c -32)" /var/lib/dpkg/status && continue
   echo "$file is yours. Nothing was changed: see 'If it runs already'." >&2
@@ -9,5 +10,5 @@ done || exit
 
 apt-get install -y nginx
 cp nginx.conf /etc/nginx/
-# Handoff starts it on the owner.
+# Disable the unit, because Handoff starts nginx on the active node.
 systemctl disable --now nginx

@@ -8,7 +8,7 @@ nodes:
 
 groups:
   writer:
-    # Patroni answers 200 here only on the primary, and says whether PostgreSQL runs.
+    # Only the primary returns HTTP 200. The body shows whether PostgreSQL is running.
     follows:
       http: {url: "http://127.0.0.1:8008/primary", body: '"state": "running"'}
     resources:

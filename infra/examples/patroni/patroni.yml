@@ -5,23 +5,24 @@ etcd3:
   host: 127.0.0.1:2379
 restapi:
   listen: 0.0.0.0:8008
-  # Never the floating address: the members must reach each other, whichever is the primary.
+  # Never use the floating address here. The members must be able to reach each other
+  # regardless of which member is the primary.
   connect_address: OWN-ADDRESS:8008
 
 bootstrap:
   dcs:
-    # The shortest times that Patroni allows. After a crash, clients wait for about ttl.
+    # This is the lowest ttl that Patroni allows. Downtime after a crash is about one ttl.
     ttl: 20
     loop_wait: 5
     retry_timeout: 5
-    # The primary goes on without etcd, as long as it reaches all other members.
+    # If etcd is down, the primary keeps running as long as it can reach all other members.
     failsafe_mode: true
     postgresql:
       use_pg_rewind: true
   initdb: [data-checksums]
 
 postgresql:
-  # This includes the floating address, whenever the node has it.
+  # Listen on all addresses, including the floating address.
   listen: 0.0.0.0:5432
   connect_address: OWN-ADDRESS:5432
   bin_dir: /usr/lib/postgresql/VERSION/bin

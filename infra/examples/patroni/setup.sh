@@ -1,6 +1,7 @@
 #!/bin/sh -e
-# For new machines. Run this as root, in this folder, on both nodes and on a third, which only votes.
-# PostgreSQL numbers the files of your tables from 16384 on.
+# For new machines only. Run as root, from this directory, on both nodes and on a third machine that
+# only provides quorum for etcd.
+# Look for existing user tables. PostgreSQL numbers their files from 16384.
 tables=$(pg_lsclusters -h 2>/dev/null | while read -r _ _ _ _ _ data _; do
   find -L "$data/base" -type f -printf '%f\n'
 done | awk '$1 + 0 >= 16384')
@@ -14,7 +15,7 @@ a=10.0.1.10 b=10.0.1.20 voter=10.0.8.10
 own=$(hostname -I | cut -d' ' -f1)
 version=$(ls /usr/lib/postgresql) # 17 on Debian 13, and 15 on Debian 12
 
-# The packages have each started a server of their own. Its data is left alone.
+# Stop the default servers that the packages started. Their data is kept.
 systemctl disable --now postgresql "postgresql@$version-main"
 systemctl stop etcd
 
@@ -25,7 +26,7 @@ ETCD_INITIAL_CLUSTER=$a=http://$a:2380,$b=http://$b:2380,$voter=http://$voter:23
 ETCD_INITIAL_ADVERTISE_PEER_URLS=http://$own:2380
 ETCD_LISTEN_PEER_URLS=http://$own:2380
 END
-# It is ready only once a second member runs.
+# Do not wait for etcd, which is not ready until a second member starts.
 systemctl start --no-block etcd
 
 if [ "$own" != $voter ]; then

@@ -11,11 +11,12 @@ groups:
     resources:
       postfix:
         type: systemd
-        # On Debian 12, write postfix@-. There 'postfix' stays active when the server has died.
+        # On Debian 12, use postfix@-, because the 'postfix' unit stays active even after the
+        # server has crashed.
         unit: postfix
         runs: everywhere
         monitor: {tcp: {server: 25, expect: '^220'}, interval: 2s}
         migration-threshold: 1
         stop-timeout: 5s
-      # The owner opens its connections from this address.
+      # The active node uses this source address for outbound connections.
       address: {type: private-ip, address: 10.0.1.50, prefix: 24, source: true}

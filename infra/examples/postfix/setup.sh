@@ -1,6 +1,6 @@
 #!/bin/sh -e
-# For new machines. Run this once on each node, as root, in this folder.
-# A new Postfix relays for nobody, and has neither had nor sent mail.
+# For new machines only. Run once on each node, as root, from this directory.
+# Exit if Postfix is already configured, holds mail or has sent mail.
 own='^(relayhost|relay_domains|smtp_bind_address|virtual_.*|.*transport_maps|home_mailbox) = .'
 if postconf -n 2>/dev/null | grep -E "$own|^mynetworks = (.* )?([^1[]|1[^2])" ||
   find /var/mail /var/spool/postfix/deferred -type f -size +0 2>/dev/null | grep -m 1 . ||
@@ -12,15 +12,15 @@ fi
 apt-get install -y postfix
 postconf -e myhostname=relay.example.com mydestination= \
   'mynetworks=127.0.0.0/8 10.0.0.0/16' 'relayhost=[10.0.8.10]'
-# Never name the floating address here: Postfix would not start without it.
+# Never list the floating address here, or Postfix cannot start on the backup.
 postconf -e inet_interfaces=all
-# A node without the address keeps its mail in the queue, and does not send it from its own.
+# Send only from the floating address. A node without that address keeps mail in its queue.
 postconf -e smtp_bind_address=10.0.1.50 smtp_bind_address_enforce=yes
-# Otherwise mail could still leave from the node's own IPv6 address.
+# Disable IPv6, or mail could still be sent from the node's own IPv6 address.
 postconf -e inet_protocols=ipv4
-# Mail that has waited for the address is tried again within 90 s.
+# Retry queued mail within 90 s, so it is sent soon after the address returns.
 postconf -e queue_run_delay=30s minimal_backoff_time=30s maximal_backoff_time=60s
-# On Debian 12 the server is the unit postfix@-, whose crash systemd sees only with this line.
+# On Debian 12, the server's unit is postfix@-. systemd needs the PID file to detect a crash.
 if grep -q bookworm /etc/os-release; then
   mkdir -p /etc/systemd/system/postfix@-.service.d
   printf '[Service]\nPIDFile=/var/spool/postfix/pid/master.pid\n' \

@@ -1,3 +1,3 @@
-# This goes into beacon_settings. 'handoff init' puts it there.
+# 'handoff init' adds this to beacon_settings for you.
 allow:
   commands: [[/usr/lib/handoff-beacon/redis-is-primary]]

@@ -1,10 +1,12 @@
 #!/bin/sh -e
-# For new machines. Run this as root on both nodes and on a third machine, which only votes.
+# For new machines only. Run as root on both nodes and on a third machine that only provides quorum
+# for Sentinel.
 refuse() {
   echo "Nothing was changed: $1. See 'If it runs already' in the recipe." >&2
   exit 2
 }
-# dpkg knows the checksum of redis.conf. Sentinel rewrites its own file, so look at what it watches.
+# Exit if Redis is already configured. redis.conf is compared with dpkg's checksum. Sentinel
+# rewrites its own file, so its settings are checked instead.
 if [ -e /etc/redis/redis.conf ]; then
   dpkg-query -W -f '${Conffiles}\n' redis-server | awk '$1 == "/etc/redis/redis.conf" { print $2, $1 }' |
     md5sum --check --status || refuse "/etc/redis/redis.conf has been changed"
@@ -14,7 +16,7 @@ if grep -Eis '^(sentinel (monitor|auth-pass|known-)|requirepass)' /etc/redis/sen
   refuse "/etc/redis/sentinel.conf has been changed"
 fi
 [ ! -e /etc/redis/password ] || refuse "/etc/redis/password exists"
-# A Redis that has never had a key saves a file of about 90 bytes.
+# Exit if Redis has data. The dump of an unused Redis is about 90 bytes.
 if redis-cli info keyspace 2>/dev/null | grep -q '^db\|NOAUTH' ||
   find /var/lib/redis -type f -size +100c 2>/dev/null | grep -q .; then
   refuse "Redis has data"
@@ -40,7 +42,7 @@ if [ "$own" = $voter ]; then
   exit
 fi
 cat >>/etc/redis/redis.conf <<END
-# This includes the floating address, whenever the node has it.
+# Listen on all addresses, including the floating address.
 bind 0.0.0.0
 requirepass $password
 masterauth $password

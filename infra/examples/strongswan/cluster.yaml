@@ -14,7 +14,10 @@ groups:
       ipsec:
         type: systemd
         unit: strongswan
-        # The unit stays active when the daemon hangs or the tunnel is dead, so ask a host behind it.
-        monitor: {tcp: "192.168.50.1:443", interval: 2s}
-        # A frozen daemon is killed after this time.
+        monitor:
+          # The unit stays active if the tunnel is down, so check remote hosts. At least one must answer.
+          - {tcp: ["192.168.50.1:443", "192.168.50.2:443"], interval: 2s}
+          # The tunnel stays up even if the daemon hangs, so check the daemon too.
+          - {command: [/usr/sbin/swanctl, --stats], interval: 2s}
+        # If the daemon hangs, it is killed after this time.
         stop-timeout: 3s

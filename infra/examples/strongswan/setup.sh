@@ -1,6 +1,6 @@
 #!/bin/sh -e
-# For new machines. Run this once on each node, as root, in this folder.
-# dpkg knows the checksum of each configuration file that a package has brought.
+# For new machines only. Run once on each node, as root, from this directory.
+# Exit if a configuration file was added or edited, according to dpkg's checksums.
 find -L /etc/swanctl /etc/ipsec.conf /etc/strongswan.d/retransmit.conf -type f 2>/dev/null | while read -r file; do
   grep -q "$(md5sum <"$file" | cut -c -32)" /var/lib/dpkg/status && continue
   echo "$file is yours. Nothing was changed: see 'If it runs already'." >&2
@@ -8,7 +8,8 @@ find -L /etc/swanctl /etc/ipsec.conf /etc/strongswan.d/retransmit.conf -type f 2
 done || exit
 
 apt-get install -y charon-systemd strongswan-swanctl libstrongswan-standard-plugins
-# Otherwise both nodes would call the site when they read the file. Handoff starts the unit.
+# Disable the unit, or both nodes would connect to the remote site. Handoff starts the unit
+# on the active node.
 systemctl disable --now strongswan
 install -m 600 swanctl.conf /etc/swanctl/conf.d/site.conf
 cp retransmit.conf /etc/strongswan.d/

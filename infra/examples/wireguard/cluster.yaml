@@ -14,6 +14,7 @@ groups:
       tunnel:
         type: systemd
         unit: wg-quick@wg0
-        # The unit has no process, so ask a host behind the tunnel.
-        monitor: {tcp: "192.168.50.1:443", interval: 2s}
+        # The unit has no process to watch, so check hosts at the remote site. At least one
+        # host must answer.
+        monitor: {tcp: ["192.168.50.1:443", "192.168.50.2:443"], interval: 2s}
         stop-timeout: 3s

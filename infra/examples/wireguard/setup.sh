@@ -1,5 +1,6 @@
 #!/bin/sh -e
-# For new machines. Run this once on each node, as root, in this folder.
+# For new machines only. Run once on each node, as root, from this
+# directory.
 if [ -e /etc/wireguard/wg0.conf ]; then
   echo "/etc/wireguard/wg0.conf is yours. Nothing was changed: see 'If it runs already'." >&2
   exit 2

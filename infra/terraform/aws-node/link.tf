@@ -10,6 +10,7 @@ locals {
 }
 
 resource "aws_security_group" "link" {
+  # checkov:skip=CKV2_AWS_5:The caller of this module attaches the group.
   count = var.link == null ? 0 : 1
 
   name_prefix = "${local.link_name}-"
@@ -22,10 +23,11 @@ resource "aws_security_group" "link" {
     iterator = rule
 
     content {
-      protocol  = rule.value.protocol
-      from_port = rule.value.from
-      to_port   = rule.value.to
-      self      = true
+      description = "Handoff peer link"
+      protocol    = rule.value.protocol
+      from_port   = rule.value.from
+      to_port     = rule.value.to
+      self        = true
     }
   }
 
@@ -34,10 +36,11 @@ resource "aws_security_group" "link" {
     iterator = rule
 
     content {
-      protocol  = rule.value.protocol
-      from_port = rule.value.from
-      to_port   = rule.value.to
-      self      = true
+      description = "Handoff peer link"
+      protocol    = rule.value.protocol
+      from_port   = rule.value.from
+      to_port     = rule.value.to
+      self        = true
     }
   }
 }

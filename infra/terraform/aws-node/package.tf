@@ -44,6 +44,13 @@ locals {
 
 # A new bucket is private and encrypted.
 resource "aws_s3_bucket" "packages" {
+  # checkov:skip=CKV2_AWS_6:S3 blocks public access to a new bucket by default.
+  # checkov:skip=CKV2_AWS_61:A package must stay for as long as any user data names it.
+  # checkov:skip=CKV2_AWS_62:Nothing has to react to an upload.
+  # checkov:skip=CKV_AWS_144:Terraform can upload the packages again.
+  # checkov:skip=CKV_AWS_145:The packages are no secret, and S3 encrypts them with its own key.
+  # checkov:skip=CKV_AWS_18:The bucket holds only packages, which are no secret.
+  # checkov:skip=CKV_AWS_21:The next resource turns versioning on.
   count = length(local.files) == 0 ? 0 : 1
 
   bucket_prefix = "${lower(substr(var.deployment.tables, 0, 29))}-beacon-"

@@ -1,5 +1,9 @@
 # One function handles the schedule, urgent beats and operators, so the schedule keeps it warm.
 resource "aws_lambda_function" "controller" {
+  # checkov:skip=CKV_AWS_116:Each trigger sends its failed events to the dead-letter queue.
+  # checkov:skip=CKV_AWS_117:The controller calls only AWS APIs, and must not depend on the network that it repairs.
+  # checkov:skip=CKV_AWS_272:A release is signed with GPG, and not with AWS Signer.
+  # checkov:skip=CKV_AWS_50:Each evaluation writes a log line, and Handoff does not use X-Ray.
   function_name = var.name
   description   = "Handoff's controller: decides which node has an address, and moves it there."
   role          = aws_iam_role.function.arn
@@ -69,6 +73,7 @@ resource "aws_lambda_function_event_invoke_config" "live" {
 
 # Created explicitly to set its retention.
 resource "aws_cloudwatch_log_group" "function" {
+  # checkov:skip=CKV_AWS_338:The variable log_retention_days sets the retention.
   name              = "/aws/lambda/${var.name}"
   retention_in_days = var.log_retention_days
   kms_key_id        = var.operations_kms_key_arn

@@ -42,6 +42,11 @@ output "policies" {
   }
 }
 
+output "permissions_boundary" {
+  description = "The boundary of the roles, or null. Pass it to the `aws-node` module, so that the nodes' role gets it too."
+  value       = var.permissions_boundary
+}
+
 output "roles" {
   description = "Names of the roles of the function and of the schedule."
   value = {

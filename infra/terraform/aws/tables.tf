@@ -1,5 +1,6 @@
 # Beats and plans, exchanged between nodes and controller. The stream delivers urgent beats to the function.
 resource "aws_dynamodb_table" "nodes" {
+  # checkov:skip=CKV_AWS_28:Heartbeats are outdated within seconds, and old orders must never be restored.
   name         = "${var.name}-nodes"
   billing_mode = "PAY_PER_REQUEST"
 

@@ -32,6 +32,7 @@ resource "aws_lambda_event_source_mapping" "beats" {
 
 # Fallback for when no node is left to report a failure.
 resource "aws_scheduler_schedule" "minute" {
+  # checkov:skip=CKV_AWS_297:The event of the schedule holds no secret.
   name                = var.name
   description         = "Makes Handoff's controller evaluate all clusters."
   schedule_expression = "rate(1 minute)"

@@ -35,6 +35,7 @@ resource "oci_core_network_security_group_security_rule" "datagrams" {
 
 # This message tells a stopped beacon from a lost machine.
 resource "oci_core_network_security_group_security_rule" "port_unreachable" {
+  # checkov:skip=CKV2_OCI_2:This rule admits one ICMP message between the nodes, and no port.
   for_each = local.link_directions
 
   network_security_group_id = local.link_group

@@ -1,5 +1,8 @@
 # Records, applied specs, journals, orders and plans.
 resource "oci_objectstorage_bucket" "this" {
+  # checkov:skip=CKV_OCI_7:Nothing has to react to a write.
+  # checkov:skip=CKV_OCI_8:Old versions of these objects are never used.
+  # checkov:skip=CKV_OCI_9:Oracle encrypts the bucket with its own key.
   compartment_id = local.compartment
   namespace      = local.namespace
   name           = var.name

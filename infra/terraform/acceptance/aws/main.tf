@@ -50,6 +50,8 @@ module "node" {
   managed_policies = {
     ssm = "arn:${data.aws_partition.this.partition}:iam::aws:policy/AmazonSSMManagedInstanceCore"
   }
+
+  permissions_boundary = module.handoff.permissions_boundary
 }
 
 data "aws_partition" "this" {}
@@ -72,6 +74,13 @@ locals {
 }
 
 resource "aws_s3_bucket" "packages" {
+  # checkov:skip=CKV2_AWS_6:S3 blocks public access to a new bucket by default.
+  # checkov:skip=CKV2_AWS_61:A package must stay for as long as any user data names it.
+  # checkov:skip=CKV2_AWS_62:Nothing has to react to an upload.
+  # checkov:skip=CKV_AWS_144:Terraform can upload the packages again.
+  # checkov:skip=CKV_AWS_145:The packages are no secret, and S3 encrypts them with its own key.
+  # checkov:skip=CKV_AWS_18:The bucket holds only packages, which are no secret.
+  # checkov:skip=CKV_AWS_21:The bucket lasts for one test run.
   bucket        = local.bucket
   force_destroy = true
 }
@@ -84,6 +93,8 @@ resource "aws_s3_object" "beacon" {
 }
 
 resource "aws_instance" "node" {
+  # checkov:skip=CKV_AWS_126:Detailed monitoring costs money, and Handoff does not use it.
+  # checkov:skip=CKV_AWS_135:Current instance types are EBS-optimized by default.
   for_each = toset(local.nodes)
 
   ami                    = local.image
@@ -97,6 +108,11 @@ resource "aws_instance" "node" {
   # Otherwise AWS drops traffic for addresses that the interface does not have.
   source_dest_check = false
 
+  root_block_device {
+    encrypted   = true
+    volume_size = 8
+  }
+
   metadata_options {
     http_tokens                 = "required"
     http_put_response_hop_limit = 1
@@ -104,7 +120,7 @@ resource "aws_instance" "node" {
 
   # The controller assigns and unassigns the private IP.
   lifecycle {
-    ignore_changes = [ami, secondary_private_ips]
+    ignore_changes = [ami, secondary_private_ips, root_block_device]
   }
 
   # The first boot fetches the package.
@@ -123,6 +139,7 @@ resource "aws_ec2_tag" "interface" {
 # The controller assigns it when it starts the group. It also assigns the route and the private IP, which have no
 # Terraform resources.
 resource "aws_eip" "this" {
+  # checkov:skip=CKV2_AWS_19:Handoff associates this address, and Terraform must not undo a failover.
   domain = "vpc"
   tags   = merge(module.handoff.tag, { Name = var.run })
 
@@ -133,6 +150,8 @@ resource "aws_eip" "this" {
 
 # Probes the addresses that are reachable only inside the network.
 resource "aws_instance" "client" {
+  # checkov:skip=CKV_AWS_126:Detailed monitoring costs money, and Handoff does not use it.
+  # checkov:skip=CKV_AWS_135:Current instance types are EBS-optimized by default.
   ami                    = local.image
   instance_type          = var.instance_type
   subnet_id              = module.network.subnets[0]
@@ -145,12 +164,17 @@ resource "aws_instance" "client" {
     urls   = ["http://${local.routed}/", "http://${local.private_ip}/"]
   })
 
+  root_block_device {
+    encrypted   = true
+    volume_size = 8
+  }
+
   metadata_options {
     http_tokens                 = "required"
     http_put_response_hop_limit = 1
   }
 
   lifecycle {
-    ignore_changes = [ami]
+    ignore_changes = [ami, root_block_device]
   }
 }

@@ -72,7 +72,7 @@ locals {
     systemctl restart firewalld
   EOT
 
-  # Installs the script that runs the orders, after the node setup.
+  # Installs the script that runs the orders, after the node setup. It must start again on the node that the run stops.
   orders = {
     for node in local.nodes : node => <<-EOT
 
@@ -80,13 +80,20 @@ locals {
       cat >/usr/local/lib/handoff-acceptance/orders.sh <<'ORDERS'
       ${indent(6, file("${path.module}/../nodes/orders.sh"))}
       ORDERS
-      systemd-run --unit=handoff-acceptance-orders --property=Restart=always \
-        sh /usr/local/lib/handoff-acceptance/orders.sh '${local.urls[node]}'
+      cat >/etc/systemd/system/handoff-acceptance-orders.service <<'UNIT'
+      [Service]
+      ExecStart=/bin/sh /usr/local/lib/handoff-acceptance/orders.sh '${replace(local.urls[node], "%", "%%")}'
+      Restart=always
+      [Install]
+      WantedBy=multi-user.target
+      UNIT
+      systemctl enable --now handoff-acceptance-orders
     EOT
   }
 }
 
 resource "oci_core_instance" "node" {
+  # checkov:skip=CKV_OCI_4:Not every shape and image supports it. The volume is encrypted at rest.
   for_each = toset(local.nodes)
 
   compartment_id      = var.compartment_id
@@ -98,6 +105,10 @@ resource "oci_core_instance" "node" {
   shape_config {
     ocpus         = 1
     memory_in_gbs = 4
+  }
+
+  instance_options {
+    are_legacy_imds_endpoints_disabled = true
   }
 
   source_details {
@@ -124,6 +135,7 @@ resource "oci_core_instance" "node" {
 
 # Probes the addresses that are reachable only inside the network.
 resource "oci_core_instance" "client" {
+  # checkov:skip=CKV_OCI_4:Not every shape and image supports it. The volume is encrypted at rest.
   compartment_id      = var.compartment_id
   availability_domain = local.domain
   display_name        = "${var.run}-client"
@@ -133,6 +145,10 @@ resource "oci_core_instance" "client" {
   shape_config {
     ocpus         = 1
     memory_in_gbs = 4
+  }
+
+  instance_options {
+    are_legacy_imds_endpoints_disabled = true
   }
 
   source_details {

@@ -1,6 +1,9 @@
 # Holds the package, the machines' orders and the client's results. Each machine has its own URL for one object, valid
 # for a day.
 resource "oci_objectstorage_bucket" "this" {
+  # checkov:skip=CKV_OCI_7:Nothing has to react to a write.
+  # checkov:skip=CKV_OCI_8:Old versions of these objects are never used.
+  # checkov:skip=CKV_OCI_9:Oracle encrypts the bucket with its own key.
   compartment_id = var.compartment_id
   namespace      = module.handoff.deployment.namespace
   name           = "${var.run}-files"

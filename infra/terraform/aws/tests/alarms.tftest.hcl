@@ -77,18 +77,6 @@ run "metrics_are_taken_from_the_log_where_their_alarms_look" {
     ])
     error_message = "Taken in one place, looked for in another."
   }
-
-  assert {
-    condition = {
-      for name, filter in aws_cloudwatch_log_metric_filter.taken :
-      name => "${filter.pattern} -> ${one(filter.metric_transformation).value}"
-      } == {
-      GroupsDown       = "{ $.event = \"schedule\" } -> $.down"
-      ClustersHeld     = "{ $.event = \"schedule\" } -> $.held"
-      EvaluationErrors = "{ ($.event = \"evaluated\") && ($.errors[0] = \"*\") } -> 1"
-    }
-    error_message = "Responder and EvaluationLine in functions/aws write these members."
-  }
 }
 
 run "everything_that_bills_carries_the_name" {

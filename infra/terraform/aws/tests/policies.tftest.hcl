@@ -204,6 +204,11 @@ run "a_boundary_bounds_every_role" {
     ])
     error_message = "A role without the boundary."
   }
+
+  assert {
+    condition     = output.permissions_boundary == "arn:aws:iam::123456789012:policy/boundary"
+    error_message = "The module for the nodes cannot get the boundary."
+  }
 }
 
 run "without_a_key_of_the_account_nobody_may_use_one" {

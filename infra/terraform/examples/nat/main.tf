@@ -32,6 +32,8 @@ module "node" {
     apt-get -o DPkg::Lock::Timeout=300 update
     apt-get -o DPkg::Lock::Timeout=300 install --yes nftables conntrack conntrackd
   EOT
+
+  permissions_boundary = module.handoff.permissions_boundary
 }
 
 data "aws_ssm_parameter" "ami" {
@@ -49,6 +51,8 @@ locals {
 }
 
 resource "aws_instance" "node" {
+  # checkov:skip=CKV_AWS_126:Detailed monitoring costs money, and Handoff does not use it.
+  # checkov:skip=CKV_AWS_135:Current instance types are EBS-optimized by default.
   for_each = local.nodes
 
   ami                    = var.ami == null ? nonsensitive(data.aws_ssm_parameter.ami[0].value) : var.ami
@@ -67,6 +71,11 @@ resource "aws_instance" "node" {
   # Otherwise AWS drops traffic for addresses that the interface does not have.
   source_dest_check = false
 
+  root_block_device {
+    encrypted   = true
+    volume_size = 8
+  }
+
   metadata_options {
     http_tokens                 = "required"
     http_put_response_hop_limit = 1
@@ -74,7 +83,7 @@ resource "aws_instance" "node" {
 
   # A newer image or another package would replace both nodes in one apply. See docs/guides/replace-node.md.
   lifecycle {
-    ignore_changes = [ami, user_data]
+    ignore_changes = [ami, user_data, root_block_device]
   }
 }
 
@@ -89,6 +98,7 @@ resource "aws_ec2_tag" "interface" {
 
 # It moves with the route, so servers see the same address after a failover. The controller associates it.
 resource "aws_eip" "nat" {
+  # checkov:skip=CKV2_AWS_19:Handoff associates this address, and Terraform must not undo a failover.
   domain = "vpc"
   tags   = merge(module.handoff.tag, { Name = var.name })
 

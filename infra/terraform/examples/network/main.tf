@@ -7,6 +7,8 @@ data "aws_availability_zones" "this" {
 data "aws_region" "this" {}
 
 resource "aws_vpc" "this" {
+  # checkov:skip=CKV2_AWS_11:Flow logs cost money, and this network is only an example.
+  # checkov:skip=CKV2_AWS_12:No instance uses the default security group.
   cidr_block           = var.cidr
   enable_dns_hostnames = true
   tags                 = { Name = var.name }
@@ -18,6 +20,7 @@ resource "aws_internet_gateway" "this" {
 }
 
 resource "aws_subnet" "this" {
+  # checkov:skip=CKV_AWS_130:The example has no NAT gateway, so its nodes need public IPs to install packages.
   count = var.subnets
 
   vpc_id                  = aws_vpc.this.id
@@ -59,6 +62,7 @@ resource "aws_vpc_endpoint" "this" {
 }
 
 resource "aws_security_group" "nodes" {
+  # checkov:skip=CKV2_AWS_5:The caller of this module attaches the group.
   name        = "${var.name}-nodes"
   description = "Web clients."
   vpc_id      = aws_vpc.this.id
@@ -66,6 +70,7 @@ resource "aws_security_group" "nodes" {
 }
 
 resource "aws_vpc_security_group_ingress_rule" "web" {
+  # checkov:skip=CKV_AWS_260:The example is a public web server.
   security_group_id = aws_security_group.nodes.id
   description       = "Web clients"
   cidr_ipv4         = "0.0.0.0/0"

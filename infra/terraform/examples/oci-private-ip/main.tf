@@ -69,6 +69,7 @@ locals {
 }
 
 resource "oci_core_instance" "node" {
+  # checkov:skip=CKV_OCI_4:Not every shape and image supports it. The volume is encrypted at rest.
   for_each = local.nodes
 
   compartment_id      = var.compartment_id

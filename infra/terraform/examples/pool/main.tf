@@ -26,6 +26,8 @@ module "node" {
   package_files = var.package_file == null ? [] : [var.package_file]
   link          = { vpc_id = module.network.vpc }
   setup         = "dnf install --assumeyes nginx"
+
+  permissions_boundary = module.handoff.permissions_boundary
 }
 
 data "aws_ssm_parameter" "ami" {
@@ -41,6 +43,15 @@ resource "aws_launch_template" "node" {
 
   iam_instance_profile {
     name = module.node.instance_profile
+  }
+
+  block_device_mappings {
+    device_name = "/dev/xvda" # The root device of Amazon Linux. Another image may have another one.
+
+    ebs {
+      encrypted   = true
+      volume_size = 8
+    }
   }
 
   metadata_options {
@@ -127,6 +138,7 @@ resource "aws_autoscaling_lifecycle_hook" "terminate" {
 
 # Terraform associates it with nothing, so no apply undoes a move.
 resource "aws_eip" "web" {
+  # checkov:skip=CKV2_AWS_19:Handoff associates this address, and Terraform must not undo a failover.
   domain = "vpc"
   tags   = merge(module.handoff.tag, { Name = "web" })
 }

@@ -6,6 +6,7 @@
 # An Elastic IP. Do not use aws_eip_association. Each move replaces the association, and Terraform recreates the old one
 # despite `ignore_changes`.
 resource "aws_eip" "web" {
+  # checkov:skip=CKV2_AWS_19:Handoff associates this address, and Terraform must not undo a failover.
   count = var.address_type == "elastic-ip" ? 1 : 0
 
   domain            = "vpc"

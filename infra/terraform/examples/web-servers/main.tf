@@ -27,6 +27,8 @@ module "node" {
   package    = var.package
   link       = { vpc_id = module.network.vpc }
   setup      = "dnf install --assumeyes nginx"
+
+  permissions_boundary = module.handoff.permissions_boundary
 }
 
 data "aws_ssm_parameter" "ami" {
@@ -49,6 +51,8 @@ locals {
 }
 
 resource "aws_instance" "node" {
+  # checkov:skip=CKV_AWS_126:Detailed monitoring costs money, and Handoff does not use it.
+  # checkov:skip=CKV_AWS_135:Current instance types are EBS-optimized by default.
   for_each = local.nodes
 
   ami                    = coalesce(var.ami, nonsensitive(data.aws_ssm_parameter.ami.value))
@@ -70,6 +74,11 @@ resource "aws_instance" "node" {
     }
   }
 
+  root_block_device {
+    encrypted   = true
+    volume_size = 8
+  }
+
   metadata_options {
     http_tokens                 = "required"
     http_put_response_hop_limit = 1 # Containers cannot get the node's credentials.
@@ -79,6 +88,6 @@ resource "aws_instance" "node" {
   # by one: `handoff standby`, `terraform apply -replace`, `handoff apply` for the new instance's and
   # interface's ids, `handoff online`.
   lifecycle {
-    ignore_changes = [ami, user_data]
+    ignore_changes = [ami, user_data, root_block_device]
   }
 }

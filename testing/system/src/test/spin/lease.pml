@@ -1,5 +1,5 @@
 /*
- * A model of guarantee 4: an owner loses its group, and the service never runs on two nodes.
+ * A model of invariant 4: an owner loses its group, and the service never runs on two nodes.
  * The model checker spin tries every order of the steps below. LeaseModelTest runs it.
  *
  * How to read it:

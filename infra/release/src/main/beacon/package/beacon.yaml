@@ -18,7 +18,8 @@
 
 # Limits what a spec may run on this machine, because specs are remote input and the beacon is root.
 # Default: nothing is allowed. Allowing an interpreter such as sh allows everything.
-# So does a program or an agent that takes the path of a program or a configuration file.
+# So does a program or an agent that takes the path of a program or a configuration file,
+# and so may a variable or a parameter without a fixed value.
 #allow:
 #  # What processes, commands, monitors and probes may run; or: any
 #  commands:
@@ -26,14 +27,14 @@
 #    - [/usr/sbin/nginx, -t]
 #    # A script of your own with any arguments; with '/' at the end, all in that folder and below.
 #    - /usr/local/lib/handoff/
-#  # Variables that a spec may set for processes: NAME, or NAME=VALUE for this value only; or: any
-#  environment: [PORT]
+#  # Variables that a spec may set for processes: NAME=VALUE. A bare NAME allows any value; or: any
+#  environment: [PORT=8080]
 #  # Certificates and keys that https checks may read, written like the programs; or: any
 #  files: [/etc/handoff/tls/]
 #  # Resource agents, or: any
 #  agents: [heartbeat:apache]
 #  # Agent parameters that a spec may set, written like the variables; or: any
-#  parameters: [statusurl, configfile=/etc/apache2/apache2.conf]
+#  parameters: ["statusurl=http://127.0.0.1/server-status", configfile=/etc/apache2/apache2.conf]
 #  # Where they are installed.
 #  agent-root: /usr/lib/ocf
 

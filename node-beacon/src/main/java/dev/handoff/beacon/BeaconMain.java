@@ -7,6 +7,7 @@ import dev.handoff.beacon.config.ConfigResult;
 import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.host.monitor.HostHeader;
 import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.linux.MemoryLock;
 import dev.handoff.beacon.log.BeaconLog;
 import dev.handoff.beacon.metrics.MetricsSocket;
 import dev.handoff.beacon.transport.StoreHttp;
@@ -45,6 +46,9 @@ public final class BeaconMain {
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private static final String CONFIG = "/etc/handoff/beacon.yaml";
+
+  /** The package sets this system property. The lab's beacons lock none of a laptop's memory. */
+  private static final String LOCK_MEMORY = "handoff.lock-memory";
 
   private static final List<String> COMMANDS =
       List.of("run", "validate", "check", "metrics", "wait");
@@ -169,6 +173,12 @@ public final class BeaconMain {
       BeaconProcess beacon = new BeaconProcess(config, boot(config), state, transport, log);
       if (member != null) {
         member.watch(beacon::post);
+      }
+      // This comes late, because the lock covers only the libraries that are loaded by now.
+      if (Boolean.getBoolean(LOCK_MEMORY) && !MemoryLock.tryLock()) {
+        log.info(
+            "cannot lock the beacon in memory, which needs the capability CAP_IPC_LOCK;"
+                + " heartbeats may be late if this machine runs out of memory");
       }
       CountDownLatch ended = new CountDownLatch(1);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(beacon, ended), "shutdown"));

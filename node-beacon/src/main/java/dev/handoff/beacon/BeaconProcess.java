@@ -41,10 +41,11 @@ import org.slf4j.event.Level;
  */
 public final class BeaconProcess {
 
-  private static final long LOG_TRIM_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long TRIM_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final MachineClock clock = new MachineClock();
+  private final HeapTrimmer heap = new HeapTrimmer(Runtime.getRuntime()::totalMemory, System::gc);
   private final BeaconConfig config;
   private final Identity self;
   private final StateDirectory state;
@@ -63,7 +64,7 @@ public final class BeaconProcess {
   /** How far the loop's clock is ahead of Java's. */
   private volatile long aheadNanos;
 
-  private long nextLogTrimNanos;
+  private long nextTrimNanos;
 
   /**
    * Creates a beacon that does nothing yet.
@@ -132,9 +133,10 @@ public final class BeaconProcess {
     meter.note(happened, actions, nowNanos);
     aheadNanos = nowNanos - System.nanoTime();
     watchdog.tick(clock.nowFastNanos());
-    if (nowNanos >= nextLogTrimNanos) {
+    if (nowNanos >= nextTrimNanos) {
       Background.run(state::trimLogs);
-      nextLogTrimNanos = nowNanos + LOG_TRIM_INTERVAL_NANOS;
+      heap.trimIfGrown();
+      nextTrimNanos = nowNanos + TRIM_INTERVAL_NANOS;
     }
     return actions.isEmpty() || !(actions.getLast() instanceof Action.Exit);
   }

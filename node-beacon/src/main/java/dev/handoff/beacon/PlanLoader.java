@@ -24,6 +24,7 @@ final class PlanLoader {
   private final Transport transport;
   private final StateDirectory state;
   private final Host host;
+  private final ForbiddenChanges changes;
   private final Consumer<Event> events;
   private final Logger log;
   private final AtomicReference<@Nullable Plan> unsaved = new AtomicReference<>();
@@ -35,6 +36,7 @@ final class PlanLoader {
     this.transport = transport;
     this.state = state;
     this.host = host;
+    this.changes = new ForbiddenChanges(host::forbidden);
     this.events = events;
     this.log = log;
   }
@@ -60,8 +62,8 @@ final class PlanLoader {
   void fetch() {
     Event result = StoredPlan.fetch(transport);
     if (result instanceof Event.PlanArrived(Plan plan)) {
-      Optional.ofNullable(newest)
-          .flatMap(held -> host.forbiddenChange(held, plan))
+      changes
+          .refusal(plan)
           .ifPresentOrElse(
               why -> events.accept(new Event.PlanRefused(plan.version(), why)),
               () -> arrived(plan));
@@ -72,6 +74,7 @@ final class PlanLoader {
 
   private void arrived(Plan plan) {
     newest = plan;
+    changes.accepted(plan);
     host.configure(plan);
     FloatingAddresses.configure(plan);
     events.accept(new Event.PlanArrived(plan));

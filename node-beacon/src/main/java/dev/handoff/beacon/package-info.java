@@ -1,4 +1,13 @@
-/** The node agent's process: one thread that drives the loop, and the I/O around it. */
+/**
+ * The beacon, the agent that runs on every node. It monitors services, sends heartbeats and carries
+ * out the controller's orders.
+ *
+ * <p>The {@code loop} package makes the decisions, {@code host} acts on the machine, and {@code
+ * transport} talks to the state store. This package connects them and runs the loop on a single
+ * thread.
+ *
+ * <p>Start reading at {@code BeaconMain}.
+ */
 @NullMarked
 package dev.handoff.beacon;
 

@@ -11,8 +11,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "beacon",
     description = {
-      "Run the agent of a node in the foreground.",
-      "On a real node, the handoff-beacon package runs the agent as a systemd service."
+      "Run the beacon (the node agent) in the foreground.",
+      "You do not need this command on a production node, where the handoff-beacon package"
+          + " runs the beacon as a systemd service. This command is not a stable interface, and"
+          + " may change in any release."
     },
     footer = "handoff beacon --config beacon.yaml")
 final class BeaconCommand implements Callable<Integer> {
@@ -21,7 +23,7 @@ final class BeaconCommand implements Callable<Integer> {
       names = "--config",
       required = true,
       paramLabel = "FILE",
-      description = "The configuration file of the agent.")
+      description = "The configuration file of the beacon.")
   private Path config = Path.of("");
 
   @Override

@@ -57,9 +57,11 @@ public final class Handoff implements CommandIndex {
   public static void runAndExit(Subcommands subcommands, String[] args) {
     if (args.length == 1 && List.of("-h", "--help").contains(args[0])) {
       System.out.print(HelpText.of(new Handoff(subcommands).overview()));
-      return;
+      Commands.exit(ExitCode.DONE);
+    } else {
+      String[] words = List.of(args).equals(List.of("version")) ? new String[] {"--version"} : args;
+      Commands.runAndExit(() -> commandLineFor(subcommands, words), words);
     }
-    Commands.runAndExit(() -> commandLineFor(subcommands, args), args);
   }
 
   @Override

@@ -34,19 +34,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * All subcommands, the common ones first. Building one takes reflection and loads its classes, so
- * each is built only on demand.
+ * All subcommands, grouped by task. Building one takes reflection and loads its classes, so each is
+ * built only on demand.
  */
 public final class Subcommands {
 
   /** The name of the mixin that selects the controller for an operator command. */
   static final String CONNECTION = "connection";
-
-  /** What an operator needs to install and run a cluster, in the order of first use. */
-  private static final List<String> COMMON =
-      List.of(
-          "init", "enroll", "apply", "status", "doctor", "explain", "history", "move", "standby",
-          "online", "cleanup", "drill");
 
   /** The commands under one heading of the help. */
   public record Group(String heading, List<Entry> entries) {}
@@ -90,16 +84,12 @@ public final class Subcommands {
   }
 
   List<Group> groups() {
-    List<Entry> verbs = OperatorVerbs.all().stream().map(this::verb).toList();
-    List<Entry> all =
-        Stream.of(start(), inspect(), verbs, check(), other(), added)
-            .flatMap(List::stream)
-            .toList();
-    List<Entry> common =
-        COMMON.stream().flatMap(name -> all.stream().filter(e -> e.name().equals(name))).toList();
     return List.of(
-        new Group("Common commands", common),
-        new Group("More commands", all.stream().filter(e -> !common.contains(e)).toList()));
+        new Group("Get started", start()),
+        new Group("Monitor and troubleshoot", inspect()),
+        new Group("Move groups and maintain nodes", operate()),
+        new Group("Change the configuration", configure()),
+        new Group("Other commands", Stream.concat(other().stream(), added.stream()).toList()));
   }
 
   /** Returns the subcommands that are needed to run a command line. */
@@ -134,24 +124,32 @@ public final class Subcommands {
         new Entry(StatusCommand.class, () -> new StatusCommand(target(), terminal())),
         new Entry(HistoryCommand.class, () -> new HistoryCommand(target(), terminal())),
         new Entry(ExplainCommand.class, () -> new ExplainCommand(target(), terminal())),
-        new Entry(SpecCommand.class, () -> new SpecCommand(target())),
+        new Entry(DoctorCommand.class, () -> new DoctorCommand(target())),
         new Entry(FailcountCommand.class, () -> new FailcountCommand(target())),
         new Entry(DashboardCommand.class, () -> new DashboardCommand(target())),
         new Entry(ReportCommand.class, () -> new ReportCommand(target())));
   }
 
-  private Entry verb(Class<? extends OperatorVerb> type) {
-    if (type == OperatorVerbs.Apply.class) {
-      return new Entry(ApplyCommand.class, () -> new ApplyCommand(target()));
-    }
-    return new Entry(type, () -> new CommandLine(type).addMixin(CONNECTION, target()));
+  private List<Entry> operate() {
+    Stream<Entry> verbs =
+        OperatorVerbs.all().stream()
+            .filter(type -> type != OperatorVerbs.Apply.class)
+            .filter(type -> type != OperatorVerbs.Destroy.class)
+            .map(this::verb);
+    Entry drill = new Entry(DrillCommand.class, () -> new DrillCommand(target()));
+    return Stream.concat(verbs, Stream.of(drill)).toList();
   }
 
-  private List<Entry> check() {
+  private List<Entry> configure() {
     return List.of(
+        new Entry(SpecCommand.class, () -> new SpecCommand(target())),
         new Entry(ValidateCommand.class, () -> new ValidateCommand()),
-        new Entry(DoctorCommand.class, () -> new DoctorCommand(target())),
-        new Entry(DrillCommand.class, () -> new DrillCommand(target())));
+        new Entry(ApplyCommand.class, () -> new ApplyCommand(target())),
+        verb(OperatorVerbs.Destroy.class));
+  }
+
+  private Entry verb(Class<? extends OperatorVerb> type) {
+    return new Entry(type, () -> new CommandLine(type).addMixin(CONNECTION, target()));
   }
 
   private List<Entry> other() {

@@ -1,4 +1,8 @@
-/** The command line handoff. */
+/**
+ * The entry point of the {@code handoff} command. The subpackages implement its subcommands.
+ *
+ * <p>Start reading at {@code Handoff}.
+ */
 @NullMarked
 package dev.handoff.commands;
 

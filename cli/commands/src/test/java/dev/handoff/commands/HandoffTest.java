@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.testing.LinuxOnly;
+import dev.handoff.testing.Program;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -168,6 +171,42 @@ final class HandoffTest {
     assertEquals(
         ExitCode.UNREACHABLE, run("status", "--endpoint", "http://127.0.0.1:1"), err::toString);
     assertTrue(err.toString().contains("no lab runs at http://127.0.0.1:1"), err.toString());
+  }
+
+  @Test
+  void anAtSignReadsNoFile() throws IOException {
+    String argument = "@" + write("words", "contents");
+
+    assertTrue(refused("validate", argument).contains(argument), err::toString);
+  }
+
+  @Test
+  void versionWorksWithoutDashes() {
+    assertTrue(inAShell("version").orFail().output().startsWith("handoff "));
+  }
+
+  @LinuxOnly
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "validate cluster.yaml"})
+  void failsIfItsOutputCannotBeWritten(String arguments) throws IOException {
+    write("cluster.yaml", GOOD);
+
+    Program.Result result = inAShell(arguments + " >/dev/full");
+
+    assertEquals(ExitCode.FAILED, result.code(), result::output);
+    assertTrue(result.output().contains("standard output could not be written"), result::output);
+  }
+
+  @LinuxOnly
+  @Test
+  void aClosedPipeCausesNoMessage() {
+    assertEquals("", inAShell("--help | true").output());
+  }
+
+  private Program.Result inAShell(String arguments) {
+    return Program.shell("\"$JDK/bin/java\" " + Handoff.class.getName() + " " + arguments)
+        .with(Map.of("JDK", System.getProperty("java.home"), "CLASSPATH", Program.classPath()))
+        .run(directory);
   }
 
   private String refused(String... args) {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,12 +70,22 @@ final class HelpTest {
     commands().forEach(name -> assertTrue(help.contains(page(name).paragraphs().getFirst()), name));
   }
 
-  @Test
-  void overviewPutsAtMostADozenCommandsFirstAndTheRestUnderOneHeading() {
-    List<Subcommands.Group> groups = SUBCOMMANDS.groups();
+  @ParameterizedTest
+  @CsvSource({
+    "Get started, init",
+    "Monitor and troubleshoot, doctor",
+    "Move groups and maintain nodes, standby",
+    "Change the configuration, destroy",
+    "Other commands, man"
+  })
+  void overviewGroupsTheCommandsByTask(String heading, String command) {
+    String help = output("--help");
 
-    assertEquals(2, groups.size());
-    assertTrue(groups.getFirst().entries().size() <= 12);
+    assertTrue(
+        Stream.of(help.split("\n\n", -1))
+            .filter(section -> section.startsWith(heading + ":"))
+            .anyMatch(section -> section.contains("\n  " + command + " ")),
+        help);
   }
 
   @Test

@@ -43,7 +43,9 @@ public final class ImportCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "MORE",
-      description = "The keepalived.conf of the other nodes, and scripts from other directories.")
+      description =
+          "Additional files: the keepalived.conf of each other node, and any scripts that"
+              + " are in other directories.")
   private List<Path> more = new ArrayList<>();
 
   @Option(
@@ -56,8 +58,8 @@ public final class ImportCommand implements Callable<Integer> {
       names = "--cloud",
       paramLabel = "aws|oci",
       description =
-          "The cloud for placeholder IDs. Default: the cloud of the resource agents, or"
-              + " else aws.")
+          "The cloud to write placeholder IDs for. Default: the cloud that the imported"
+              + " resource agents use, or else aws.")
   private @Nullable TargetCloud cloud;
 
   @Spec private CommandSpec command = CommandSpec.create();

@@ -48,8 +48,13 @@ public final class Importer {
 
   private static final Pattern SHOW_COMMAND =
       Pattern.compile(
-          "(?m)^(?:sudo )?(?:pcs (?:resource )?config(?: show)?|pcs cluster cib|crm configure show"
+          "(?m)^(?:sudo )?(?:pcs config(?: show)?|pcs cluster cib|crm configure show"
+              + "|pcs (?:resource|stonith) (?:show|config|--full)(?: \\w[\\w.-]*+)*+"
               + "|cibadmin (?:-Q|--query))(?: [-|].*)? *$");
+
+  /** For example {@code vip (ocf::heartbeat:IPaddr2): Started n1}. */
+  private static final Pattern RESOURCE_STATUS =
+      Pattern.compile("(?:\\* )?[\\w.-]++\\s++\\(\\w++:[^)]++\\):\\s");
 
   private final String file;
   private final String specName;
@@ -126,6 +131,12 @@ public final class Importer {
         return PcsReader.read(text);
       } else if (CrmReader.begins(line.split("\\s", 2)[0])) {
         return CrmReader.read(text, ConfigurationReader::readElement);
+      } else if (RESOURCE_STATUS.matcher(line).lookingAt()) {
+        throw new MalformedConfigurationException(
+            0,
+            0,
+            "this is the status of the resources, as 'pcs resource show' or 'pcs status' prints it,"
+                + " and lacks their settings: import the output of 'pcs cluster cib'");
       } else if (line.matches("(sudo )?pcs .*")) {
         throw new MalformedConfigurationException(
             0,

@@ -1,4 +1,9 @@
-/** Converts a Pacemaker configuration into a cluster spec and reports the outcome for each part. */
+/**
+ * Implements {@code handoff import}, which converts a Pacemaker or keepalived configuration into a
+ * cluster spec and reports how each part was handled.
+ *
+ * <p>Start reading at {@code ImportCommand}.
+ */
 @NullMarked
 package dev.handoff.importer;
 

@@ -237,6 +237,31 @@ final class CasesTest {
     assertEquals(Samples.imported(TWO), Samples.imported(copied.formatted(TWO)));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"show --full", "show vip", "--full", "config vip"})
+  void theCommandThatPrintedResourcesIsPassedOver(String arguments) {
+    String resources =
+        """
+
+         Resource: vip (class=ocf provider=heartbeat type=IPaddr2)
+          Attributes: ip=10.0.0.5 cidr_netmask=24
+        """;
+
+    assertEquals(
+        Samples.imported(resources),
+        Samples.imported("[root@n1 ~]# pcs resource " + arguments + resources));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[root@n1 ~]# pcs resource show\n vip\t(ocf::heartbeat:IPaddr2):\tStarted n1",
+        "  * Resource Group: web:\n    * proxy\t(systemd:haproxy):\t Stopped"
+      })
+  void theStatusOfResourcesIsRefusedAsWhatItIs(String copied) {
+    assertTrue(Samples.refusal(copied).contains("the status of the resources"));
+  }
+
   @Test
   void aCommandThatConfiguresIsNotPassedOverWithItsPrompt() {
     String location = "n1:~ # crm configure location home vip 50: n2";

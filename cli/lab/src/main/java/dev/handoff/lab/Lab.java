@@ -303,7 +303,7 @@ public final class Lab implements AutoCloseable {
 
   /** Returns what {@code apply}, {@code standby} or {@code ban} would do. */
   public ApplyPreview preview(OperatorCommand command) {
-    if (!(command instanceof OperatorCommand.Apply(ClusterSpec wanted, _, _))) {
+    if (!(command instanceof OperatorCommand.Apply(ClusterSpec wanted, _, _, _))) {
       return record()
           .map(found -> ApplyPreview.ofCommand(evidence(found), command))
           .orElse(ApplyPreview.NOTHING);

@@ -20,8 +20,8 @@ public final class TerminalOptions {
       paramLabel = "WHEN",
       defaultValue = "auto",
       description =
-          "When to use color: auto, always or never. Default: auto, which means on a"
-              + " terminal unless NO_COLOR is set.")
+          "When to use color: auto, always or never. The default is auto, which uses color"
+              + " in a terminal unless NO_COLOR is set.")
   private AnsiColors.When when = AnsiColors.When.AUTO;
 
   private final Map<String, String> environment;

@@ -1,4 +1,8 @@
-/** Exit codes and options that all commands share. */
+/**
+ * Exit codes and options that all commands share.
+ *
+ * <p>Start reading at {@code BaseCommand}.
+ */
 @NullMarked
 package dev.handoff.ui;
 

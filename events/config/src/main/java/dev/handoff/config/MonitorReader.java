@@ -4,7 +4,10 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
@@ -20,7 +23,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 final class MonitorReader {
 
   /** The default interval of a monitor. */
-  static final Duration INTERVAL = Duration.ofSeconds(10);
+  static final Duration INTERVAL = Monitor.DEFAULT_INTERVAL;
 
   /** The default timeout of a monitor, unless its interval is shorter. */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -78,6 +81,11 @@ final class MonitorReader {
           "'monitor' of a service of type command has no command",
           "an argument list, or {command: [/path/to/check], interval: 10s}");
     }
+    // An agent's server dies, while its only monitor asks a proxy in front of it. The beacon has no
+    // process to watch, so only the agent can notice that.
+    if (type.equals("ocf") && lacksOwnCheck) {
+      agentMonitor(checks).ifPresent(checks::add);
+    }
     return new Monitors(checks, ownCommand);
   }
 
@@ -86,13 +94,35 @@ final class MonitorReader {
     return check(fields, FOLLOWS, new ArrayList<>());
   }
 
+  /**
+   * Returns the agent's own monitor for a spec that has not asked for it. It must not restart a
+   * slow service that passes the written monitors, so it is at least as patient as they are.
+   */
+  private static Optional<Monitor> agentMonitor(List<Monitor> written) {
+    BinaryOperator<Duration> longer = BinaryOperator.maxBy(Comparator.<Duration>naturalOrder());
+    Duration timeout = written.stream().map(Monitor::timeout).reduce(TIMEOUT, longer);
+    Duration delay = written.stream().map(Monitor::delay).reduce(Duration.ZERO, longer);
+    return written.stream()
+        .map(Monitor::onFail)
+        .filter(onFail -> onFail != Monitor.OnFail.IGNORE)
+        .findFirst()
+        .map(onFail ->
+            new Monitor(
+                new Monitor.Check.Own(),
+                INTERVAL,
+                timeout,
+                onFail,
+                delay.isZero() ? null : delay,
+                new Monitor.Retry(FALL, RETRY_INTERVAL)));
+  }
+
   private static boolean isArgumentList(Node node) {
     return node instanceof SequenceNode list
         && (list.getValue().isEmpty() || list.getValue().getFirst() instanceof ScalarNode);
   }
 
   private static Monitor own() {
-    return new Monitor(new Monitor.Check.Own(), INTERVAL, INTERVAL, Monitor.OnFail.RESTART);
+    return Monitor.builtInBeside(List.of());
   }
 
   private Monitor monitor(Node node, String type, List<String> ownCommand) {
@@ -105,7 +135,9 @@ final class MonitorReader {
     Duration delay = fields.duration("start-delay", Duration.ZERO);
     Monitor.Retry retry = retry(fields, check, interval);
     fields.refuseUnknown();
-    if (!interval.isZero() && timeout.compareTo(interval) > 0) {
+    // With "fall: 1" the spec asks for one long attempt, which no further check has to follow.
+    boolean isOneAttempt = retry == null && fields.has("fall");
+    if (!interval.isZero() && timeout.compareTo(interval) > 0 && !isOneAttempt) {
       problems.warn(
           fields.placeOf("timeout"),
           "the monitor's timeout of "

@@ -1,11 +1,12 @@
 /**
- * Reads the YAML of a cluster spec. Works on the tree of nodes that the YAML library composes,
- * never on constructed objects: each node knows its line and column, and no tag in a file can name
- * a class to be loaded.
+ * Reads and validates a cluster spec ({@code cluster.yaml}). The readers work on the YAML syntax
+ * tree, so errors can name a line and column, and a YAML tag can never load a class.
  *
- * <p>The classes named {@code …Reader} check shapes and types, and build the spec's records. {@link
- * dev.handoff.config.SpecChecks} and the other {@code …Checks} hold the ranges, forms and rules,
- * for YAML and JSON alike.
+ * <p>The {@code …Reader} classes check structure and types, and build the spec's records. {@link
+ * dev.handoff.config.SpecChecks} and the other {@code …Checks} classes validate the values, whether
+ * the spec came from YAML or JSON.
+ *
+ * <p>Start reading at {@code SpecReader}.
  */
 @NullMarked
 package dev.handoff.config;

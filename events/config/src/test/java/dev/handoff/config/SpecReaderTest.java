@@ -372,4 +372,22 @@ class SpecReaderTest {
     assertTrue(SpecFiles.text(quickstart).lines().count() < 40);
     assertEquals(List.of(), SpecSchema.complaints(SpecFiles.text(quickstart)));
   }
+
+  @Test
+  void anAgentIsAskedWhateverTheOtherMonitorsAre() {
+    String yaml =
+        """
+        cluster: web
+        nodes: {a: {}, b: {}}
+        groups:
+          front:
+            resources:
+              site: {type: ocf, agent: "heartbeat:apache", monitor: {tcp: "10.0.0.9:80", start-delay: 2m}}
+        """;
+
+    Service site = service(valid(SpecReader.read("spec.yaml", yaml)), "site");
+
+    assertEquals(new Monitor.Check.Own(), site.monitors().getLast().check());
+    assertEquals(Duration.ofMinutes(2), site.monitors().getLast().delay());
+  }
 }

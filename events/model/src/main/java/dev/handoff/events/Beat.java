@@ -1,6 +1,7 @@
 package dev.handoff.events;
 
 import dev.handoff.events.json.OmittedIfFalse;
+import dev.handoff.events.link.BeatId;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node can write anything, so the size is bounded. A beat is invalid if a collection has more
  * than {@value #MAX_ELEMENTS} elements, or if the boot id or an attribute's name or value has more
- * than {@value #MAX_LENGTH} characters. Names and attributes are kept as {@linkplain PlainText
- * plain text}, because commands print them to a terminal.
+ * than {@value #MAX_LENGTH} characters. All texts are kept as {@linkplain PlainText plain text},
+ * because commands print them to a terminal.
  *
  * @param boot the id of the machine's boot. Orders for another boot are void
  * @param sequence grows with every beat of a boot. Its change is the only proof of liveness
@@ -63,7 +64,7 @@ public record Beat(
   public static final int MAX_ELEMENTS = 2_000;
 
   /** How many characters an id, a name or an attribute's value may have. */
-  public static final int MAX_LENGTH = 256;
+  public static final int MAX_LENGTH = BeatId.MAX_LENGTH;
 
   private static final Instant MAX_SENT = Instant.parse("9999-01-01T00:00:00Z");
   private static final Duration MAX_UPTIME = Duration.ofDays(36_500);
@@ -87,6 +88,7 @@ public record Beat(
     // An age of millions of years would overflow where an alert prints it.
     sent = sent.isBefore(Instant.EPOCH) ? Instant.EPOCH : sent.isAfter(MAX_SENT) ? MAX_SENT : sent;
     uptime = uptime.isNegative() ? Duration.ZERO : Collections.min(List.of(uptime, MAX_UPTIME));
+    boot = PlainText.line(boot, MAX_LENGTH);
     cluster = PlainText.line(cluster, MAX_LENGTH);
     node = PlainText.line(node, MAX_LENGTH);
     planVersion = PlainText.line(planVersion, MAX_LENGTH);
@@ -211,6 +213,16 @@ public record Beat(
   /** Returns the {@linkplain ResourceReport#neverPassed error of a service's new monitor}. */
   public Optional<String> neverPassed(String service) {
     return resource(service).map(ResourceReport::neverPassed);
+  }
+
+  /**
+   * Returns how long after this beat the node will restart a service that it has left running
+   * although its monitors fail; empty: no restart is waiting.
+   */
+  public Optional<Duration> restartIn(String service) {
+    return resource(service)
+        .map(ResourceReport::restartAt)
+        .map(at -> plausibleOrNull(at.minus(uptime)));
   }
 
   /** Returns what this node's outside check has found about a group on its owner, if anything. */

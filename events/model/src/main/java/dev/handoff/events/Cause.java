@@ -1,11 +1,14 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.Extensible;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.text.Kebab;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Why a group changes its owner. */
+@Extensible
 public sealed interface Cause {
 
   /** The group had no owner. */
@@ -118,6 +121,14 @@ public sealed interface Cause {
   /** A group that this one is ordered after restarts or moves, so this one restarts in place. */
   record OrderedAfter(String first) implements Cause {}
 
+  /** A cause that only a later version knows. Its handover is finished as a failover. */
+  record Unknown(String name) implements Cause {}
+
+  /** Returns the substitute that {@link Extensible} asks for. */
+  static Cause unknown(Map<String, String> members) {
+    return new Unknown(members.getOrDefault("type", "unnamed"));
+  }
+
   /** Whether the owner keeps running its services, and only addresses are brought to it. */
   default boolean movesOnlyAddresses() {
     return this instanceof Drift
@@ -158,6 +169,7 @@ public sealed interface Cause {
           FailureDemands _,
           NoEligibleNode _,
           NewPrimary _,
+          Unknown _,
           Drift _ ->
           true;
       case BetterNode better -> better.probe != null;
@@ -212,6 +224,7 @@ public sealed interface Cause {
       case NewAddress c -> "the spec changed";
       case FallbackEnded c -> "back from the NAT gateway";
       case CalledOff c -> "the move to " + c.to + " was called off: " + c.why;
+      case Unknown c -> c.name + " (a cause of a later version)";
       case Drift c -> "address found elsewhere";
     };
   }

@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.Extensible;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.SortedCopy;
@@ -11,6 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An event in the journal of a cluster. */
+@Extensible
 public sealed interface ClusterEvent {
 
   /**
@@ -287,4 +289,23 @@ public sealed interface ClusterEvent {
 
   /** A condition that was alerted has ended. */
   record WarningCleared(Warning warning) implements ClusterEvent {}
+
+  /**
+   * An event that only a later version can read.
+   *
+   * @param name its kind, as that version has stored it
+   */
+  record UnknownEvent(String name, @Nullable String group, @Nullable String node)
+      implements ClusterEvent {
+    /** Describes the event in generic words. */
+    public String describe() {
+      return "a later version recorded the event " + name;
+    }
+  }
+
+  /** Returns the substitute that {@link Extensible} asks for. */
+  static ClusterEvent unknown(Map<String, String> members) {
+    return new UnknownEvent(
+        members.getOrDefault("type", "unnamed"), members.get("group"), members.get("node"));
+  }
 }

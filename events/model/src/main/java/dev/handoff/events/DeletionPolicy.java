@@ -9,15 +9,11 @@ public sealed interface DeletionPolicy {
   /** Groups are stopped in order, then the addresses are released. Nothing remains. */
   record Release() implements DeletionPolicy {}
 
-  /** Every group is moved to one node first; there everything stays as it is. */
-  record MoveTo(String node) implements DeletionPolicy {}
-
   /** Describes the policy. */
   default String describe() {
     return switch (this) {
       case Keep d -> "services keep running, and addresses stay where they are";
       case Release d -> "groups are stopped, then the addresses are unassigned";
-      case MoveTo d -> "every group moves to " + d.node() + ", and stays there";
     };
   }
 }

@@ -1,11 +1,17 @@
 package dev.handoff.events;
 
+import dev.handoff.events.text.PlainText;
+
 /**
  * A node's acknowledgement of the order for one group.
  *
  * @param epoch of the newest order that the node has applied; zero before the first
  */
 public record GroupReport(String group, long epoch, Progress progress) {
+
+  public GroupReport {
+    group = PlainText.line(group, Beat.MAX_LENGTH);
+  }
 
   /** The node's progress with the order. */
   public enum Progress {

@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 
 /**
@@ -17,6 +18,8 @@ public record MissedBeat(String node, String boot, long sequence, Duration unrea
   public static final Duration MAX_SILENCE = Duration.ofDays(366);
 
   public MissedBeat {
+    node = PlainText.line(node, Beat.MAX_LENGTH);
+    boot = PlainText.line(boot, Beat.MAX_LENGTH);
     if (unreachableFor.isNegative()) {
       unreachableFor = Duration.ZERO;
     } else if (unreachableFor.compareTo(MAX_SILENCE) > 0) {

@@ -22,8 +22,11 @@ public sealed interface OperatorCommand {
    *
    * @param text the YAML that the spec was read from, for {@code handoff spec}; null: there is none
    * @param agreed the groups whose first start may stop copies of their programs on other nodes
+   * @param replaces the digest of the text that the live spec must have been applied from, or the
+   *     command is refused; null: any
    */
-  record Apply(ClusterSpec spec, @Nullable String text, List<String> agreed)
+  record Apply(
+      ClusterSpec spec, @Nullable String text, List<String> agreed, @Nullable String replaces)
       implements OperatorCommand {
 
     public Apply {
@@ -32,7 +35,7 @@ public sealed interface OperatorCommand {
 
     /** Creates the command of an operator who has agreed to no stop. */
     public Apply(ClusterSpec spec, @Nullable String text) {
-      this(spec, text, List.of());
+      this(spec, text, List.of(), null);
     }
 
     /** Creates the command for a spec that has no text, such as the first step of a rename. */
@@ -42,12 +45,12 @@ public sealed interface OperatorCommand {
 
     /** Returns the command for the same text, with a spec that the caller has completed. */
     public Apply withSpec(ClusterSpec completed) {
-      return new Apply(completed, text, agreed);
+      return new Apply(completed, text, agreed, replaces);
     }
 
     /** Returns a copy that agrees to what the first start of these groups stops. */
     public Apply withAgreed(List<String> groups) {
-      return new Apply(spec, text, groups);
+      return new Apply(spec, text, groups, replaces);
     }
 
     /** Returns a copy that agrees to what the first start of any group stops, as --yes does. */
@@ -158,7 +161,6 @@ public sealed interface OperatorCommand {
             case null -> "destroy";
             case DeletionPolicy.Keep _ -> "destroy";
             case DeletionPolicy.Release _ -> "destroy --addresses release";
-            case DeletionPolicy.MoveTo to -> "destroy --addresses " + to.node();
           };
     };
   }

@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.text.PlainText;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param peer the node whose own address was asked; null: the group's shared address
  * @param epoch of the group's order when the check began. A report says nothing about another owner
- * @param check the {@link OutsideCheck#id} of the check
+ * @param check the {@link dev.handoff.events.OutsideReport#idOf} of the check
  * @param boot the {@link #bootId} of the backup that the owner has asked; null: the report is about
  *     the owner
  * @param failure null: the check passes
@@ -57,5 +58,14 @@ public record OutsideReport(
   /** Returns whether the check passes. */
   public boolean passes() {
     return failure == null;
+  }
+
+  /**
+   * Returns a short word that changes with what an outside check asks. A changed check has to pass
+   * anew. Beacons and functions of different versions must agree on it, so it is made from the
+   * JSON, which omits the members that are not set.
+   */
+  public static String idOf(OutsideCheck outside) {
+    return Integer.toHexString(Json.write(outside.check()).hashCode());
   }
 }

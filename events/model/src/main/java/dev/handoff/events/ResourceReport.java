@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param proving whether an unproven definition has neither passed nor failed here yet
  * @param failingFor how long its checks had been failing when the latest failure counted, at most a
  *     day; null: it counted at once. It only shows when an outage began
+ * @param restartAt the node's {@linkplain Beat#uptime uptime} at which it will restart this
+ *     service, which fails its monitors and is left running until then; null: no restart is waiting
  */
 public record ResourceReport(
     String resource,
@@ -36,7 +38,8 @@ public record ResourceReport(
     @Nullable String unchecked,
     @Nullable String neverPassed,
     @OmittedIfFalse boolean proving,
-    @Nullable Duration failingFor) {
+    @Nullable Duration failingFor,
+    @Nullable Duration restartAt) {
   /** Creates the report of a service whose checks were all made, and all count. */
   public ResourceReport(
       String resource,
@@ -45,7 +48,7 @@ public record ResourceReport(
       @Nullable String detail,
       @Nullable OnFailAction aftermath,
       @Nullable String obstacle) {
-    this(resource, state, failures, detail, aftermath, obstacle, null, null, false, null);
+    this(resource, state, failures, detail, aftermath, obstacle, null, null, false, null, null);
   }
 
   /** Creates the report of a service without a known obstacle. */
@@ -67,8 +70,13 @@ public record ResourceReport(
   public static final int MAX_DETAIL_LENGTH = 200;
 
   public ResourceReport {
+    resource = PlainText.line(resource, Beat.MAX_LENGTH);
     failures = Math.max(0, failures);
     failingFor = Beat.plausibleOrNull(failingFor);
+    restartAt =
+        restartAt == null || restartAt.isNegative()
+            ? null
+            : Duration.ofSeconds(restartAt.toSeconds());
     obstacle = obstacle == null ? null : PlainText.line(obstacle, MAX_DETAIL_LENGTH);
     unchecked = unchecked == null ? null : PlainText.line(unchecked, MAX_DETAIL_LENGTH);
     neverPassed = neverPassed == null ? null : PlainText.line(neverPassed, MAX_DETAIL_LENGTH);

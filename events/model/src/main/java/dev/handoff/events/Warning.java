@@ -1,8 +1,10 @@
 package dev.handoff.events;
 
+import dev.handoff.events.json.Extensible;
 import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.PlainText;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param node the affected node; null: none in particular
  * @param detail the reason as one line of at most 400 characters; may be empty
  * @param mild whether this is the {@linkplain WarningDefinition.MildCase mild case} of its kind
- * @param about for {@code flapping}, the subject of the {@link Incident} that returns; otherwise
- *     null
+ * @param about for {@code flapping}, the subject of the {@link Incident} that returns; for {@code
+ *     unknown-warning}, the {@link #key} that its own version gave it; otherwise null
  */
+@Extensible
 public record Warning(
     WarningKind kind,
     @Nullable String group,
@@ -28,7 +31,8 @@ public record Warning(
     @OmittedIfFalse boolean mild,
     @Nullable String about) {
 
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(group|resource|node|detail)}");
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\{(group|resource|node|about|detail)}");
 
   public Warning {
     detail = PlainText.line(detail, 400);
@@ -44,6 +48,24 @@ public record Warning(
     this(kind, group, resource, node, detail, false, null);
   }
 
+  /**
+   * Returns the substitute that {@link Extensible} asks for. It keeps its key, so that its end
+   * resolves the incident that the later version has opened.
+   */
+  public static Warning unknown(Map<String, String> members) {
+    Warning read =
+        new Warning(
+            WarningKind.UNKNOWN_WARNING,
+            members.get("group"),
+            members.get("resource"),
+            members.get("node"),
+            members.getOrDefault("detail", ""),
+            false,
+            members.get("about"));
+    String key = read.keyAs(members.getOrDefault("kind", "unnamed"));
+    return new Warning(read.kind, read.group, read.resource, read.node, read.detail, false, key);
+  }
+
   /** Returns a copy that is, or is not, the mild case of its kind. */
   public Warning withMild(boolean isMild) {
     return new Warning(kind, group, resource, node, detail, isMild, about);
@@ -54,7 +76,11 @@ public record Warning(
    * does.
    */
   public String key() {
-    return Kebab.of(kind)
+    return kind == WarningKind.UNKNOWN_WARNING && about != null ? about : keyAs(Kebab.of(kind));
+  }
+
+  private String keyAs(String kindName) {
+    return kindName
         + (about != null ? word(about) + word(detail) : word(group) + word(resource) + word(node));
   }
 
@@ -89,6 +115,7 @@ public record Warning(
       case "group" -> group;
       case "resource" -> resource;
       case "node" -> node;
+      case "about" -> about;
       default -> detail;
     };
   }

@@ -40,7 +40,7 @@ public enum WarningKind {
           .withCondition("a node refuses the spec")
           .withDelay(ofSeconds(30))
           .withAdvice(
-              "The node goes on with the spec that it had before. Correct the spec, or add the program that it names to 'allow' in beacon_settings, and enroll the node again.")
+              "The node is still using the previous spec. Correct the new spec. If the node rejects a program that you need, add the program to 'allow' in beacon_settings, and enroll the node again.")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
@@ -49,7 +49,7 @@ public enum WarningKind {
           .withCondition("a backup reports that it could not start a service")
           .withDelay(ofSeconds(30))
           .withAdvice(
-              "The group does not move to this node. Fix the node; it checks again by itself.")
+              "The group does not move to this node. Fix the node; the check is repeated automatically.")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, ALLOWS_A_RESTART, STAYS_WHILE_UNREACHABLE)),
 
@@ -71,7 +71,7 @@ public enum WarningKind {
               "the `backup-check` of a service with `runs: everywhere` fails while that service runs")
           .withDelay(ofSeconds(30))
           .withAdvice(
-              "The server still serves, and the node can still take over. But it would probably not survive a restart or a reboot. Fix the node; it checks again by itself.")
+              "The service is still running, and the node can still take over. However, the service would probably fail to start after a restart or a reboot. Fix the node; the check is repeated automatically.")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
 
@@ -80,7 +80,7 @@ public enum WarningKind {
           .withCondition(
               "a service is down during maintenance, with `managed: false`, or with `on-fail: ignore`")
           .withAdvice(
-              "Handoff does not act on this. If it is not intended, restart the service by hand.")
+              "Handoff does not act on this. If it is not intended, restart the service manually.")
           .withCommand("maintenance off", "lets Handoff act, if maintenance is the reason")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, STAYS_WHILE_UNREACHABLE)),
@@ -92,7 +92,7 @@ public enum WarningKind {
           // One short crash beside a node on standby is no reason to wake anybody.
           .withMild(new MildCase("until the second failure", Duration.ZERO, WARNING))
           .withAdvice(
-              "Handoff keeps restarting it, with growing pauses, until its checks pass. If it fails in the same way on all nodes, check what they share: the spec, the service's configuration, or a backend.")
+              "Handoff keeps restarting the service until its checks pass. If the process is still running, Handoff restarts it only every three minutes. If the service runs but fails its monitor on every node, the likely cause is overload, a limit on connections, or a shared dependency such as a backend or a host behind a tunnel. Otherwise check the spec and the service's configuration.")
           .withCommand("explain {group}", "shows why no other node takes it")),
 
   OWNER_UNREACHABLE(
@@ -117,7 +117,7 @@ public enum WarningKind {
                   CRITICAL))
           .withSubject("still not served: {detail}")
           .withAdvice(
-              "This has lasted too long for a restart or a failover. This alert is repeated daily.")
+              "The outage has lasted longer than a normal restart or failover. This alert is repeated daily.")
           .withCommand("explain {group}", "shows what would start it")
           .withEndSubject("warning cleared (it was not served)")
           .withTraits(URGENT, ADDS_UP)),
@@ -136,26 +136,26 @@ public enum WarningKind {
           .withTraits(LISTED_IN_STATUS, URGENT)),
 
   SEVERAL_COPIES(
-      WarningDefinition.of(WARNING, "{group} waits, because it runs on several nodes")
+      WarningDefinition.of(WARNING, "{group} waits, because it was found on several nodes")
           .withCondition(
               "a new group's exclusive program runs on several nodes, and nobody has agreed to stop a copy")
           // The operator may be reading the same question in a terminal.
           .withDelay(ofSeconds(30))
-          .withSubject("it waits, because it runs on several nodes")
+          .withSubject("it waits, because it was found on several nodes")
           .withAdvice(
-              "All copies go on, and nothing fails over. Give the service 'runs: everywhere', replace it by 'follows' if it is a database, stop a copy by hand, or agree to the stop.")
-          .withCommand("apply FILE --yes", "agrees to the stop")
+              "The service is running on several nodes. Until you decide what to do, Handoff stops no copy, and nothing fails over. Set 'runs: everywhere' on the service, replace the service with 'follows' if it is a database, or allow Handoff to stop the extra copies. Stopping them manually works only if the remaining copy is on the node that has the address.")
+          .withCommand("apply FILE --yes", "allows Handoff to stop the extra copies")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS)),
 
   NEVER_PASSED(
       WarningDefinition.of(WARNING, "{resource} is unproven")
           .withCondition(
-              "a monitor or a service that an `apply` brought [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
+              "a newly applied monitor or service [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
           // A server that is only slow passes soon, and the failed start has had its own mail.
           .withMild(new MildCase("if it has made a first start fail", Delays.ONE_SCHEDULE, WARNING))
           .withAdvice(
-              "This service or its monitor is new, and has not passed on any node. Until it has, Handoff restarts and moves nothing for it, and does not know whether the service works. Correct the spec, or repair the service.")
+              "This service or its monitor is new, and has not passed on any node. Until the check passes, Handoff cannot tell whether the service works, and failed checks cause no restart or failover. Correct the spec, or repair the service.")
           .withCommand("history", "shows what that apply changed")
           .withTraits(LISTED_IN_STATUS)),
 
@@ -185,7 +185,7 @@ public enum WarningKind {
               "a backup reports that its services run, but the owner's [check of it](monitors.md#the-backups-are-checked-too) has failed for a minute; or the check failed while the node was the owner, and has not passed there since")
           .withSubject("{node} does not answer as a backup")
           .withAdvice(
-              "Clients are served, but would probably get no answer from this node. Look at its firewall and its security group, and at the way between the two nodes. A failover still tries it.")
+              "Clients are served, but would probably get no answer from this node. Look at its firewall and its security group, and at the network between the two nodes. A failover still tries this node.")
           .withStatusCommand()
           .withCommand(
               "cleanup {group} {node}", "after the fix, if the warning does not end by itself")
@@ -203,7 +203,7 @@ public enum WarningKind {
                   ofMinutes(15),
                   WARNING))
           .withSubject("it cannot fail over")
-          .withAdvice("If the node that serves it fails, no other one can take over.")
+          .withAdvice("If the active node fails, no other node can take over.")
           .withCommand("explain {group}", "shows what keeps it off each node")
           .withEndSubject("warning cleared (it could not fail over)")
           .withTraits(ADDS_UP)),
@@ -217,7 +217,7 @@ public enum WarningKind {
               new MildCase("while a lifecycle hook waits for a successor", ofMinutes(4), CRITICAL))
           .withSubject("it cannot leave {node}, which is about to be terminated")
           .withAdvice(
-              "The cloud is taking the node away, and the group cannot move. It moves as soon as the reason below is gone.")
+              "The cloud is about to terminate the instance, and the group cannot move. It moves as soon as the reason below is gone.")
           .withCommand("maintenance off", "lets it move, if maintenance is the reason")
           .withCommand("explain {group}", "shows why no other node takes it")
           .withTraits(LISTED_IN_STATUS)),
@@ -228,7 +228,7 @@ public enum WarningKind {
               "a probe with [`same-everywhere`](monitors.md#the-same-value-on-all-nodes) has different values on the nodes")
           .withDelay(ofMinutes(10))
           .withAdvice(
-              "After a failover, clients may get another configuration or certificate than now. Bring the change to all nodes. Handoff moves and bars nothing for this.")
+              "After a failover, clients may get a different configuration or certificate. Deploy the same files to all nodes. The difference does not cause or prevent a failover.")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS, NORMAL_AT_FIRST)),
 
@@ -237,12 +237,12 @@ public enum WarningKind {
           .withCondition(
               "an owner cannot reach the store, and keeps its groups by the [peer link](../explanation/peer-link.md); it also ends when that node is lost")
           .withAdvice(
-              "The node cannot send heartbeats, so check its route to the store and its permissions. It goes on serving as long as the other nodes hear it, and still restarts a service that fails. It does not learn of a new spec. If one of its groups has to move or stop, all of them fail over.")
+              "The node cannot send heartbeats, so check its route to the store and its permissions. The node keeps serving as long as the other nodes can reach it over the peer link, and it still restarts failed services. It receives no spec changes. If one of its groups has to move or stop, all of them fail over.")
           .withStatusCommand()
           // It also ends when the node is about to be declared lost, so its end is no all-clear.
           .withEndSubject("{node} has left failsafe mode")
           .withEndAdvice(
-              "Either it reaches the store again, or its groups fail over and an alert says so.")
+              "Either the node can reach the store again, or its groups are about to fail over. A failover is reported in a separate alert.")
           .withTraits(LISTED_IN_STATUS)),
 
   LINK_DOWN(
@@ -250,7 +250,7 @@ public enum WarningKind {
           .withCondition("two reachable nodes do not hear each other")
           .withDelay(ofMinutes(5))
           .withAdvice(
-              "Failover still works, but a dead node is noticed later, and a node that loses only its connection to the store is taken for dead. Allow the link's UDP port between the nodes, in the cloud and on the hosts.")
+              "Failover still works, but a dead node is noticed later, and a node that loses only its connection to the store is treated as dead. Allow the link's UDP port between the nodes, in the cloud and on the hosts.")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS)),
 
@@ -260,7 +260,7 @@ public enum WarningKind {
               "a problem has [occurred for the third time in a row](#a-condition-that-keeps-returning). It ends when the problem has been gone for 30 min")
           .withSubject("a problem keeps returning: {detail}")
           .withAdvice(
-              "Handoff no longer sends an alert each time that this problem begins or ends. Assume that it is still there until this warning is cleared, 30 minutes after its last end. Critical alerts and changes of the owner are still sent.")
+              "Handoff no longer sends an alert each time that this problem begins or ends. Assume that it is still there until this warning is cleared, which happens when the problem has been gone for 30 minutes. Critical alerts and changes of the owner are still sent.")
           .withStatusCommand()
           .withCommand("history", "lists each occurrence")
           .withEndSubject("warning cleared (it kept returning: {detail})")),
@@ -271,7 +271,7 @@ public enum WarningKind {
               "an evaluation was stopped at its limit of 100 rounds, which is a bug in Handoff; it ends 30 min after the last one")
           .withAdvice(
               "The controller has changed its decision so often that it had to give up, so a failover may not finish. This is a bug in Handoff; please report it.")
-          .withCommand("history", "shows what it repeats")
+          .withCommand("history", "shows the repeated decisions")
           .withStatusCommand()
           .withTraits(LISTED_IN_STATUS)),
 
@@ -282,7 +282,7 @@ public enum WarningKind {
           .withOccurrences(3)
           .withSubject("something else keeps taking it")
           .withAdvice(
-              "The address was moved back three times or more, and clients lose it each time. Another cluster, a script or Terraform also claims it. Remove it there.")
+              "The address was moved back three times or more, and clients lose it each time. Another cluster, a script or Terraform also manages the address. Remove the address from that tool's configuration.")
           .withCommand("status --all", "lists the other clusters of this installation")
           .withCommand("history --kind drift-found", "lists where it was found")
           .withTraits(LISTED_IN_STATUS)),
@@ -341,6 +341,17 @@ public enum WarningKind {
           .withCommand("maintenance off", "ends maintenance now")
           .withTraits(REMINDER)),
 
+  UNKNOWN_WARNING(
+      WarningDefinition.of(WARNING, "a later version warned of {about}")
+          .withCondition(
+              "after a version rollback, the later version has left a warning that this one does not know")
+          .withAdvice(
+              "This version of Handoff does not check that condition. The manual of the later version explains it.")
+          .withEndSubject("no longer checked: {about}")
+          .withEndAdvice(
+              "A later version of Handoff raised this warning. This version does not check its condition, so the problem may still exist.")
+          .withStatusCommand()),
+
   MAINTENANCE(
       WarningDefinition.of(WARNING, "maintenance is still on")
           .withCondition("maintenance is on")
@@ -357,7 +368,7 @@ public enum WarningKind {
 
   BAN(
       WarningDefinition.of(INFO, "{group} is still banned from {node}")
-          .withCondition("a ban has no end")
+          .withCondition("a ban has no expiry time")
           .withDelay(ofDays(1))
           .withAdvice("The group cannot fail over to this node.")
           .withCommand("clear {group} {node}", "ends the ban"));

@@ -1,6 +1,11 @@
 /**
- * The messages between nodes, functions, operators and alert receivers: beats, orders, plans,
- * operator commands, journal entries and alerts. Plain values without I/O or clocks.
+ * The messages that Handoff's components exchange, as plain values without I/O or clocks.
+ *
+ * <p>A node sends beats (heartbeats that carry its status). The controller sends each node a plan
+ * (the node's part of the spec) and orders (which groups to run). Operator commands, journal
+ * entries and alerts are also defined here.
+ *
+ * <p>Start reading at {@code Beat}.
  */
 @NullMarked
 package dev.handoff.events;

@@ -21,12 +21,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class EmbeddedMetricsTest {
@@ -168,5 +172,24 @@ class EmbeddedMetricsTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Test
+  void theManualsAlarmReadsAMetricOfAFailover() throws IOException {
+    metrics.publish(new ClusterMetrics("shop", 1, 0, 0, List.of(FAILOVER)));
+    MatchResult alarm =
+        Pattern.compile("(?s)--namespace (\\S+) --metric-name (\\S+).*?Name=(\\w+),Value=(\\w+)")
+            .matcher(Files.readString(Path.of("../../docs/reference/metrics.md")))
+            .results()
+            .findFirst()
+            .orElseThrow();
+
+    JsonObject line = parse(lines.getFirst());
+    JsonObject directive =
+        line.getAsJsonObject("_aws").getAsJsonArray("CloudWatchMetrics").get(0).getAsJsonObject();
+    assertEquals(alarm.group(1), directive.get("Namespace").getAsString());
+    assertTrue(names(lines.getFirst()).contains(alarm.group(2)), line::toString);
+    assertEquals(alarm.group(3), directive.get("Dimensions").getAsString());
+    assertEquals(alarm.group(4), line.get(alarm.group(3)).getAsString());
   }
 }

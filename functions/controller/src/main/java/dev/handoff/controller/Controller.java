@@ -34,7 +34,6 @@ import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.link.BeatId;
@@ -45,25 +44,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision function: it maps what was read to what must be committed and done. The same code
- * runs in the functions, in the lab and in the simulation.
+ * The controller's decision function. It takes a snapshot of a cluster, and returns the record to
+ * commit and the steps to carry out. It does no I/O. The same code runs in the functions, in the
+ * lab and in the simulation.
  *
  * <p>Static stability: if every node is unreachable, the fault is more likely on the controller's
- * side. So no node is declared lost until one reports again, and nothing moves but {@linkplain
- * Fallbacks routes with a fallback}.
+ * side. The controller therefore declares no node lost until a node reports again, and moves only
+ * {@linkplain Fallbacks routes with a fallback}.
  */
 public final class Controller {
 
   private Controller() {}
 
-  /** Decides about one cluster. internals/failover-path.md follows one call. */
+  /** Decides the next steps for one cluster. internals/failover-path.md walks through a call. */
   public static Decision decide(Snapshot snapshot) {
     Map<String, LivenessVerdict> verdicts = Liveness.judge(snapshot.evidence());
     if (snapshot.record().isBehind()) {
       return new Decision(snapshot.record(), verdicts, Map.of());
     }
     Decision decision = decide(snapshot, verdicts);
-    // Reporting follows deciding in every round, whatever that round is busy with.
+    // Warnings are updated here so that no early return in the decision can skip them.
     ClusterRecord reported =
         decision.next().deletion() == null ? Warnings.update(snapshot, decision) : decision.next();
     ClusterRecord next = LinkPeers.update(reported, snapshot.evidence().readings());
@@ -75,8 +75,7 @@ public final class Controller {
     ClusterRecord record =
         read.withEachGroup(group -> Holders.observed(read, group, snapshot.evidence().readings()));
     Deletion deletion = record.deletion();
-    boolean movesToNode = deletion != null && deletion.policy() instanceof DeletionPolicy.MoveTo;
-    if (deletion != null && (deletion.done() || !movesToNode)) {
+    if (deletion != null) {
       return DeletionSteps.next(snapshot, record, verdicts, deletion);
     }
     if (allUnreachable(verdicts)) {
@@ -96,13 +95,9 @@ public final class Controller {
     if (finished.isPresent()) {
       return inAnotherRound(finished.get(), verdicts);
     }
-    Decision decision =
-        record.maintenance() || unreadable(verdicts)
-            ? new Decision(record, verdicts, Map.of())
-            : place(snapshot, record, verdicts);
-    return deletion == null
-        ? decision
-        : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
+    return record.maintenance() || unreadable(verdicts)
+        ? new Decision(record, verdicts, Map.of())
+        : place(snapshot, record, verdicts);
   }
 
   /**
@@ -212,7 +207,7 @@ public final class Controller {
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
 
-  /** Returns the last beat of a node that has not been heard since; null: it has, or has none. */
+  /** Returns the last beat of a node that cannot take groups; null if it can, or has no beat. */
   private static @Nullable BeatId oldBeat(@Nullable LivenessVerdict verdict) {
     // One read fails just as the hold ends. The next one finds the beat of a node that is long
     // dead, and the grace period lets it pass for alive. The record may never have seen that beat.

@@ -39,7 +39,7 @@ class AdmissionTest {
         "\"name\":\"node-b\" | \"name\":\"b\\u001b[2J\" | b\\u001b[2J",
         "\"name\":\"httpd\" | \"name\":\"eip\" | 'eip' is declared twice",
         "\"name\":\"web\" | \"name\":\"\" | the name of a group",
-        "\"resources\":[ | \"nothing\":[ | the resources of group 'web' must not be empty"
+        "\"targetRole\" | \"resources\":[],\"targetRole\" | the resources of group 'web' must not be empty"
       })
   void specThatCannotBeEvaluatedIsNotStored(String good, String bad, String why)
       throws MalformedMessageException {

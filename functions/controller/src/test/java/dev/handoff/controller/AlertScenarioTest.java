@@ -64,6 +64,7 @@ class AlertScenarioTest {
       kinds.add(Kebab.of(event));
     }
     kinds.removeAll(NO_NEWS);
+    kinds.remove("unknown-event"); // This version cannot cause one; see VersionRollbackTest.
 
     assertEquals(
         kinds,

@@ -56,7 +56,7 @@ class BackupReachTest {
                 "web",
                 "node-b",
                 cluster.group().epoch(),
-                CHECK.id(),
+                OutsideReport.idOf(CHECK),
                 cluster.node("node-b").bootId(),
                 passes ? null : new OutsideReport.Failure(1, "no answer")));
     cluster.advance(1);

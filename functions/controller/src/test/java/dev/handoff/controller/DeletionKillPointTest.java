@@ -34,10 +34,7 @@ class DeletionKillPointTest {
   private enum Scene {
     KEEP(new DeletionPolicy.Keep(), 0, new Place.AtNode("node-a")),
     RELEASE_BEGINS(new DeletionPolicy.Release(), 0, new Place.Nowhere()),
-    RELEASE_ENDS(new DeletionPolicy.Release(), 1, new Place.Nowhere()),
-    LEAD_BEGINS(new DeletionPolicy.MoveTo("node-b"), 0, new Place.AtNode("node-b")),
-    LEAD_MOVES(new DeletionPolicy.MoveTo("node-b"), 1, new Place.AtNode("node-b")),
-    LEAD_ENDS(new DeletionPolicy.MoveTo("node-b"), 2, new Place.AtNode("node-b"));
+    RELEASE_ENDS(new DeletionPolicy.Release(), 1, new Place.Nowhere());
 
     private final DeletionPolicy policy;
     private final int evaluations;

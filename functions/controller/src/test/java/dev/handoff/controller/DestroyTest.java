@@ -160,34 +160,6 @@ class DestroyTest {
   }
 
   @Test
-  void movesEverythingToTheNodeThatIsNamed() {
-    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-
-    done(cluster, new DeletionPolicy.MoveTo("node-b"));
-    cluster.advance(4);
-
-    assertGone(cluster);
-    assertTrue(cluster.node("node-b").isActive("web"));
-    assertFalse(cluster.node("node-a").isActive("web"));
-    assertEquals(new Place.AtNode("node-b"), place(cluster));
-  }
-
-  @Test
-  void refusesATargetNodeThatCannotRunTheGroup() {
-    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(new OperatorCommand.Standby("node-b"));
-    var before = cluster.record();
-
-    Reply.Refused reply =
-        assertInstanceOf(
-            Reply.Refused.class,
-            cluster.operate(new OperatorCommand.Destroy(new DeletionPolicy.MoveTo("node-b"))));
-
-    assertTrue(reply.why().contains("node-b cannot run web now: standby"), reply.why());
-    assertEquals(before, cluster.record());
-  }
-
-  @Test
   void deletionCanBeCancelledUntilItIsDone() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     done(cluster, new DeletionPolicy.Release());

@@ -53,7 +53,11 @@ class OutsideCheckTest {
     String owner = Objects.requireNonNull(cluster.owner());
     var report =
         new OutsideReport(
-            "web", owner, epoch, check(port, OnFail.ALERT).id(), passes ? null : NO_ANSWER);
+            "web",
+            owner,
+            epoch,
+            OutsideReport.idOf(check(port, OnFail.ALERT)),
+            passes ? null : NO_ANSWER);
     cluster.node(owner.equals("node-a") ? "node-b" : "node-a").findsOutside(report);
     cluster.schedule();
     cluster.schedule();
@@ -124,7 +128,7 @@ class OutsideCheckTest {
         "web",
         "node-a",
         cluster.group().epoch(),
-        check(443, OnFail.ALERT).id(),
+        OutsideReport.idOf(check(443, OnFail.ALERT)),
         new OutsideReport.Failure(reports, "no answer"));
   }
 
@@ -289,11 +293,15 @@ class OutsideCheckTest {
     OutsideCheck check = check(443, OnFail.MOVE);
     TestCluster cluster =
         TestCluster.serving(spec.withEachGroup(group -> group.withOutside(check)));
-    cluster.node("node-b").findsOutside(new OutsideReport("web", null, 1, check.id(), null));
+    cluster
+        .node("node-b")
+        .findsOutside(new OutsideReport("web", null, 1, OutsideReport.idOf(check), null));
     cluster.schedule();
     cluster.addresses.assign(shared, "node-b");
 
-    cluster.node("node-b").findsOutside(new OutsideReport("web", null, 1, check.id(), NO_ANSWER));
+    cluster
+        .node("node-b")
+        .findsOutside(new OutsideReport("web", null, 1, OutsideReport.idOf(check), NO_ANSWER));
     cluster.advance(1);
     cluster.evaluate(Trigger.BEAT);
 

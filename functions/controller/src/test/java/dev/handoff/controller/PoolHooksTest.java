@@ -203,7 +203,9 @@ class PoolHooksTest {
                 .spec()
                 .withEachGroup(group -> group.withOutside(check))
                 .withLink(LinkSpec.DEFAULT));
-    var passes = new OutsideReport("web", "i-2", 1, check.id(), pair.node("i-2").bootId(), null);
+    var passes =
+        new OutsideReport(
+            "web", "i-2", 1, OutsideReport.idOf(check), pair.node("i-2").bootId(), null);
     pair.node("i-1").findsOutside(passes);
     pair.schedule();
     pair.node("i-1")
@@ -212,7 +214,7 @@ class PoolHooksTest {
                 "web",
                 "i-2",
                 1,
-                check.id(),
+                OutsideReport.idOf(check),
                 passes.boot(),
                 new OutsideReport.Failure(1, "no answer")));
     pair.schedule();

@@ -34,6 +34,7 @@ public final class SimulatedCluster {
           case "backup-check-failed" -> withBackupCheck("exit status 1", null);
           case "outside-check-passed" -> checkedFromOutside(true);
           case "outside-check-blocked" -> checkedFromOutside(false);
+          case "serving" -> TestCluster.serving(Specs.twoNodes().spec());
           case "two-copies" -> withTwoCopies();
           case "backup-checked" -> withCheckedBackup();
           case "backup-has-recovered" -> withRecoveredBackup();
@@ -60,6 +61,7 @@ public final class SimulatedCluster {
                 unchecked,
                 null,
                 false,
+                null,
                 null));
     cluster.advance(2);
     return cluster;
@@ -111,6 +113,11 @@ public final class SimulatedCluster {
   /** Ends a node without a goodbye. */
   public void crash(String node) {
     cluster.node(node).die();
+  }
+
+  /** Lets a node refuse each further plan. */
+  public void refusePlans(String node, String why) {
+    cluster.node(node).keepsItsPlan(why);
   }
 
   public void reboot(String node) {

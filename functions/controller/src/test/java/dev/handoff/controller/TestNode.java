@@ -145,6 +145,7 @@ final class TestNode {
             r.unchecked(),
             neverPassed.get(r.resource()),
             proving,
+            null,
             null));
     return reports;
   }
@@ -312,6 +313,13 @@ final class TestNode {
 
   void refusesPlan(String why) {
     beacon = beacon.withPlanRefusal(why);
+  }
+
+  /** Keeps its plan from now on, and says so in an urgent beat. */
+  void keepsItsPlan(String why) {
+    refusesPlan(why);
+    ignoresOrders(true);
+    changed = true;
   }
 
   void awaitsNewMonitor() {

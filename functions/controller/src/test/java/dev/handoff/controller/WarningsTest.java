@@ -293,6 +293,7 @@ class WarningsTest {
                 "not allowed",
                 null,
                 false,
+                null,
                 null));
     cluster.schedule();
     cluster.schedule();

@@ -30,7 +30,7 @@ final class EvaluationLine {
       case Outcome.Evaluated evaluated -> {
         if (trigger != Trigger.SCHEDULE || shouldLog(evaluated)) {
           members.put("groups", groups(evaluated));
-          members.put("evaluation-errors", evaluated.errors());
+          members.put("errors", evaluated.errors());
           log.info("evaluated", members);
         }
       }
@@ -40,7 +40,7 @@ final class EvaluationLine {
       }
       case Outcome.NoCluster _ -> log.info("no-such-cluster", members);
       case Outcome.RecordMissing missing -> {
-        members.put("evaluation-errors", List.of(missing.describe()));
+        members.put("errors", List.of(missing.describe()));
         log.error("evaluated", members);
       }
       case Outcome.Overtaken _ -> log.info("overtaken", members);

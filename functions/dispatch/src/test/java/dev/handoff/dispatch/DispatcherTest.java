@@ -118,7 +118,7 @@ class DispatcherTest {
     time.pause(Duration.ofHours(1)); // both are unreachable by then, which is alerted
     dispatcher.schedule(log);
 
-    assertTrue(last("evaluated").getAsJsonArray("evaluation-errors").size() > 0, lines::toString);
+    assertTrue(last("evaluated").getAsJsonArray("errors").size() > 0, lines::toString);
     assertEquals(1, last("schedule").get("held").getAsInt());
   }
 
@@ -230,7 +230,7 @@ class DispatcherTest {
 
     dispatcher.evaluate(Set.of("one"), trigger, log);
 
-    assertTrue(last("evaluated").get("evaluation-errors").toString().contains("handoff apply"));
+    assertTrue(last("evaluated").get("errors").toString().contains("handoff apply"));
   }
 
   @Test

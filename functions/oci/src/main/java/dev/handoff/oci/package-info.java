@@ -1,4 +1,9 @@
-/** The controller on Oracle Cloud: settings, clients and wiring. */
+/**
+ * The function that runs the controller on Oracle Cloud (OCI). It connects the controller to the
+ * adapters in the subpackages.
+ *
+ * <p>Start reading at {@code HandoffFunction}.
+ */
 @NullMarked
 package dev.handoff.oci;
 

@@ -8,8 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Chooses a node for each resource: units by priority, then by definition; a group's members in
- * order; the primary of a colocation before its dependents.
+ * Chooses a node for each resource from its scores and colocations. Units (groups, clones and
+ * single resources) are placed by priority, and then in the order of their definition. A group's
+ * members are placed in order, and the primary of a colocation is placed before its dependents.
  */
 final class Allocation {
 
@@ -236,8 +237,9 @@ final class Allocation {
   }
 
   /**
-   * Returns the best allowed node, or -1: the higher score, then fewer resources given to the node
-   * so far in this pass, then where the member runs, then the name in byte order.
+   * Returns the allowed node with the highest score, or -1 if there is none. Ties go to the node
+   * with the fewest resources so far, then to the member's current node, then to the first name in
+   * byte order.
    */
   private int bestNode(int member) {
     int best = -1;

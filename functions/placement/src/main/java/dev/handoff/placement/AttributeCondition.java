@@ -31,7 +31,7 @@ public record AttributeCondition(String attribute, Rule rule) {
 
   /** Whether a rule that does not test the date holds on a node with these attributes. */
   public static boolean holds(Rule rule, Map<String, String> attributes) {
-    return RuleTest.holds(
+    return RuleEvaluator.holds(
         rule, new Candidate("", Candidate.Availability.ONLINE, attributes), Instant.EPOCH);
   }
 }

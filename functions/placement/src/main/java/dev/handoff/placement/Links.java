@@ -6,11 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All colocations, from both sides, in the order in which they are applied: the partner of higher
- * priority first, groups before lone resources, then by id; of two with the same partner the later
- * one first.
+ * Indexes the colocation constraints for {@code Allocation}. A colocation has two ends: a
+ * dependent, and the primary whose placement it follows. Each member of a group is implicitly
+ * colocated with the previous member, with score INFINITY.
  *
- * <p>Each member of a group is colocated with the one before it, with score INFINITY.
+ * <p>Colocations are applied in the order of the resource at the other end: higher priority first,
+ * then groups before single resources, then by ID. Of two colocations with the same resource, the
+ * one defined later comes first.
  */
 final class Links {
 
@@ -102,7 +104,7 @@ final class Links {
     return links == null ? List.of() : links;
   }
 
-  /** The colocations of minus infinity. */
+  /** The colocations with score -INFINITY, which keep resources on different nodes. */
   List<Link> apart() {
     return apart;
   }
@@ -218,7 +220,10 @@ final class Links {
     return merged;
   }
 
-  /** The row with the branch merged in; null when it is to be dropped. The row may be changed. */
+  /**
+   * Returns the row of scores with the branch's scores added, or null if the branch must be
+   * dropped. This method may modify the given row.
+   */
   private int @Nullable [] merged(Branch branch, int end, int[] row) {
     if (merging[end]) {
       return null;

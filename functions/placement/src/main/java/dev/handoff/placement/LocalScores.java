@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A resource's own score on each node: past failures, locations, stickiness and fail-counts, in
- * this order. The order matters only where finite sums are clipped.
+ * Computes a resource's score on each node, before colocation is considered. It applies past
+ * failures, location constraints, stickiness and fail-counts, in that order. The order matters only
+ * when a sum of finite scores is capped at INFINITY.
  */
 final class LocalScores {
 
@@ -80,7 +81,7 @@ final class LocalScores {
     }
     for (int node = 0; node < table.nodeCount; node++) {
       Candidate candidate = table.problem.nodes().get(node);
-      if (RuleTest.holds(constraint.rule(), candidate, table.problem.now())) {
+      if (RuleEvaluator.holds(constraint.rule(), candidate, table.problem.now())) {
         locate(end, node, constraint.score().value(), Source.RULE, constraint);
       }
     }
@@ -154,7 +155,10 @@ final class LocalScores {
         && !hasExpired(member, failCount, now);
   }
 
-  /** A blocked operation's failures never expire; at equality a failure still counts. */
+  /**
+   * Whether a failure has expired. It still counts at exactly the timeout, and the failures of a
+   * blocked operation never expire.
+   */
   static boolean hasExpired(Member member, FailCount failCount, Instant now) {
     Meta meta = member.settings().meta();
     Duration timeout = meta.failureTimeout();

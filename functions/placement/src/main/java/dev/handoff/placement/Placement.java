@@ -8,8 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides where everything runs, exactly as Pacemaker's scheduler does for groups and primitives
- * without fencing. A pure function.
+ * Decides where each resource runs, as Pacemaker's scheduler does for groups and primitives without
+ * fencing. This is the entry point of the placement module, and a pure function.
+ *
+ * <p>Start reading at {@link #place}. {@code LocalScores} scores the nodes, {@code Links} handles
+ * colocation, {@code Allocation} chooses the nodes, and {@code Transition} applies the ordering
+ * constraints.
  */
 public final class Placement {
 
@@ -82,7 +86,7 @@ public final class Placement {
     return new PlacementResult(Arrays.asList(units));
   }
 
-  /** Whether anything could come out differently from what was chosen. */
+  /** Whether {@code Transition} could change the result of the allocation. */
   private static boolean needsTransition(ScoreTable table, int[] chosen) {
     if (table.problem.policy().quorum() != Quorum.HELD) {
       return true;

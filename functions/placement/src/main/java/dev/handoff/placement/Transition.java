@@ -6,10 +6,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Applies the orderings to the chosen nodes. A resource stops if its predecessor will not run. One
- * that cannot stop blocks those before it. Nothing starts without quorum.
+ * Applies the ordering constraints after {@code Allocation} has chosen the nodes. A resource stops
+ * if its predecessor will not run. A resource that cannot stop keeps its predecessors from
+ * stopping. Nothing starts without quorum.
  *
- * <p>Scores are never changed by this.
+ * <p>This step never changes a score.
  */
 final class Transition {
 

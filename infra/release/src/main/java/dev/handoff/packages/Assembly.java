@@ -27,8 +27,9 @@ import java.util.stream.Stream;
  * usr/bin/handoff-beacon
  * usr/lib/handoff-beacon/        runtime/, lib/*.jar, jvm.options, class-path,
  *                                classes-*.lst, create-class-archive, find-java, block-units, nat/,
- *                                redis-is-primary, metadata-for-root.nft
+ *                                redis-is-primary, metadata-for-root.nft, cpu-weight.conf
  * usr/lib/systemd/system/        the units, and a drop-in for login sessions
+ * usr/lib/systemd/system-generators/handoff-beacon-generator
  * usr/share/doc/handoff-beacon/  copyright, changelog.gz, beacon.yaml
  * usr/share/man/man8/handoff-beacon.8.gz
  * </pre>
@@ -132,6 +133,10 @@ public final class Assembly {
       Path file = root.resolve("usr/lib/systemd/system").resolve(unit);
       copy(sources.resolve(file.getFileName()), file);
     }
+    copy(sources.resolve("cpu-weight.conf"), home.resolve("cpu-weight.conf"));
+    copyProgram(
+        sources.resolve("handoff-beacon-generator"),
+        root.resolve("usr/lib/systemd/system-generators/handoff-beacon-generator"));
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
     // The check from outside needs jdk.net, and Oracle's SDK the others beside java.base.

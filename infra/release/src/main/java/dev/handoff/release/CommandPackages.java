@@ -75,7 +75,7 @@ final class CommandPackages {
     copy(tree.resolve("LICENSE"), home.resolve("LICENSE"));
     copy(tree.resolve("CHANGELOG.md"), home.resolve("CHANGELOG.md"));
     copy(commands.resolve("classes/META-INF/THIRD-PARTY.txt"), home.resolve("THIRD-PARTY.txt"));
-    for (var file : tree.infra("examples", "terraform", "sam", "policies").entrySet()) {
+    for (var file : tree.infra("examples", "terraform", "sam", "policies", "ansible").entrySet()) {
       copy(file.getValue(), home.resolve("infra/" + file.getKey()));
     }
     for (Path page : tree.manual()) {

@@ -41,10 +41,10 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  *   commands:                                # for processes, commands, monitors, probes; or: any
  *     - [/usr/sbin/nginx, -t]                # only this command line
  *     - /usr/local/bin/check-web             # with any arguments; "/opt/checks/": the whole folder
- *   environment: [PORT, MODE=live]           # variables that a spec may set for them;
+ *   environment: [PORT=8080, MODE=live]      # variables that a spec may set for them;
  *                                            # default: none, but any with 'commands: any'
  *   agents: [heartbeat:apache]               # resource agents, or any
- *   parameters: [statusurl]                  # what a spec may give them; likewise
+ *   parameters: [port=8080]                  # what a spec may give them; likewise
  *   agent-root: /usr/lib/ocf                 # where they are installed; this is the default
  * transport: {type: http, url: "http://127.0.0.1:8080", token: …}
  * </pre>
@@ -233,7 +233,7 @@ public final class ConfigReader {
     Names environment =
         fields.optional("environment") == null && commands.any()
             ? Names.ANY
-            : names(fields, "environment", Formats.ANY, "[PORT, MODE=live] or any");
+            : names(fields, "environment", Formats.ANY, "[PORT=8080, MODE=live] or any");
     Names files =
         fields.optional("files") == null && commands.any()
             ? Names.ANY
@@ -241,7 +241,7 @@ public final class ConfigReader {
     Names parameters =
         fields.optional("parameters") == null && agents.any()
             ? Names.ANY
-            : names(fields, "parameters", Formats.ANY, "[statusurl] or any");
+            : names(fields, "parameters", Formats.ANY, "[port=8080] or any");
     String root = fields.optionalText("agent-root", Formats.PROGRAM);
     fields.refuseUnknown();
     return new Allowed(

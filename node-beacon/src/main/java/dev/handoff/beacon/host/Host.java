@@ -31,7 +31,6 @@ import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.Plan;
-import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
@@ -151,31 +150,9 @@ public final class Host {
         : commands.refusal(service.backupCheck(), null);
   }
 
-  /**
-   * Returns why a plan must not replace the held one; empty: it may. For example, a spec gives a
-   * running service arguments that the allow list lacks. The beacon would stop it for the restart,
-   * and then refuse to start it.
-   */
-  public Optional<String> forbiddenChange(Plan held, Plan next) {
-    for (GroupSpec group : next.groups()) {
-      List<String> names = group.services().stream().map(Service::name).toList();
-      List<String> allowed =
-          held.groups().stream()
-              .filter(before -> before.name().equals(group.name()))
-              .flatMap(before -> before.services().stream())
-              .filter(service -> driver(service).forbidden(service) == null)
-              .map(Service::name)
-              .toList();
-      // A service that is only added stops nothing. One that has a new name may replace another.
-      boolean dropsOne = !names.containsAll(allowed);
-      for (Service service : group.services()) {
-        String why = driver(service).forbidden(service);
-        if (why != null && (dropsOne || allowed.contains(service.name()))) {
-          return Optional.of(why);
-        }
-      }
-    }
-    return Optional.empty();
+  /** Returns why the allow list forbids the start of a service; null: it does not. */
+  public @Nullable String forbidden(Service service) {
+    return driver(service).forbidden(service);
   }
 
   /** Returns why {@link #reboot} would not run this command, or null. */
@@ -361,6 +338,12 @@ public final class Host {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | LinkageError e) {
+      // An HTTP check times out, and the kill closes its connection from another thread. The JDK
+      // may then throw any exception, which is no fault of the beacon.
+      if (task.isKilled()) {
+        events.accept(onError.apply("was cancelled"));
+        return;
+      }
       // The loop needs a result, even after an internal error.
       faults.accept(e);
       events.accept(onError.apply("internal beacon error: " + e));

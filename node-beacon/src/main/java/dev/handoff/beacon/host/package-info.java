@@ -1,6 +1,8 @@
 /**
- * Actions on the local machine: starts, stops and inspects services, runs monitors and saves
- * failures. All calls block, and none makes decisions.
+ * Carries out the beacon loop's actions on the local machine: starts, stops and inspects services,
+ * runs monitors and saves failures. All calls block. Decisions belong in the {@code loop} package.
+ *
+ * <p>Start reading at {@code Host}.
  */
 @NullMarked
 package dev.handoff.beacon.host;

@@ -1,4 +1,9 @@
-/** The UDP socket of the peer link, its keys and its wire format. */
+/**
+ * The socket, keys and wire format of the peer link, the optional direct UDP connection between
+ * nodes. The protocol logic is in {@code loop.peer}.
+ *
+ * <p>Start reading at {@code LinkSocket}.
+ */
 @NullMarked
 package dev.handoff.beacon.link;
 

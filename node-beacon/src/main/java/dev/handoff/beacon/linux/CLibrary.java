@@ -10,7 +10,7 @@ import java.lang.invoke.MethodHandle;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 
-/** Sockets and waits that Java does not have, looked up in the C library at the first call. */
+/** System calls that Java does not have, looked up in the C library at the first call. */
 final class CLibrary {
 
   static final byte AF_INET = 2;
@@ -100,6 +100,15 @@ final class CLibrary {
   static int poll(MemorySegment request, int millis) throws IOException {
     try {
       return (int) Waiting.POLL.invokeExact(request, 1L, millis);
+    } catch (Throwable e) {
+      throw uncallable(e);
+    }
+  }
+
+  /** Calls mlockall(2). Returns zero; negative on failure. */
+  static int lockMemory(int flags) throws IOException {
+    try {
+      return (int) handle("mlockall", FunctionDescriptor.of(INT, INT)).invokeExact(flags);
     } catch (Throwable e) {
       throw uncallable(e);
     }

@@ -60,7 +60,7 @@ public final class TcpSockets implements AutoCloseable {
   }
 
   /**
-   * Opens the way to the kernel.
+   * Opens a netlink socket to the kernel's socket diagnostics interface ({@code sock_diag}).
    *
    * @throws IOException if the kernel refuses
    */

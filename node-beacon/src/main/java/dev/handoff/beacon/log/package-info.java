@@ -1,4 +1,4 @@
-/** Writes what the beacon and its libraries log through SLF4J to standard error. */
+/** An SLF4J backend that writes the log of the beacon and its libraries to standard error. */
 @NullMarked
 package dev.handoff.beacon.log;
 

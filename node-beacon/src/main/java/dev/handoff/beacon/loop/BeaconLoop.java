@@ -205,7 +205,7 @@ public final class BeaconLoop {
       }
       case Event.ProcessExited e ->
           registry.everyMachine(m -> m.processExited(e.task(), e.detail(), nowNanos, out));
-      case Event.WentDown e -> registry.everyMachine(m -> m.wentDown(e.task(), nowNanos));
+      case Event.WentDown e -> registry.everyMachine(m -> m.wentDown(e.task()));
       case Event.Probed e -> probes.measured(e.task(), e.measurement(), nowNanos, out);
       case Event.ShutdownAsked e -> {
         if (e.keepServices()) {

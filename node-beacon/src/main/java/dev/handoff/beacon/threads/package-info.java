@@ -1,4 +1,4 @@
-/** The threads for blocking work. */
+/** Background threads that keep blocking work off the thread of the beacon's loop. */
 @NullMarked
 package dev.handoff.beacon.threads;
 

@@ -1,4 +1,9 @@
-/** Sends beats and receives orders. */
+/**
+ * The beacon's connection to the state store, through which it sends heartbeats and receives
+ * orders. Each cloud has a subpackage.
+ *
+ * <p>Start reading at {@code Transport}.
+ */
 @NullMarked
 package dev.handoff.beacon.transport;
 

@@ -23,6 +23,7 @@ import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +95,38 @@ final class HostTest {
               "internal beacon error: java.lang.NoClassDefFoundError: javax/Missing"),
           monitored.outcome());
       assertInstanceOf(NoClassDefFoundError.class, faults.poll(1, TimeUnit.MINUTES));
+    }
+  }
+
+  /** The JDK throws only in a rare race with the kill, so here the delivery of the result does. */
+  @Test
+  void anExceptionInAKilledCheckIsNoInternalError() throws Exception {
+    BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
+    Event cancelled = new Event.Monitored(7, new TaskResult.Unknown("was cancelled"));
+    Consumer<Event> delivery =
+        event -> {
+          if (!event.equals(cancelled)) {
+            throw new IllegalStateException("disconnected");
+          }
+          events.add(event);
+        };
+    try (StateDirectory state = StateDirectory.open(folder);
+        ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var check = new Monitor.Check.Http("http://127.0.0.1:" + mute.getLocalPort() + "/");
+      Duration patience = Duration.ofSeconds(30);
+      Monitor monitor = new Monitor(check, patience, patience, Monitor.OnFail.RESTART);
+      Host host = new Host(state, config(), delivery, faults::add);
+      host.monitor(
+          new Action.RunMonitor(7, Plans.service("web", new Kind.External(), monitor), monitor));
+      try (Socket request = mute.accept()) {
+        var _ = request.getInputStream().read();
+
+        host.kill(7);
+
+        assertEquals(cancelled, events.poll(1, TimeUnit.MINUTES));
+        assertEquals(List.of(), List.copyOf(faults));
+      }
     }
   }
 

@@ -67,6 +67,7 @@ class ChangedMonitorTest {
   void aCrashCountsAlthoughTheCheckHasNeverPassed() {
     apply("2", 8008);
 
+    world.service("web").runs = false;
     world.feed(new Event.WentDown(world.service("web").instance));
     world.run(Duration.ofSeconds(2));
 
@@ -76,6 +77,7 @@ class ChangedMonitorTest {
   @Test
   void aCorrectedMonitorEndsAStartThatWaitsForTheWrongOne() {
     apply("2", 8008);
+    world.service("web").runs = false;
     world.feed(new Event.WentDown(world.service("web").instance));
     world.run(Duration.ofSeconds(2));
     assertEquals(State.STARTING, world.report("web").state());
@@ -153,6 +155,7 @@ class ChangedMonitorTest {
   @Test
   void aStartWithAnUnprovenCheckEndsAtItsTimeoutWithoutAFailure() {
     apply("2", 8008);
+    world.service("web").runs = false;
     world.feed(new Event.WentDown(world.service("web").instance));
     world.run(Duration.ofMinutes(5));
 

@@ -59,6 +59,9 @@ public final class LoopHarness {
   /** Checks that fail whatever the service does. */
   final List<Monitor.Check> wrongChecks = new ArrayList<>();
 
+  /** Checks that pass whatever the service does, because something else answers them. */
+  final List<Monitor.Check> answeredElsewhere = new ArrayList<>();
+
   public boolean storeAway;
   boolean peersAway;
 
@@ -354,14 +357,18 @@ public final class LoopHarness {
     killableAfter(
         fake.monitorDelay,
         task,
-        () ->
-            feed(
-                new Event.Monitored(
-                    task,
-                    wrongChecks.contains(action.monitor().check())
-                        ? new TaskResult.Failed("connection refused")
-                        : fake.runs ? fake.health : fake.down)),
+        () -> feed(new Event.Monitored(task, result(action.monitor().check(), fake))),
         () -> {});
+  }
+
+  private TaskResult result(Monitor.Check check, Fake fake) {
+    if (wrongChecks.contains(check)) {
+      return new TaskResult.Failed("connection refused");
+    }
+    if (answeredElsewhere.contains(check)) {
+      return TaskResult.OK;
+    }
+    return fake.runs ? fake.health : fake.down;
   }
 
   /** A probe without a scripted result never ends by itself. */

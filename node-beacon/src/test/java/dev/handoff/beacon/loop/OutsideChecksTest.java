@@ -77,7 +77,8 @@ class OutsideChecksTest {
                 "https://10.0.0.50:8443/health?full", List.of(), null, "shop.example:8443", null)),
         asked(world));
     assertEquals(
-        List.of(new OutsideReport("front", null, 1, CHECK.id(), null)), world.lastBeat().outside());
+        List.of(new OutsideReport("front", null, 1, OutsideReport.idOf(CHECK), null)),
+        world.lastBeat().outside());
   }
 
   @Test
@@ -162,7 +163,8 @@ class OutsideChecksTest {
         asked(world).stream().map(Check::target).toList());
     assertEquals(
         List.of(
-            new OutsideReport("front", "b", 1, CHECK.id(), OutsideReport.bootId("first"), null)),
+            new OutsideReport(
+                "front", "b", 1, OutsideReport.idOf(CHECK), OutsideReport.bootId("first"), null)),
         world.lastBeat().outside());
   }
 

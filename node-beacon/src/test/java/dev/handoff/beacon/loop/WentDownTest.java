@@ -2,6 +2,7 @@ package dev.handoff.beacon.loop;
 
 import static dev.handoff.beacon.Plans.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
@@ -110,6 +111,83 @@ class WentDownTest {
     world.run(Duration.ofSeconds(1));
 
     assertEquals(0, world.actions(Action.RunMonitor.class).size());
+  }
+
+  @Test
+  void aDeadUnitHasFailedAlthoughItsMonitorPasses() {
+    LoopHarness world = checkedElsewhere(OnFail.RESTART);
+
+    down(world);
+    world.run(Duration.ofMillis(100));
+
+    assertEquals("stop web, start web", world.steps());
+    assertEquals(1, world.report("web").failures());
+  }
+
+  @Test
+  void aDeadUnitGetsTheReactionOfItsMonitor() {
+    LoopHarness world = checkedElsewhere(OnFail.BLOCK);
+
+    down(world);
+    world.run(Duration.ofSeconds(3));
+
+    assertEquals("", world.steps());
+    assertEquals(State.FAILED, world.report("web").state());
+  }
+
+  @Test
+  void systemdIsAskedOnlyOnceIfTheUnitIsActive() {
+    LoopHarness world = checkedElsewhere(OnFail.RESTART);
+
+    world.feed(new Event.WentDown(world.service("web").instance));
+    world.run(Duration.ofMinutes(1));
+
+    assertEquals("", world.steps());
+    assertEquals(
+        1,
+        world.actions(Action.RunMonitor.class).stream()
+            .filter(run -> run.monitor().check() instanceof Check.Own)
+            .count());
+  }
+
+  @Test
+  void aUnitThatStaysDownAfterAnExcusedRestartHasFailed() {
+    LoopHarness world = checkedElsewhere(OnFail.RESTART);
+    world.service("web").down = new TaskResult.Unknown("is being restarted outside the cluster");
+    down(world);
+    world.run(Duration.ofSeconds(15));
+    String meanwhile = world.steps();
+
+    world.service("web").down = new TaskResult.Failed("unit is failed");
+    world.run(Duration.ofSeconds(10));
+
+    assertEquals("", meanwhile);
+    assertEquals("stop web, start web", world.steps());
+  }
+
+  @Test
+  void aReportThatOvertakesTheEndOfTheStartIsNotLost() {
+    LoopHarness world = checkedElsewhere(OnFail.RESTART);
+    world.service("web").startDelay = Duration.ofSeconds(1);
+    down(world);
+    world.run(Duration.ofMillis(500));
+
+    down(world);
+    world.run(Duration.ofSeconds(3));
+
+    assertNotEquals(State.RUNNING, world.report("web").state());
+  }
+
+  /** Returns a node whose unit has only a monitor that another host answers. */
+  private static LoopHarness checkedElsewhere(OnFail onFail) {
+    Check farHost = new Check.Tcp("10.8.0.200", 80);
+    Duration interval = Duration.ofSeconds(2);
+    LoopHarness world =
+        active(
+            service(
+                "web", new Kind.Systemd("web"), new Monitor(farHost, interval, interval, onFail)));
+    world.answeredElsewhere.add(farHost);
+    return world;
   }
 
   private static void down(LoopHarness world) {

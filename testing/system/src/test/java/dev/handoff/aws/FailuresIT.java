@@ -166,8 +166,8 @@ class FailuresIT {
         .lines()
         .filter(line -> line.contains("\"event\":\"evaluated\""))
         .map(line -> JsonParser.parseString(line).getAsJsonObject())
-        .filter(line -> line.has("evaluation-errors"))
-        .anyMatch(line -> line.get("evaluation-errors").toString().contains(reason));
+        .filter(line -> line.has("errors"))
+        .anyMatch(line -> line.get("errors").toString().contains(reason));
   }
 
   private static String only(List<String> messages) {

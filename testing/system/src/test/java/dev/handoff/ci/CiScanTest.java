@@ -28,6 +28,7 @@ final class CiScanTest {
     ci = CiFolder.in(folder);
     ci.write(RELEASE + "first.cdx.json", "{}");
     ci.write(RELEASE + "second.cdx.json", "{}");
+    ci.write(RELEASE + "handoff-oci-image.tar", "");
   }
 
   @Test
@@ -37,6 +38,21 @@ final class CiScanTest {
     ci.run(".ci/scan --required").orFail();
 
     assertEquals("first.cdx.json\nsecond.cdx.json\n", ci.read("scanned"));
+  }
+
+  @Test
+  void aFindingInTheImageFails() throws IOException {
+    ci.fake("bin/grype", "case $* in *docker-archive:*) exit 2 ;; esac");
+
+    assertEquals(1, ci.run(".ci/scan").code());
+  }
+
+  @Test
+  void onlyAReleaseNeedsTheImage() throws IOException {
+    grype(0, 0, 0);
+    ci.run("rm " + RELEASE + "handoff-oci-image.tar").orFail();
+
+    assertOnlyAReleaseFails("the image for Oracle Cloud");
   }
 
   @Test

@@ -135,6 +135,21 @@ final class ManualInBrowserTest {
         browser.text(".md-search-result__link"));
   }
 
+  @Test
+  void searchFindsAndHighlightsOtherFormsOfAWord() {
+    search("upgrading");
+
+    browser.await("document.querySelector('.md-search-result__link mark')");
+    assertEquals("Upgrade", browser.text(".md-search-result__link mark"));
+  }
+
+  @Test
+  void searchFindsAWordThatIsOnlyHalfTyped() {
+    search("upgradi");
+
+    browser.await("document.querySelector('.md-search-result__link')?.href.includes('/upgrade')");
+  }
+
   private void search(String words) {
     open("index.html", 1280);
     browser.await(

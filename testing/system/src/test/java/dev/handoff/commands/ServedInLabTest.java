@@ -10,7 +10,6 @@ import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.lab.Lab;
 import dev.handoff.lab.command.LabSession;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.screen.LineMode;
@@ -96,7 +95,7 @@ final class ServedInLabTest {
       browser.open(LabRun.page(session), 1280, 900);
       browser.await("document.querySelector('#title')?.innerText === 'web is served by node-a.'");
       for (String step : steps.split("; ", -1)) {
-        perform(step, session.lab(), browser);
+        perform(step, session, browser);
       }
       System.out.printf("%s%n  status %s%n  page %s%n", steps, status, page);
       assertEquals(end, last, terminal::out);
@@ -106,17 +105,18 @@ final class ServedInLabTest {
     }
   }
 
-  private void perform(String step, Lab lab, Browser browser) throws IOException {
+  private void perform(String step, LabSession session, Browser browser) throws IOException {
     if (step.startsWith("@")) {
       screenshots(step.substring(1), browser);
     } else if (step.matches("[0-9]+")) {
       Instant end = Instant.now().plusSeconds(Integer.parseInt(step));
       while (Instant.now().isBefore(end)) {
-        compare(lab.gaps("address").orElseThrow(), browser);
+        compare(session.lab().gaps("address").orElseThrow(), browser);
         LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
       }
     } else {
-      LineMode.run(lab, new BufferedReader(new StringReader(step)), _ -> {});
+      LineMode.run(
+          session.lab(), session.client(), new BufferedReader(new StringReader(step)), _ -> {});
     }
   }
 

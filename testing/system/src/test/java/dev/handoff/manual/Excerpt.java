@@ -37,6 +37,11 @@ public enum Excerpt {
   ADD_NODE("guides/replace-node.md", "## Add the new node", steps()),
   REMOVE_NODE("guides/replace-node.md", "## Remove the old node", steps()),
   UPGRADE_WITH_SAM("guides/upgrade.md", "### With SAM", steps()),
+  UPGRADE_WITH_TERRAFORM("guides/upgrade.md", "### On AWS", steps()),
+  UPGRADE_BEACONS("guides/upgrade.md", "### With `handoff enroll`", steps()),
+  ROLL_BACK_BEACONS("guides/upgrade.md", "### First, the command and the beacons", steps()),
+  ROLL_BACK_WITH_TERRAFORM(
+      "guides/upgrade.md", "### Then the function, with Terraform on AWS", steps()),
   STOP_MANAGING("guides/uninstall.md", "## 1. Stop managing the cluster", steps()),
   UNINSTALL_WITH_TERRAFORM("guides/uninstall.md", "### On AWS", steps()),
   UNINSTALL_WITH_SAM("guides/uninstall.md", "### With SAM", steps()),
@@ -44,6 +49,9 @@ public enum Excerpt {
   ANSIBLE_PLAY("guides/ansible.md", "# Set nodes up with Ansible", block("yaml ansible")),
   GITHUB_WORKFLOW("guides/pipeline.md", "## A GitHub workflow", block("yaml github")),
   VERIFY_A_RELEASE("../SECURITY.md", "## Verify what you install", block("sh")),
+
+  CPU_WEIGHT_ON("reference/beacon.md", "### Its share of the CPU", block("sh", "CPUWeight=100")),
+  CPU_WEIGHT_OFF("reference/beacon.md", "### Its share of the CPU", block("sh", "CPUWeight=''")),
 
   RUNNING_REDIS("recipes/redis.md", "## If it runs already", block("sh", "handoff init")),
   RUNNING_WIREGUARD("recipes/wireguard.md", "## If it runs already", block("sh", "handoff init")),

@@ -1,3 +1,6 @@
-/** The parts of the manual that slow tests follow, and a quick test that they still exist. */
+/**
+ * Identifies the excerpts of the manual that slow tests execute. A fast test checks that the
+ * excerpts still exist.
+ */
 @org.jspecify.annotations.NullMarked
 package dev.handoff.manual;

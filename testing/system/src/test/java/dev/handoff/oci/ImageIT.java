@@ -1,5 +1,6 @@
 package dev.handoff.oci;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.oci.local.LocalInstallation;
@@ -11,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Builds the function's image from its Dockerfile with buildah, and fails over with it. */
+/**
+ * Builds the function's image from its Dockerfile with buildah, and fails over with it within Fn's
+ * default limits on threads and files.
+ */
 @Requires({Tool.BUILDAH, Tool.ROOT, Tool.GCC})
 class ImageIT {
 
@@ -34,6 +38,9 @@ class ImageIT {
       site.process("node1").losePower();
 
       site.awaitAt("node2", "node1 lost its power");
+      String logs = site.logs();
+      assertFalse(
+          logs.matches("(?s).*(Failed to start thread|native thread|Too many open files).*"), logs);
     } finally {
       site.close();
     }

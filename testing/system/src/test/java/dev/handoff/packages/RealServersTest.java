@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import dev.handoff.testing.OnDemand;
 import java.util.List;
@@ -84,6 +86,25 @@ class RealServersTest extends SingleNodeCase {
     order(Role.ACTIVE);
     await(Progress.ACTIVE);
     node.sh("docker ps");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ExecStart=/bin/sleep 999",
+        "Type=forking\nGuessMainPID=no\nExecStart=/bin/sh -c 'sleep 999 &'"
+      })
+  void aDeadUnitIsRestartedAlthoughItsMonitorPasses(String settings) throws Exception {
+    node.write("/run/systemd/system/worker.service", "[Service]\n" + settings + "\n");
+    node.sh("systemctl daemon-reload");
+    Monitor passes = Plans.monitor(new Monitor.Check.Processes("systemd", 1));
+    serve(Plans.service("worker", new Kind.Systemd("worker"), passes));
+
+    node.sh("systemctl kill --signal=KILL worker");
+
+    cloud.await("a failure", _ -> failures() == 1);
+    await(Progress.ACTIVE);
+    assertTrue(node.isPopulated("worker.service"));
   }
 
   @Test

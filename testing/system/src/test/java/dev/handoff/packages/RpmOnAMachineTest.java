@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RpmOnAMachineTest {
 
   private static final Path ROOT = Path.of("../..");
-  private static final String ADVICE = "this machine installs only signed packages: sign the rpm";
+  private static final String ADVICE = "this machine installs only signed packages: import";
 
   /** RHEL and its relatives do not skip a repository that is out of reach. */
   private static final String PREPARE =

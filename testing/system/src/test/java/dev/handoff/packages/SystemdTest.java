@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.BootedDebian;
 import dev.handoff.testbed.Built;
 import dev.handoff.testing.Program.Result;
@@ -79,6 +80,58 @@ class SystemdTest {
 
   @Test
   @Order(2)
+  void getsACpuWeightOnAKernelWithoutRealTimeGroups() throws Exception {
+    sh(
+        """
+        echo '# CONFIG_RT_GROUP_SCHED is not set' >/boot/config-$(uname -r)
+        [ ! -e /proc/config.gz ] || mount --bind /boot/config-$(uname -r) /proc/config.gz
+        """);
+
+    assertEquals("100", weightAfterReload());
+  }
+
+  @Test
+  @Order(3)
+  void theManualsCommandMasksTheCpuWeight() throws Exception {
+    sh(Excerpt.CPU_WEIGHT_OFF.text().replace("sudo ", ""));
+
+    assertEquals("[not set]", weightAfterReload());
+  }
+
+  @Test
+  @Order(4)
+  void theManualsCommandTurnsTheCpuWeightOn() throws Exception {
+    sh(Excerpt.CPU_WEIGHT_ON.text().replace("sudo ", ""));
+
+    assertEquals("100", weightAfterReload());
+  }
+
+  private String weightAfterReload() throws IOException, InterruptedException {
+    return sh("systemctl daemon-reload; systemctl show --property=CPUWeight --value " + UNIT);
+  }
+
+  /** A stand-in for the JVM reports where it runs, and then dies as if memory had run out. */
+  @Test
+  @Order(5)
+  void theClassArchiveIsTheKernelsFirstVictimAndTakesNoInstallerWithIt() throws Exception {
+    String output =
+        sh(
+            """
+            mkdir -p /root/copy/runtime/bin
+            cd /usr/lib/handoff-beacon
+            cp create-class-archive find-java class-path /root/copy
+            printf '#!/bin/sh\\ncat /proc/self/oom_score_adj /proc/self/cgroup\\nkill -9 $$\\n' |
+              install /dev/stdin /root/copy/runtime/bin/java
+            systemd-run --unit=installer --quiet --pipe /root/copy/create-class-archive 2>&1 | cat
+            """);
+
+    assertTrue(output.startsWith("1000\n"), output);
+    assertFalse(output.contains("installer.service"), output);
+    assertTrue(output.contains("The beacon works without it"), output);
+  }
+
+  @Test
+  @Order(6)
   void isNotRestartedOnInvalidConfiguration() throws Exception {
     systemctl("start", UNIT);
 
@@ -87,7 +140,7 @@ class SystemdTest {
   }
 
   @Test
-  @Order(3)
+  @Order(7)
   void startsAndServes() throws Exception {
     beacon.start();
 
@@ -96,7 +149,7 @@ class SystemdTest {
   }
 
   @Test
-  @Order(4)
+  @Order(8)
   void restartsAfterKillAndKeepsServicesRunning() throws Exception {
     LiveBeacon.Before before = beacon.beforeUpgrade();
 
@@ -106,7 +159,7 @@ class SystemdTest {
   }
 
   @Test
-  @Order(5)
+  @Order(9)
   void watchdogRestartsPausedBeacon() throws Exception {
     LiveBeacon.Before before = beacon.beforeUpgrade();
 
@@ -116,7 +169,7 @@ class SystemdTest {
   }
 
   @Test
-  @Order(6)
+  @Order(10)
   void countsTheFailureOfAUnitThatSystemdWouldHaveRestarted() throws Exception {
     String before = systemctl("show", "--property=MainPID", "--value", "app.service");
 
@@ -132,7 +185,40 @@ class SystemdTest {
   }
 
   @Test
-  @Order(7)
+  @Order(11)
+  void locksItsOwnMemoryAndNotThatOfItsServices() throws Exception {
+    assertNotEquals("0", lockedKilobytes(beacon.pid()));
+    assertEquals("0", lockedKilobytes(beacon.service()));
+  }
+
+  @Test
+  @Order(12)
+  void runsWhereItMayNotLockItsMemory() throws Exception {
+    LiveBeacon.Before before = beacon.beforeUpgrade();
+    sh(
+        """
+        mkdir -p /run/systemd/system/handoff-beacon.service.d
+        cd /run/systemd/system/handoff-beacon.service.d
+        printf '[Service]\\nCapabilityBoundingSet=~CAP_IPC_LOCK\\nLimitMEMLOCK=64K\\n' >no-lock.conf
+        systemctl daemon-reload
+        """);
+
+    Result restarted = machine.run("systemctl", "restart", UNIT);
+
+    beacon.assertReplacedWithSameService(before, restarted);
+    assertEquals("0", lockedKilobytes(beacon.pid()));
+  }
+
+  private String lockedKilobytes(long pid) throws IOException, InterruptedException {
+    return sh("awk '/^VmLck/ { print $2 }' /proc/" + pid + "/status");
+  }
+
+  private String sh(String script) throws IOException, InterruptedException {
+    return machine.run("sh", "-ec", script).orFail().output().strip();
+  }
+
+  @Test
+  @Order(13)
   void stopsServicesInOrderAndLeavesOnShutdown() throws Exception {
     Files.deleteIfExists(machine.file("/root/stopped"));
 

@@ -1,4 +1,4 @@
-/** Lays out the files of the beacon's packages. */
+/** Tests of the built packages. */
 @NullMarked
 package dev.handoff.packages;
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.AwsAccount;
-import dev.handoff.testbed.Build;
 import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Program;
@@ -27,25 +26,14 @@ abstract class PatchCase extends RecipeCase {
   static final String START_FAILS = "ExecStartPre=/bin/false";
   static final String EXITS_AFTER_A_SECOND = "RuntimeMaxSec=1";
 
-  private static final String LOGIN =
-      """
-      useradd --create-home --password '*' admin
-      install -D /root/key.pub /home/admin/.ssh/authorized_keys
-      echo 'admin ALL=NOPASSWD: ALL' >/etc/sudoers.d/admin
-      echo 'UsePAM no' >/etc/ssh/sshd_config.d/namespace.conf
-      systemctl restart ssh
-      """;
-
   private static final String CONFIGURATION =
       """
       [defaults]
       inventory = hosts
-      remote_user = admin
-      private_key_file = key
       timeout = 60
       [ssh_connection]
       ssh_executable = ./ssh
-      ssh_common_args = -F none -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o ServerAliveInterval=5
+      transfer_method = piped
       pipelining = true
       """;
 
@@ -59,23 +47,17 @@ abstract class PatchCase extends RecipeCase {
   record Run(int code, String output, List<VirtualMachine> rebooted, int failed, Duration gap) {}
 
   PatchCase(Recipe recipe) {
-    super(recipe, " openssh-server sudo python3-apt nftables");
+    super(recipe, SshLogin.PACKAGES);
   }
 
   @BeforeAll
   void letsAnsibleLogIn() throws Exception {
     TestBed bed = trial.bed;
     Files.copy(
-        Build.OWN.checkout().resolve("infra/ansible/patch.yaml"),
+        bed.folder().resolve("handoff/infra/ansible/patch.yaml"),
         bed.folder().resolve("patch.yaml"));
     write("ansible.cfg", CONFIGURATION);
-    List<String> ssh = bed.vpc().router().command(Tool.SSH.path().toString());
-    write("ssh", "#!/bin/sh\nexec " + String.join(" ", ssh) + " \"$@\"\n");
-    bed.shell("chmod +x ssh && ssh-keygen -q -t ed25519 -N '' -f key").orFail();
-    for (VirtualMachine node : bed.nodes()) {
-      node.write("/root/key.pub", Files.readString(bed.folder().resolve("key.pub")));
-      node.sh(LOGIN);
-    }
+    SshLogin.allow(bed);
   }
 
   void write(String file, String text) throws IOException {
@@ -99,12 +81,14 @@ abstract class PatchCase extends RecipeCase {
    * Runs the play. Its inventory has the owner first, and addresses instead of the nodes' names.
    */
   Run patch(String options) throws Exception {
+    return patchWithOwnerAt(trial.owner().host().primary(), options);
+  }
+
+  /** Runs the play with this line of the inventory for the owner. */
+  Run patchWithOwnerAt(String host, String options) throws Exception {
     TestBed bed = trial.bed;
-    VirtualMachine owner = trial.owner();
     write(
-        "hosts",
-        "[handoff]\n%s\n%s\n"
-            .formatted(owner.host().primary(), bed.peerOf(owner).host().primary()));
+        "hosts", "[handoff]\n%s\n%s\n".formatted(host, bed.peerOf(trial.owner()).host().primary()));
     String line = "LC_ALL=C.UTF-8 %s patch.yaml %s".formatted(Tool.ANSIBLE.path(), options);
     List<VirtualMachine> rebooted = new ArrayList<>();
     long began = System.nanoTime();

@@ -44,11 +44,14 @@ enum Recipe {
     }
   },
 
-  /** The kernel is the server here. It "crashes" by losing its rules, and "hangs" by a firewall. */
+  /**
+   * The kernel is the server here. It "crashes" by losing its rules for good, and "hangs" by a
+   * firewall.
+   */
   NAT("nat/cluster.yaml", "handoff-nat", Host.CLIENTS, Host.INTERNET.primary()) {
     @Override
     String crash() {
-      return "nft flush ruleset";
+      return "systemctl stop handoff-nat; nft flush ruleset";
     }
 
     @Override

@@ -104,9 +104,13 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
     return gap == 0 ? "none" : String.format(Locale.ROOT, "%.1f s", gap);
   }
 
-  /** WireGuard runs in user space on the test bed. The kernel's has no process to kill. */
+  /**
+   * The tunnels run in user space on the test bed. The kernel's WireGuard has no process to kill,
+   * and its ESP does not freeze with charon.
+   */
   private boolean killsAStandIn() {
-    return recipe == Recipe.WIREGUARD && (event == Event.CRASH || event == Event.HANG);
+    return (recipe == Recipe.WIREGUARD && (event == Event.CRASH || event == Event.HANG))
+        || (recipe == Recipe.STRONGSWAN && event == Event.HANG);
   }
 
   /** Returns the longest time of all rounds, because each client has to be told. */

@@ -40,6 +40,9 @@ class StableNamesTest {
 
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
+  /** Matches the commands that are documented but not stable, and their options. */
+  private static final Pattern UNSTABLE = Pattern.compile("handoff (man|beacon)( .*)?");
+
   private final Set<String> names = new TreeSet<>();
   private final Set<Class<?>> visited = new HashSet<>();
 
@@ -58,6 +61,7 @@ class StableNamesTest {
     for (String page : List.of("alerts", "commands", "metrics", "settings", "status")) {
       addDocumented(page);
     }
+    names.removeIf(UNSTABLE.asMatchPredicate());
     List<String> promised = Files.readAllLines(PROMISED);
 
     assertEquals(List.of(), promised.stream().filter(name -> !names.contains(name)).toList());

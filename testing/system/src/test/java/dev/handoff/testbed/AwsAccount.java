@@ -124,6 +124,15 @@ public final class AwsAccount implements AutoCloseable {
     return allocation.equals(withIds("eipalloc-0ccc")) ? ELASTIC_IP : SECOND_ELASTIC_IP;
   }
 
+  /**
+   * Makes EC2 report that a node's source/destination check is off. {@link Vpc} handles the
+   * packets.
+   */
+  public void turnOffSourceCheck(Host node) {
+    ec2.modifyNetworkInterfaceAttribute(
+        r -> r.networkInterfaceId(interfaceOf(node)).sourceDestCheck(check -> check.value(false)));
+  }
+
   @Override
   public void close() {
     ec2.close();

@@ -60,6 +60,8 @@ public final class AwsApi implements AutoCloseable {
   interface Power {
     void cut(Host node) throws IOException, InterruptedException;
 
+    void shutDown(Host node) throws IOException, InterruptedException;
+
     void restore(Host node) throws IOException, InterruptedException;
   }
 
@@ -140,11 +142,21 @@ public final class AwsApi implements AutoCloseable {
       AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
     } else if (call.action().equals("StopInstances")) {
       // moto shows the instance as stopped at once, so the machine must be off by then.
-      power.cut(account.nodeWith(call.get("InstanceId.1")));
+      stop(call);
       AwsRecordingFront.answer(exchange, moto.passOn(exchange, body));
     } else {
       lastChange = Instant.now();
       change(call, moto, exchange, body);
+    }
+  }
+
+  /** EC2 shuts the system down gracefully unless it is told to skip that, even with Force. */
+  private void stop(Call call) throws IOException, InterruptedException {
+    Host node = account.nodeWith(call.get("InstanceId.1"));
+    if (call.get("SkipOsShutdown").equals("true")) {
+      power.cut(node);
+    } else {
+      power.shutDown(node);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.handoff.testbed;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonSyntaxException;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -98,6 +99,11 @@ public final class TestBed {
     }
 
     @Override
+    public void shutDown(Host host) throws IOException, InterruptedException {
+      node(host).shutDown();
+    }
+
+    @Override
     public void restore(Host host) throws IOException, InterruptedException {
       node(host).powerOn();
     }
@@ -186,6 +192,14 @@ public final class TestBed {
     Files.writeString(folder.resolve("deployment.json"), new Gson().toJson(deployment));
   }
 
+  /** Deploys another function. The former one works until the new one is ready. */
+  public void replaceFunction(Path zip) throws IOException {
+    LambdaService former = lambda();
+    lambda = own(new LambdaService(zip, installation, api.endpoint(), LambdaService.Start.COLD));
+    parts.remove(former);
+    former.close();
+  }
+
   /** Lets the beacons that are enrolled from now on reach the store with TLS. */
   public void encryptStore() throws IOException {
     Program.shell(
@@ -264,7 +278,12 @@ public final class TestBed {
 
   /** Returns what {@code handoff status --json} prints. */
   public JsonObject status() {
-    return JsonParser.parseString(handoff("status --json").output()).getAsJsonObject();
+    String output = handoff("status --json").output();
+    try {
+      return JsonParser.parseString(output).getAsJsonObject();
+    } catch (JsonSyntaxException e) {
+      throw new AssertionError("'handoff status --json' printed: " + output, e);
+    }
   }
 
   /** Points an address of a spec to a node, as a person would, and waits for EC2's answer. */

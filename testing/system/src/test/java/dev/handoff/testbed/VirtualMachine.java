@@ -45,6 +45,7 @@ public final class VirtualMachine {
   private final DebianTree disk;
   private final Map<Integer, Supplier<URI>> forwards = new HashMap<>();
   private final List<Relay> relays = new ArrayList<>();
+  private List<String> launcher = List.of();
   private volatile @Nullable BootedDebian running;
 
   /**
@@ -96,6 +97,16 @@ public final class VirtualMachine {
     forwards.put(port, server);
   }
 
+  /** From the next boot on, the machine is started by a command that runs its arguments. */
+  synchronized void setLauncher(List<String> command) {
+    launcher = List.copyOf(command);
+  }
+
+  /** Returns the folder that has the control group of each service. */
+  Path systemSlice() {
+    return system().mounted("/sys/fs/cgroup/system.slice");
+  }
+
   /** Plugs the machine in, and waits for the end of its boot. */
   public void boot() throws IOException, InterruptedException {
     powerOn();
@@ -108,13 +119,21 @@ public final class VirtualMachine {
     for (var forward : forwards.entrySet()) {
       relays.add(new Relay(network, "127.0.0.1", forward.getKey(), _ -> forward.getValue().get()));
     }
-    running = BootedDebian.powerOn(disk, network.command());
+    running = BootedDebian.powerOn(disk, network.command(launcher.toArray(String[]::new)));
   }
 
   /** Runs {@code systemctl reboot}, and waits until the machine is down. {@link #boot} goes on. */
   public void goDownForReboot() throws IOException, InterruptedException {
     system().shutDown("reboot");
     cutPower();
+  }
+
+  /** Runs {@code systemctl poweroff} if the machine is on, and waits until it is off. */
+  void shutDown() throws IOException, InterruptedException {
+    if (isOn()) {
+      system().shutDown("poweroff");
+      cutPower();
+    }
   }
 
   /** Returns whether the machine has gone down by itself, and then begins its next boot. */

@@ -1,4 +1,9 @@
-/** The commands that test Handoff itself. They run in a clone and are not installed. */
+/**
+ * Developer commands that test Handoff itself. They are available through {@code ./handoff} in a
+ * source checkout, and are not part of a release.
+ *
+ * <p>Start reading at {@code Tools}.
+ */
 @NullMarked
 package dev.handoff.tools;
 

@@ -1,4 +1,8 @@
-/** The calls to a cloud account that set up an installation. */
+/**
+ * The cloud API calls that the setup commands make, such as listing an account's instances.
+ *
+ * <p>Start reading at {@code CloudAccount}.
+ */
 @NullMarked
 package dev.handoff.commands.account;
 

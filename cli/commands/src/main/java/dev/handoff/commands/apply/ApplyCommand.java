@@ -13,6 +13,7 @@ import dev.handoff.lab.client.LabClient;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.client.CheckedApply;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.operator.OperatorVerbs;
@@ -34,9 +35,14 @@ import picocli.CommandLine.Option;
     name = "apply",
     description = {
       "Create or update a cluster from its spec.",
-      "The controller stores the spec. It then starts, stops and moves resources to match it."
-          + " If that interrupts a group that is served, or stops a copy of a new group's program, the"
-          + " command asks first. Without a terminal, it then needs --yes."
+      "The controller stores the spec (cluster.yaml), and then starts, stops and moves"
+          + " resources to match it.",
+      "The command asks for confirmation if the change would interrupt a running group. It"
+          + " also asks if adding a group would stop a copy of that group's service that is"
+          + " already running. In a script, confirm with --yes.",
+      "The command waits a few seconds for the nodes to accept a changed spec. If every"
+          + " reachable node rejects the spec, the command restores the previous spec and exits"
+          + " with 1."
     },
     footer = {
       "handoff apply cluster.yaml --dry-run --exit-code",
@@ -57,8 +63,8 @@ public final class ApplyCommand extends BaseCommand {
   @Option(
       names = "--wait",
       description =
-          "Return when all reachable nodes follow the spec and its groups are served. Exit with 1"
-              + " if that does not happen in time. The spec stays applied.")
+          "Wait until all reachable nodes use the new spec and its groups are in service."
+              + " On a timeout, the command exits with 1, but the spec stays applied.")
   private boolean waits;
 
   @Option(
@@ -68,7 +74,9 @@ public final class ApplyCommand extends BaseCommand {
       description = "With --wait: how long to wait. Default: 5m.")
   private @Nullable Duration timeout;
 
-  @Option(names = "--json", description = "Print one line of JSON per step. Never ask.")
+  @Option(
+      names = "--json",
+      description = "Print one line of JSON per step, and never prompt for confirmation.")
   private boolean json;
 
   public ApplyCommand(TargetOptions connection) {
@@ -98,7 +106,12 @@ public final class ApplyCommand extends BaseCommand {
       if (!verb.isConfirmed()) {
         confirm(cluster, spec);
       }
-      printReply(spec, cluster.operate(apply));
+      new CheckedApply(
+              cluster,
+              new SystemTime(),
+              reply -> printReply(spec, reply),
+              warning -> err().println("warning: " + warning))
+          .run(apply);
       if (!verb.isConfirmed()) {
         new FirstStarts(
                 cluster,

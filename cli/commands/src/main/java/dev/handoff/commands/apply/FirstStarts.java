@@ -39,7 +39,7 @@ record FirstStarts(
       Nothing was stopped. To go on, do one of these:
         - If all copies may run, add 'runs: everywhere' to the service, and apply again.
         - If it is a database with replicas, replace the service by 'follows', and apply again.
-        - Stop the copies that are not needed by hand. The group then starts by itself.
+        - Stop the other copies manually. That ends the wait only if the remaining one has the address.
         - Agree to the stop: answer yes on a terminal, or apply again with --yes.\
       """;
 

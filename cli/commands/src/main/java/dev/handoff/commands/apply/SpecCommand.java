@@ -18,9 +18,10 @@ import picocli.CommandLine.Mixin;
     name = "spec",
     description = {
       "Print the live spec of a cluster, and who applied it.",
-      "The output is the file that was applied, byte for byte. Who applied it goes to standard error."
-          + " Viewers can run this command, so they can read the file's comments.",
-      "If that file is not stored, the command prints no other, and exits with 1."
+      "The command prints the applied file to standard output, byte for byte, and the name"
+          + " of the user who applied it to standard error. Users with read-only (viewer) access"
+          + " can run this command, so they can also read any comments in the file.",
+      "If the original file is not stored, the command prints no spec and exits with 1."
     },
     footer = "handoff spec > live.yaml")
 public final class SpecCommand extends BaseCommand {

@@ -1,4 +1,4 @@
-/** {@code handoff completion}. */
+/** Implements {@code handoff completion}, which provides tab completion for shells. */
 @NullMarked
 package dev.handoff.commands.completion;
 

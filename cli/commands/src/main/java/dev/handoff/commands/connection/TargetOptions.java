@@ -58,8 +58,8 @@ public final class TargetOptions implements OptionSection {
       names = "--cloud",
       paramLabel = "aws|oci",
       description =
-          "Accept only an installation on this cloud. If both variables are set, aws"
-              + " selects the stack.")
+          "Connect only to an installation in this cloud. If both HANDOFF_STACK and"
+              + " HANDOFF_DEPLOYMENT are set, 'aws' selects HANDOFF_STACK.")
   private @Nullable CloudName cloud;
 
   @Option(
@@ -71,15 +71,19 @@ public final class TargetOptions implements OptionSection {
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
-      description = "The cluster. Default: the one in ./cluster.yaml, or else the only one.")
+      description =
+          "The name of the cluster. Default: the cluster named in ./cluster.yaml, or else"
+              + " the installation's only cluster.")
   private @Nullable String cluster;
 
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
       description =
-          "The URL of a running lab. HANDOFF_TOKEN overrides its token. Default without an"
-              + " installation: the only lab, or the newest for read-only commands.")
+          "The URL of a running lab. Set HANDOFF_TOKEN to override the lab's access token."
+              + " If no installation is configured, the command finds a running lab"
+              + " automatically. If several labs are running, read-only commands use the newest,"
+              + " and other commands require this option.")
   private @Nullable String endpoint;
 
   private final Map<String, String> environment;

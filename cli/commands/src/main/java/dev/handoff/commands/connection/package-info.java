@@ -1,4 +1,8 @@
-/** Selects the lab or installation that a command talks to. */
+/**
+ * Selects the lab or installation that a command talks to.
+ *
+ * <p>Start reading at {@code TargetOptions}.
+ */
 @NullMarked
 package dev.handoff.commands.connection;
 

@@ -82,7 +82,7 @@ final class ClusterChecks {
                 Check.fail(
                     "clusters",
                     detail,
-                    "if its record is damaged, delete it and apply your spec, which adopts what runs"));
+                    "follow that advice, or else check that you may read the store"));
       }
     }
     readAt = installation.time().nanos();

@@ -21,9 +21,9 @@ import picocli.CommandLine.Option;
     name = "doctor",
     description = {
       "Find problems that would prevent a failover.",
-      "The command checks an installation and suggests a fix for each problem. It"
-          + " changes nothing. If you lack the permission for a check, it says so and does not"
-          + " count a failure.",
+      "The command checks an installation and suggests a fix for each problem. It changes"
+          + " nothing. If you lack the permission to run a check, the command reports this and"
+          + " does not count the check as failed.",
       "The exit code is 1 if a check fails."
     },
     footer = "handoff doctor")

@@ -89,7 +89,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
                 Check.fail(
                     PERMISSIONS,
                     cluster + ": the function cannot read its record: " + why,
-                    "check that it may read the table, or delete a damaged record and apply your spec")));
+                    "follow that advice, or else check that it may read the table")));
     report
         .permissions()
         .forEach((cluster, permissions) -> checks.addAll(permissions(cluster, permissions)));

@@ -33,10 +33,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drill",
     description = {
-      "Move a group as a test, and measure the outage.",
-      "The drill does not start if a node is unreachable or if no other node can run the"
-          + " group. It moves the group like 'handoff move', but the move expires after 10"
-          + " minutes.",
+      "Move a group as a test, and measure the downtime.",
+      "The drill moves the group in the same way as 'handoff move', but the move expires"
+          + " after 10 minutes. The drill does not start if any node is unreachable, or if no"
+          + " other node can run the group.",
       "The exit code is 1 if the drill does not start, a move fails or is rolled back, or the"
           + " URL does not answer at the end."
     },
@@ -77,7 +77,9 @@ public final class DrillCommand extends BaseCommand {
       names = "--timeout",
       paramLabel = "DURATION",
       converter = OperatorVerbs.DurationWithUnit.class,
-      description = "The time limit for each move and its probation, at most 10m. Default: 2m.")
+      description =
+          "The timeout for each move, including the time in which the new node must prove"
+              + " healthy. Maximum: 10m. Default: 2m.")
   private Duration timeout = Duration.ofMinutes(2);
 
   @Option(

@@ -15,6 +15,7 @@ import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,17 +32,21 @@ import picocli.CommandLine.Parameters;
     name = "enroll",
     description = {
       "Install, upgrade or remove the beacon on the nodes.",
-      "Run it in the directory of 'handoff init', after 'terraform apply' or 'sam deploy'. For each node it"
-          + " installs the matching package, writes beacon.yaml, and waits for the first heartbeat. It"
-          + " stops no service, and you can repeat it.",
-      "After 'sam deploy' it also does what a stack cannot do to existing machines: it tags the"
-          + " addresses and interfaces, gives the nodes their permissions, and opens the peer link."
-          + " Run it again when cluster.yaml names a new address or node.",
-      "It begins with the backups, and stops at the first failure. If a beacon that worked"
-          + " refuses the new configuration or stores no heartbeat, its package and configuration are"
-          + " restored.",
-      "It logs in with 'ssh NODE', as root or as a user whose sudo needs no password. The exit"
-          + " code is 1 if a node failed."
+      "The beacon is the Handoff agent that runs on each node. Run this command after"
+          + " 'terraform apply' or 'sam deploy', in the directory that 'handoff init' wrote. On"
+          + " each node, the command installs the matching package, writes beacon.yaml, and waits"
+          + " for the first heartbeat. It does not stop your services, and it is safe to run"
+          + " again.",
+      "If you deployed with SAM, the command also makes the changes that CloudFormation"
+          + " cannot make to existing instances. It tags the addresses and network interfaces,"
+          + " grants the nodes their permissions, and allows traffic between the beacons (the"
+          + " peer link). Run the command again whenever you add an address or a node to"
+          + " cluster.yaml.",
+      "The command updates the backup nodes first, and stops at the first failure. If a"
+          + " previously working beacon rejects the new configuration or fails to store a"
+          + " heartbeat, the command rolls back that beacon's package and configuration.",
+      "The command logs in with 'ssh NODE'. The remote user must be root or have"
+          + " passwordless sudo. The exit code is 1 if the command fails on any node."
     },
     footer = {
       "handoff enroll",
@@ -53,8 +58,9 @@ public final class EnrollCommand extends BaseCommand {
   @Parameters(
       paramLabel = "NODE[=HOST]",
       description =
-          "A node, and its destination for ssh if that is not its name, or the private IP of a"
-              + " pool's member. Default: all.")
+          "A node to enroll. Add =HOST if the SSH destination differs from the node's"
+              + " name. For a member of a pool, the default destination is its private IP."
+              + " Default: all nodes.")
   private List<String> nodes = new ArrayList<>();
 
   @Option(
@@ -67,34 +73,48 @@ public final class EnrollCommand extends BaseCommand {
       names = "--ssm",
       paramLabel = "BUCKET",
       description =
-          "Use AWS Systems Manager instead of ssh. It needs the AWS CLI, and copies the package"
-              + " through this S3 bucket in the nodes' region.")
+          "Use AWS Systems Manager instead of SSH, and copy the package through this S3"
+              + " bucket. The bucket must be in the same region as the nodes. Requires the AWS"
+              + " CLI.")
   private @Nullable String bucket;
 
   @Option(
       names = "--packages",
       paramLabel = "DIR",
-      description = "The folder with the beacon's packages. Default: those of this command.")
+      description =
+          "The directory that contains the beacon packages. Default: the packages that"
+              + " came with this command.")
   private @Nullable Path packages;
+
+  @Option(
+      names = "--rollback",
+      description =
+          "Install the beacon version that matches this command, even if the deployed"
+              + " function is newer. By default, the nodes get the same version as the function.")
+  private boolean rollback;
 
   @Option(
       names = "--remove",
       description =
-          "Remove the beacon. A node that still serves a group is refused. If no node is named, this"
-              + " also undoes --launch-template. After 'handoff destroy' it undoes all that was done for a stack.")
+          "Uninstall the beacon. The command refuses to uninstall it from a node that"
+              + " still serves a group. If you name no node, the command also reverts the changes"
+              + " made by --launch-template. After 'handoff destroy', it also reverts the changes"
+              + " that it made for a SAM stack.")
   private boolean remove;
 
   @Option(
       names = "--overwrite",
       description =
-          "Replace a beacon.yaml that was changed by hand. It is kept as beacon.yaml.edited.")
+          "Replace beacon.yaml even if it was edited manually. The edited file is saved as"
+              + " beacon.yaml.edited.")
   private boolean overwrite;
 
   @Option(
       names = "--launch-template",
       description =
-          "Prepare the later members of each pool instead: add the beacon to a new version of the"
-              + " launch template, and add the lifecycle hooks. No instance is replaced.")
+          "Prepare the future instances of each pool (Auto Scaling group) instead of"
+              + " enrolling the running nodes. This adds the beacon to a new version of the"
+              + " launch template, and adds the lifecycle hooks. No instance is replaced.")
   private boolean launchTemplate;
 
   @Option(
@@ -105,9 +125,15 @@ public final class EnrollCommand extends BaseCommand {
 
   private final CloudAccount.Opener accounts;
   private final Map<String, String> environment;
+  private final String version;
 
   /** Creates the command. The environment's variables are passed to ssh and the AWS CLI. */
   public EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment) {
+    this(accounts, environment, Artifacts.version());
+  }
+
+  EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment, String version) {
+    this.version = version;
     this.accounts = accounts;
     this.environment = Map.copyOf(environment);
   }
@@ -117,6 +143,10 @@ public final class EnrollCommand extends BaseCommand {
     if (launchTemplate && (remove || !nodes.isEmpty())) {
       throw new InvalidInputException(
           "--launch-template takes no nodes. To undo it, run 'handoff enroll --remove' without it.");
+    }
+    if (rollback && (remove || launchTemplate)) {
+      throw new InvalidInputException(
+          "--rollback cannot be combined with --remove or --launch-template. 'handoff manual upgrade' has the steps of a rollback.");
     }
     ClusterSpec declared = spec();
     if (SamConfig.isIn(directory)) {
@@ -231,12 +261,33 @@ public final class EnrollCommand extends BaseCommand {
     return new SsmShell(bucket, deployment.region(), environment);
   }
 
-  /** The installation decides the version, so a colleague's older command downgrades nothing. */
-  private BeaconPackages packages(DeploymentFile deployment) {
+  /**
+   * The installation decides the version, so a colleague's older command downgrades nothing by
+   * accident.
+   */
+  private BeaconPackages packages(DeploymentFile deployment) throws InvalidInputException {
+    if (rollback && isOlder(deployment.version(), version)) {
+      throw new InvalidInputException(
+          "this command is version %s, and a beacon must not be newer than the function, which is %s. Run --rollback with the command of the version that you want to return to."
+              .formatted(version, deployment.version()));
+    }
+    if (!rollback && packages == null && isOlder(version, deployment.version())) {
+      throw new InvalidInputException(
+          "the function is version %s, but this command has the beacons of %s. Install the newer command, or add --rollback to downgrade the beacons."
+              .formatted(deployment.version(), version));
+    }
     Path home = Path.of(System.getProperty("handoff.home", ""));
     return new BeaconPackages(
         packages == null ? Artifacts.folder(home, "infra/release") : packages,
-        deployment.version());
+        rollback ? version : deployment.version());
+  }
+
+  private static boolean isOlder(String one, String other) {
+    try {
+      return Version.parse(one).compareTo(Version.parse(other)) < 0;
+    } catch (IllegalArgumentException _) {
+      return false; // A command that runs from class files has no version number.
+    }
   }
 
   /** A node's output may have control characters, which must not reach the terminal. */

@@ -1,4 +1,8 @@
-/** {@code handoff enroll}: installs the beacon on the nodes, or removes it. */
+/**
+ * {@code handoff enroll}: installs the beacon on the nodes, or removes it.
+ *
+ * <p>Start reading at {@code EnrollCommand}.
+ */
 @NullMarked
 package dev.handoff.commands.enroll;
 

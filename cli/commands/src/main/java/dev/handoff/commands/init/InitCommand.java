@@ -29,12 +29,15 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "init",
     description = {
-      "Write a spec, and Terraform or SAM, for existing instances.",
-      "On a terminal, the command asks for what the options leave open. It looks up instances"
-          + " and addresses with your credentials and changes nothing in the account.",
-      "It writes cluster.yaml, the files for Terraform or SAM and the folder vendor, and prints the"
-          + " commands to run next. Only --upgrade overwrites files. The exit code is 1 if an"
-          + " import is incomplete."
+      "Generate a spec and deployment files for existing instances.",
+      "In a terminal, the command prompts for any setting that you do not give as an"
+          + " option. It uses your credentials to look up instances and addresses, and changes"
+          + " nothing in your cloud account.",
+      "The command writes the spec (cluster.yaml), the Terraform or SAM files, and a"
+          + " directory named vendor with the modules and the function. It then prints the"
+          + " commands to run next.",
+      "Existing files are overwritten only with --upgrade. The exit code is 1 if an"
+          + " imported configuration could not be converted completely."
     },
     footer = {
       "handoff init --output web",

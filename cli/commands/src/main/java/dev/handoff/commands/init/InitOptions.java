@@ -11,7 +11,10 @@ import picocli.CommandLine.Option;
 /** The answers that were given on the command line. An empty value means no answer. */
 final class InitOptions {
 
-  @Option(names = "--cloud", paramLabel = "aws|oci", description = "The cloud of the instances.")
+  @Option(
+      names = "--cloud",
+      paramLabel = "aws|oci",
+      description = "The cloud that the instances run in.")
   String cloud = "";
 
   @Option(
@@ -19,32 +22,38 @@ final class InitOptions {
       split = ",",
       paramLabel = "NAME[=INSTANCE]",
       description =
-          "A node. Repeat this for each one. If its instance has another name, add that name"
-              + " or the instance ID. On AWS, the name of one Auto Scaling group makes it a pool.")
+          "The name of a node. Repeat the option for each node. If the instance has a"
+              + " different name, add the instance's name or ID after the equals sign. On AWS,"
+              + " you can instead name one Auto Scaling group to use its instances as a pool of"
+              + " nodes.")
   List<String> nodes = new ArrayList<>();
 
   @Option(
       names = "--address",
       paramLabel = "KIND",
       description =
-          "The kind of address: elastic-ip (AWS), public-ip (Oracle Cloud), private-ip or route."
-              + " nat-gateway: a public address and the default route, for a NAT that keeps its connections.")
+          "The kind of address to fail over: elastic-ip (AWS), public-ip (Oracle Cloud),"
+              + " private-ip, route or nat-gateway. Choose nat-gateway for NAT instances that"
+              + " keep their connections in a failover. It moves a public address together with"
+              + " the default route.")
   String address = "";
 
   @Option(
       names = "--ip",
       paramLabel = "ADDRESS",
       description =
-          "The address to protect: a public IP or its ID, a private IP, or the destination of"
-              + " a route. Default for a public IP: the only one that the nodes have.")
+          "The address to fail over: a public IP or its ID, a private IP, or the"
+              + " destination of a route. You can omit a public IP if the nodes have only one"
+              + " between them.")
   String ip = "";
 
   @Option(
       names = "--private-ip",
       paramLabel = "ADDRESS",
       description =
-          "Oracle Cloud: the secondary private IP on which a public-ip moves. Default: the one that"
-              + " has it now, or else the last free one of the subnet.")
+          "Oracle Cloud only: the secondary private IP that carries the public IP from"
+              + " node to node. Default: the secondary private IP that has the public IP now, or"
+              + " else the last free address in the subnet.")
   String privateIp = "";
 
   @Option(
@@ -52,8 +61,8 @@ final class InitOptions {
       split = ",",
       paramLabel = "BLOCK",
       description =
-          "A route that moves together with a public address, such as that to the network behind a"
-              + " VPN gateway. Can be repeated.")
+          "The destination CIDR block of a route that moves together with a public"
+              + " address, for example the network behind a VPN gateway. Can be repeated.")
   List<String> routes = new ArrayList<>();
 
   @Option(
@@ -66,30 +75,38 @@ final class InitOptions {
   @Option(
       names = "--service",
       paramLabel = "UNIT",
-      description = "A systemd unit that runs with the address, or none. Can be repeated.")
+      description =
+          "The systemd unit of a service behind the address, or 'none' if there is no"
+              + " service. Can be repeated.")
   List<String> services = new ArrayList<>();
 
   @Option(
       names = "--port",
       paramLabel = "PORT",
       description =
-          "The port of the last service, or none. The other nodes check it, and so does its own node at 127.0.0.1, except for HAProxy."
-              + " PORT/udp is not checked. A VPN's port is UDP unless you write PORT/tcp.")
+          "The health check port of the last service that you named, or 'none'. The other"
+              + " nodes check this port over the network. The node that runs the service also"
+              + " checks it at 127.0.0.1, unless the service is HAProxy. UDP ports (PORT/udp) are"
+              + " not checked. A VPN's port counts as UDP unless you write PORT/tcp.")
   String port = "";
 
   @Option(
       names = "--tunnel-check",
+      split = ",",
       paramLabel = "HOST:PORT",
       description =
-          "For a VPN's unit: a TCP port behind the tunnel that its owner checks, or none.")
-  String tunnelCheck = "";
+          "For a VPN service: a host and TCP port on the far side of the tunnel for the"
+              + " active node to check, or 'none'. Repeat the option for up to five hosts. The"
+              + " check passes if at least one host answers.")
+  List<String> tunnelChecks = new ArrayList<>();
 
   @Option(
       names = "--elected-by",
       paramLabel = "WHO",
       description =
-          "For a database's unit: who elects the primary. patroni, sentinel, hand (Redis), or the"
-              + " path of your check that passes on the primary. none: only the owner runs the unit.")
+          "For a database service: how the primary is chosen. Use 'patroni', 'sentinel',"
+              + " 'hand' (you promote Redis manually), or the path of your own check that passes"
+              + " only on the primary. With 'none', the database runs only on the active node.")
   String electedBy = "";
 
   @Option(
@@ -101,27 +118,31 @@ final class InitOptions {
   @Option(
       names = "--email",
       paramLabel = "ADDRESS",
-      description = "Send alerts to this address. Can be repeated.")
+      description = "Send alerts to this email address. Can be repeated.")
   List<String> emails = new ArrayList<>();
 
   @Option(
       names = "--sam",
       description =
-          "AWS: write files for 'sam deploy' instead of Terraform. A pool needs Terraform.")
+          "AWS only: write files for 'sam deploy' instead of Terraform. You cannot use"
+              + " this option with a pool (an Auto Scaling group).")
   boolean sam;
 
   @Option(
       names = "--state-bucket",
       paramLabel = "BUCKET",
       description =
-          "AWS: keep Terraform's state in this S3 bucket in the nodes' region, to share it with"
-              + " colleagues. Default: only on this machine.")
+          "AWS only: store the Terraform state in this S3 bucket, so that colleagues can"
+              + " share it. The bucket must be in the same region as the nodes. By default, the"
+              + " state is stored on this machine.")
   String stateBucket = "";
 
   @Option(
       names = "--add-cluster",
       paramLabel = "NAME",
-      description = "Add a cluster to the installation in the directory, as clusters/NAME.")
+      description =
+          "Add another cluster to an existing installation. Its files are written to the"
+              + " subdirectory clusters/NAME.")
   String addedCluster = "";
 
   @Option(
@@ -141,24 +162,28 @@ final class InitOptions {
       names = "--compartment",
       paramLabel = "OCID",
       description =
-          "Oracle Cloud: the compartment of the instances. For the root compartment, the tenancy's OCID.")
+          "Oracle Cloud only: the compartment that contains the instances. For the root"
+              + " compartment, give the OCID of the tenancy.")
   String compartment = "";
 
   @Option(
       names = "--image",
       paramLabel = "IMAGE",
-      description = "Oracle Cloud: the image of the function in OCIR.")
+      description =
+          "Oracle Cloud only: the function's container image in the Container Registry"
+              + " (OCIR).")
   String image = "";
 
   @Option(
       names = "--offline",
-      description = "Do not read the account. Write placeholders for unknown IDs.")
+      description = "Do not contact the cloud. Write placeholders for unknown IDs.")
   boolean offline;
 
   @Option(
       names = "--upgrade",
       description =
-          "Only replace the folder vendor with the modules and the function of this version.")
+          "Replace the vendor directory with the modules and the function of this Handoff"
+              + " version. Your other files do not change.")
   boolean upgrade;
 
   @Option(
@@ -201,7 +226,8 @@ final class InitOptions {
           "CloudFormation keeps the state of a stack; remove --state-bucket");
     }
     if (pacemaker != null
-        && !((address + port + tunnelCheck + electedBy).isEmpty()
+        && !((address + port + electedBy).isEmpty()
+            && tunnelChecks.isEmpty()
             && services.isEmpty()
             && routes.isEmpty())) {
       throw new InvalidInputException(

@@ -10,7 +10,7 @@ enum KnownServer {
       "",
       "2s",
       """
-      # HAProxy's worker must answer 'show info' on its stats socket. A hang fails that; dead backends, TLS and a full maxconn do not.
+      # Sends 'show info' to the stats socket to detect a hang. Dead backends, TLS and reaching maxconn do not affect this check.
       monitor: {haproxy: {}, interval: 1s}
       """),
   NGINX(
@@ -39,11 +39,11 @@ enum KnownServer {
   APACHE(
       List.of("apache2", "httpd"),
       "80",
-      "",
+      "10s",
       """
       # Apache itself refuses this path, also on a TLS port, so a hang fails the check and a dead backend does not.
-      # A full MaxRequestWorkers fails it too.
-      monitor: {http: {url: "http://127.0.0.1:PORT/%00", status: 400-499}, interval: 5s}
+      # At MaxRequestWorkers the check waits in the queue with the clients, so it gets one long attempt.
+      monitor: {http: {url: "http://127.0.0.1:PORT/%00", status: 400-499}, interval: 5s, timeout: 30s, fall: 1}
       """),
   POSTFIX(
       List.of("postfix", "postfix@-"),
@@ -87,7 +87,7 @@ enum KnownServer {
    * Creates a server.
    *
    * @param usualPort empty if there is none, or the check needs none
-   * @param stopTimeout empty for a server with state, which a kill could damage
+   * @param stopTimeout empty to keep the default, for a server that an early kill could damage
    */
   KnownServer(List<String> units, String usualPort, String stopTimeout, String monitor) {
     this.units = units;
@@ -107,7 +107,16 @@ enum KnownServer {
 
   /** Returns whether the server keeps no state of its own, and so can run on all nodes at once. */
   boolean isStateless() {
-    return !stopTimeout.isEmpty();
+    return switch (this) {
+      case HAPROXY, NGINX, UNBOUND, OTHER_PROXY -> true;
+      // Apache often runs the application itself, with its sessions and uploads.
+      case APACHE, POSTFIX, MYSQL, OTHER -> false;
+    };
+  }
+
+  /** Returns whether the server's check only opens a connection, and expects no answer. */
+  boolean isOnlyConnectedTo() {
+    return monitor.equals(CONNECT);
   }
 
   boolean needsPort() {
@@ -127,16 +136,16 @@ enum KnownServer {
   String yaml(String port, boolean mayRunEverywhere) {
     String check = needsPort() && port.isEmpty() ? UNCHECKED : monitor.replace("PORT", port);
     String stop =
-        isStateless()
+        !stopTimeout.isEmpty()
             ? "# A server that hangs is killed after this time.\nstop-timeout: %s\n"
                 .formatted(stopTimeout)
             : "";
     String runs =
-        "# With this line it runs on all nodes. Without it, it is stopped on the backup.\n"
+        "# Run the service on all nodes. By default, it is stopped on the backup.\n"
             + (mayRunEverywhere && isStateless()
                 ? """
                 runs: everywhere
-                # The first failure moves the address. The server is restarted, and can take over again once it has passed for a minute.
+                # Fail over on the first failure. The service is restarted, and can take over again after being healthy for a minute.
                 migration-threshold: 1
                 """
                 : "# runs: everywhere\n");

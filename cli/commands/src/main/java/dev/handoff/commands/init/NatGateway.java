@@ -58,7 +58,7 @@ final class NatGateway {
             sudo /usr/lib/handoff-beacon/nat/setup %s %s\
         """
             .formatted(INSIDE, addresses),
-        "After that, open the nodes' %s for their clients, for UDP port 3780 between them, and for TCP and UDP ports 8192-65535 from anywhere. Without the last, connections may not survive a failover."
+        "After that, open the nodes' %s for their clients, for UDP port 3780 between them, and from anywhere for ICMP type 3 and for TCP and UDP ports 8192-65535. Without that port range, connections may not survive a failover."
             .formatted(cloud == CloudName.aws ? "security group" : "network with stateless rules"));
   }
 }

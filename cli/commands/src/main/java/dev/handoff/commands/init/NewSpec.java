@@ -28,11 +28,18 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
       """;
   private static final String OUTSIDE =
 """
-# The other nodes connect to this port as a client would. It counts once it has passed.
+# The other nodes test this port as clients. Failures count after the first success.
 outside-check: {tcp: PORT}
 """;
   private static final String SOURCE =
-      "\n# The gateway begins the tunnel, so its packets must leave from this IP.\nsource: true";
+      "\n# The other end of the tunnel expects the gateway's packets to come from this IP.\nsource: true";
+
+  private static final String SOURCE_ON_AWS =
+      "The address has 'source: true', so the owner sends from it. In a public subnet, bind an Elastic IP to that private IP, or the owner's programs cannot reach the internet.";
+  private static final String UDP_REPLIES =
+      "A UDP server that listens on all addresses may reply from the node's own IP, and clients reject such replies. Bind it to the floating IP, or give the address 'source: true' in cluster.yaml.";
+  private static final String RUNS_A_CONTAINER =
+      " runs a container, give it an 'http' monitor in cluster.yaml. Docker and Podman hold a published port open even when nothing answers behind it, so a 'tcp' check would pass.";
 
   private static final String FIREWALL =
       "If the nodes run a host firewall, allow UDP port "
@@ -58,7 +65,7 @@ outside-check: {tcp: PORT}
     Moving address = address(nat ? publicKind() : kind);
     List<String> units = nat ? List.of() : units();
     boolean tunnel = units.stream().anyMatch(Tunnel::isUnit);
-    if (!tunnel && !options.tunnelCheck.isEmpty()) {
+    if (!tunnel && !options.tunnelChecks.isEmpty()) {
       throw new InvalidInputException(
           "--tunnel-check needs a --service such as wg-quick@wg0 or strongswan");
     }
@@ -94,12 +101,18 @@ outside-check: {tcp: PORT}
             .formatted(
                 Draft.scalar(cluster),
                 nodes,
-                (address.yaml() + (tunnel && address.isCarried() ? SOURCE : "")).indent(8),
+                (address.yaml() + (tunnel && address.hasPrivateIp() ? SOURCE : "")).indent(8),
                 (routes + services.yaml()).indent(6)
                     + (checked ? OUTSIDE.replace("PORT", services.port()).indent(4) : ""),
                 linked ? LINK : "",
                 services.follows().indent(4));
     List<String> notes = new ArrayList<>(linked ? List.of(FIREWALL) : List.of());
+    if (address.hasPrivateIp() && tunnel && cloud == CloudName.aws) {
+      notes.add(SOURCE_ON_AWS);
+    }
+    if (address.hasPrivateIp() && !tunnel && options.port.endsWith("/udp")) {
+      notes.add(UDP_REPLIES);
+    }
     notes.addAll(services.notes());
     return Draft.of(text, notes, true);
   }
@@ -194,9 +207,9 @@ outside-check: {tcp: PORT}
   /**
    * The address of the group.
    *
-   * @param isCarried whether it is a public IP on a secondary private IP, which moves with it
+   * @param hasPrivateIp whether a private IP moves, by itself or with the public IP that it carries
    */
-  private record Moving(String yaml, boolean isCarried) {}
+  private record Moving(String yaml, boolean hasPrivateIp) {}
 
   private Moving address(String kind) throws InvalidInputException, IOException {
     if (kind.equals("public-ip")) {
@@ -213,7 +226,7 @@ outside-check: {tcp: PORT}
                   text -> privateIp("address", text));
           default -> route();
         };
-    return new Moving("type: " + kind + "\n" + fields, false);
+    return new Moving("type: " + kind + "\n" + fields, kind.equals("private-ip"));
   }
 
   /** On a private IP of its own, the address leaves each node the public IP that its beats use. */
@@ -347,9 +360,15 @@ outside-check: {tcp: PORT}
             "%s is checked on port %s of 127.0.0.1. If it does not listen there, correct its 'monitor' in cluster.yaml."
                 .formatted(unit, checked));
       }
+      if (Tunnel.isUnit(unit)) {
+        notes.addAll(Tunnel.notes(unit));
+      } else if (server.isOnlyConnectedTo() && database.filter(d -> d.includes(unit)).isEmpty()) {
+        // A unit's name does not show whether it runs a container: a quadlet can have any name.
+        notes.add("If " + unit + RUNS_A_CONTAINER);
+      }
       String keys =
           Tunnel.isUnit(unit)
-              ? Tunnel.yaml(options.tunnelCheck, prompter)
+              ? Tunnel.yaml(unit, String.join(",", options.tunnelChecks), prompter)
               : server.yaml(checked, mayRunEverywhere);
       yaml.append(
               "%s:\n  type: systemd\n  unit: %s\n"

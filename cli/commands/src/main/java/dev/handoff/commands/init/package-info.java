@@ -1,4 +1,8 @@
-/** {@code handoff init}: writes the spec and the Terraform files for existing instances. */
+/**
+ * {@code handoff init}: writes the spec and the Terraform or SAM files for existing instances.
+ *
+ * <p>Start reading at {@code InitCommand}.
+ */
 @NullMarked
 package dev.handoff.commands.init;
 

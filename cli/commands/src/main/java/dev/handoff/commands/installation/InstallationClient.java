@@ -62,14 +62,14 @@ public final class InstallationClient implements ClusterClient {
             ? apply.withSpec(withTopic(apply.spec()))
             : given;
     String cluster =
-        named == null && command instanceof OperatorCommand.Apply(var spec, _, _)
+        named == null && command instanceof OperatorCommand.Apply(var spec, _, _, _)
             ? spec.cluster()
             : cluster();
-    if (command instanceof OperatorCommand.Apply(var spec, _, _)) {
+    if (command instanceof OperatorCommand.Apply(var spec, _, _, _)) {
       TakenNodes.refuse(installation, spec);
     }
     String note =
-        command instanceof OperatorCommand.Apply(var spec, _, _)
+        command instanceof OperatorCommand.Apply(var spec, _, _, _)
                 && installation instanceof OciInstallation
             ? checkCaseClash(spec.cluster())
             : "";

@@ -1,4 +1,9 @@
-/** Reads from EC2 what the preflight needs to know about a spec's network. */
+/**
+ * Reads the network configuration from EC2 for the preflight check, which verifies that a spec's
+ * addresses can move to its nodes.
+ *
+ * <p>Start reading at {@code Ec2Network}.
+ */
 @NullMarked
 package dev.handoff.commands.network;
 

@@ -1,4 +1,9 @@
-/** Prepares an Auto Scaling group: its members, its launch template and its hooks. */
+/**
+ * Prepares an Auto Scaling group for use as a pool of nodes. This covers its instances, launch
+ * template and lifecycle hooks.
+ *
+ * <p>Start reading at {@code PoolSetup}.
+ */
 @NullMarked
 package dev.handoff.commands.pool;
 

@@ -87,12 +87,16 @@ public record SamConfig(String stack, String region) {
     [default.global.parameters]
     stack_name = "%s"
     template_file = "vendor/template.yaml"
+    # With a folder of its own in SAM's bucket, deleting this stack does not delete the code of another one.
+    s3_prefix = "%1$s"
     %s
     [default.deploy.parameters]
     capabilities = "CAPABILITY_NAMED_IAM"
     resolve_s3 = true
     fail_on_empty_changeset = false
     # vendor/template.yaml describes these parameters, and has more.
+    # If you delete a line, the stack keeps that parameter's last value. To reset a parameter, set it to its
+    # default, such as "Fence=false". Write an empty value with both kinds of quotes: 'AlertEmail=""'.
     parameter_overrides = [
     %s]
     """

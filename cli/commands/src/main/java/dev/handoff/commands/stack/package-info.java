@@ -1,4 +1,9 @@
-/** An installation that SAM deploys: its configuration, and what a stack cannot do by itself. */
+/**
+ * Supports installations deployed with AWS SAM. Reads the SAM configuration and performs the setup
+ * steps that the CloudFormation stack cannot.
+ *
+ * <p>Start reading at {@code StackSetup}.
+ */
 @NullMarked
 package dev.handoff.commands.stack;
 

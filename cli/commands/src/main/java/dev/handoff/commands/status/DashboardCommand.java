@@ -19,10 +19,11 @@ import picocli.CommandLine.Option;
     name = "dashboard",
     description = {
       "Show a cluster live in your browser.",
-      "The page shows where each group runs and why, the heartbeats, and the last day."
-          + " With several clusters, it begins with their list."
-          + " It is read-only and uses your credentials. Only this machine can reach it. Press"
-          + " Ctrl-C to stop it."
+      "The dashboard shows where each group runs and why, the heartbeats of the nodes, and"
+          + " the events of the last 24 hours. If there are several clusters, it opens with a"
+          + " list of them.",
+      "The dashboard is read-only, uses your credentials, and is reachable only from this"
+          + " machine. Press Ctrl-C to stop it."
     },
     footer = "handoff dashboard --deployment deployment.json")
 public final class DashboardCommand extends BaseCommand {

@@ -30,7 +30,9 @@ public final class ExplainCommand extends BaseCommand {
   @Parameters(paramLabel = "GROUP", description = "A group, or one of its resources.")
   private String group = "";
 
-  @Option(names = "--scores", description = "Also print the score of each node, with its terms.")
+  @Option(
+      names = "--scores",
+      description = "Also print the placement score of each node, and how it was calculated.")
   private boolean scores;
 
   @Option(names = "--json", description = "Print one JSON object.")

@@ -70,8 +70,8 @@ public final class HistoryCommand extends BaseCommand {
       names = "--since",
       paramLabel = "WHEN",
       description =
-          "Show only newer entries. Give an age such as 30m, 12h or 7d, or a time such as"
-              + " 2026-01-31T12:00:00Z.")
+          "Show only entries after this point in time. Give an age such as 30m, 12h or 7d,"
+              + " or a time such as 2026-01-31T12:00:00Z.")
   private @Nullable String since;
 
   @Option(names = "--json", description = "Print one JSON object per line.")

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     name = "report",
     description = {
       "Write an HTML report of a failover.",
-      "The report has the cause, a timeline, the state of each node, the decision and"
+      "The report has the cause, a timeline, the state of each node and"
           + " the alerts. By default it covers the last failover."
     },
     footer = "handoff report web --output failover.html")
@@ -40,7 +40,9 @@ public final class ReportCommand extends BaseCommand {
   @Option(
       names = "--epoch",
       paramLabel = "NUMBER",
-      description = "The number of the handover, as 'handoff history --json' shows it.")
+      description =
+          "The failover or move to report on. Find its epoch number with 'handoff history"
+              + " --json'.")
   private @Nullable Long epoch;
 
   @Option(

@@ -31,10 +31,12 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Show the health of a cluster and where its addresses are.",
-      "The command also shows which nodes could take over, failure counts, moves and"
-          + " bans. If there are several clusters and none is chosen, it prints one line for each.",
-      "Lines are marked '+' (healthy), '~' (moving), '!' (warning) or 'x' (failure)."
-          + " The exit code is 1 while a group is not known to be served, unless the spec stops it."
+      "The output also includes the nodes that could take over, the failure counts, and"
+          + " any manual moves and bans. If there are several clusters and you have not selected"
+          + " one, the command prints one line per cluster.",
+      "Lines are marked '+' (healthy), '~' (moving), '!' (warning) or 'x' (failure). The"
+          + " exit code is 1 if any group is out of service or its state is unknown. Groups that"
+          + " you have stopped in the spec do not count."
     },
     footer = "handoff status --deployment deployment.json --watch")
 public final class StatusCommand extends BaseCommand {
@@ -48,7 +50,9 @@ public final class StatusCommand extends BaseCommand {
   @Option(names = "--watch", description = "Refresh every second until you press q or Ctrl-C.")
   private boolean watch;
 
-  @Option(names = "--all", description = "Print one line per cluster, the worst first.")
+  @Option(
+      names = "--all",
+      description = "Print one line per cluster, starting with the least healthy.")
   private boolean all;
 
   @Option(names = "--json", description = "Print one line of JSON per cluster.")

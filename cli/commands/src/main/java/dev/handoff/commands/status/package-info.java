@@ -1,4 +1,8 @@
-/** The commands that show a cluster: status, history, explain, failcount, dashboard, report. */
+/**
+ * The commands that show a cluster: status, history, explain, failcount, dashboard, report.
+ *
+ * <p>Start reading at {@code StatusCommand}.
+ */
 @NullMarked
 package dev.handoff.commands.status;
 

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
     name = "validate",
     description = {
       "Check a cluster spec or a lab scenario for errors.",
-      "Each error comes with its line and column. The command needs no account. The"
-          + " exit code is 1 if the spec is valid but still has placeholders."
+      "The command reports each error with its line and column, and needs no cloud"
+          + " account. The exit code is 1 if the spec is valid but still contains placeholders."
     },
     footer = "handoff validate cluster.yaml")
 public final class ValidateCommand extends BaseCommand {

@@ -1,4 +1,4 @@
-/** {@code handoff validate}. */
+/** Implements {@code handoff validate}, which checks a spec or a lab scenario for errors. */
 @NullMarked
 package dev.handoff.commands.validate;
 

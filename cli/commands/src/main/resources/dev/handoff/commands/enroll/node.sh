@@ -83,7 +83,7 @@ install_package() {
       case $1 in *.noarch.rpm) unused= ;; *) unused='--disablerepo=*' ;; esac
       if ! output=$(LC_ALL=C dnf "$verb" --assumeyes ${unused:+"$unused"} "$1" 2>&1); then
         case $output in *'not signed'* | *'GPG check FAILED'*)
-          fail "this machine installs only signed packages: sign the rpm by 'rpmsign --addsign' with a key that it has imported, or set localpkg_gpgcheck=0 in /etc/dnf/dnf.conf" ;;
+          fail "this machine installs only signed packages: import the release's key and give --packages a folder with the release's rpm files, or sign your own build by 'rpmsign --addsign'; as a last resort, set localpkg_gpgcheck=0 in /etc/dnf/dnf.conf" ;;
         esac
         fail "dnf failed: $(echo "$output" | tail -n 15)"
       fi

@@ -51,6 +51,8 @@ module "node" {
   link       = each.value.linked ? { vpc_id = data.aws_subnet.first[each.key].vpc_id, port = each.value.link_port } : null
 
   package_files = [for file in local.package_files : file if length(each.value.pools) > 0]
+
+  permissions_boundary = module.handoff.permissions_boundary
 }
 
 data "aws_subnet" "first" {

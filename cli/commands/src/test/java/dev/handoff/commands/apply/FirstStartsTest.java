@@ -62,7 +62,7 @@ final class FirstStartsTest {
   void withoutATerminalTheWaysOnAreNamed() {
     assertThrows(ClusterClientException.class, () -> settle(null));
 
-    for (String way : List.of("runs: everywhere", "follows", "by hand", "--yes")) {
+    for (String way : List.of("runs: everywhere", "follows", "manually", "--yes")) {
       assertTrue(screen.toString().contains(way), screen::toString);
     }
   }

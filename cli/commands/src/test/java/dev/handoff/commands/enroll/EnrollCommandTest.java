@@ -49,6 +49,7 @@ final class EnrollCommandTest {
   @TempDir private Path folder = Path.of("");
   private final StringWriter output = new StringWriter();
   private String deployed = "web";
+  private String commandVersion = "1.0";
 
   @BeforeEach
   void hasAPackage() throws IOException {
@@ -120,6 +121,36 @@ final class EnrollCommandTest {
     assertEquals(List.of("a inspect", "b inspect", "b remove_beacon"), calls());
   }
 
+  @Test
+  void aRollbackInstallsTheOlderVersionOfTheCommand() throws IOException {
+    commandVersion = "0.9";
+    Files.writeString(folder.resolve("handoff-beacon_0.9_amd64.deb"), "older");
+
+    assertEquals(ExitCode.DONE, enroll(UP_TO_DATE, "--rollback"), output::toString);
+
+    assertTrue(output.toString().contains("a: installing handoff-beacon_0.9_"), output::toString);
+  }
+
+  @Test
+  void anOlderCommandDowngradesNothingByDefault() throws IOException {
+    commandVersion = "0.9";
+    Files.writeString(folder.resolve("handoff-beacon_0.9_amd64.deb"), "older");
+
+    assertEquals(ExitCode.DONE, enroll(UP_TO_DATE), output::toString);
+
+    assertFalse(output.toString().contains("installing"), output::toString);
+  }
+
+  @Test
+  void aRollbackRefusesBeaconsThatAreNewerThanTheFunction() throws IOException {
+    commandVersion = "1.1";
+
+    enroll("", "--rollback");
+
+    assertTrue(output.toString().contains("must not be newer than the function"), output::toString);
+    assertFalse(Files.exists(folder.resolve("calls")));
+  }
+
   private List<String> calls() throws IOException {
     return Files.readAllLines(folder.resolve("calls"));
   }
@@ -146,7 +177,8 @@ final class EnrollCommandTest {
             (_, _, _) ->
                 new Ec2Inventory(
                     Region.EU_WEST_1, _ -> nowhere, AnonymousCredentialsProvider.create()),
-            Map.of());
+            Map.of(),
+            commandVersion);
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.addAll(List.of("--directory=" + folder, "--packages=" + folder, "--ssh=sh " + ssh));
     return new CommandLine(command)

@@ -30,6 +30,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,6 +97,7 @@ final class InitCommandTest {
     "--address elastic-ip --service mysql --elected-by sentinel, expected: one of",
     "--address elastic-ip --service mysql --service redis, several databases",
     "--address elastic-ip --tunnel-check a:1, needs a --service such as",
+    "--address elastic-ip --service ipsec --tunnel-check a:1 --tunnel-check b, expected: HOST:PORT",
     "--node a, given twice",
     "--node $(reboot), is not valid",
     "--image x, only to --cloud oci",
@@ -438,7 +440,7 @@ final class InitCommandTest {
   @CsvSource({"wireguard, wg-quick@wg0, 51820", "strongswan, strongswan, 4500"})
   void aVpnGatewayGetsTheGroupOfItsRecipe(String recipe, String unit, int port) throws Exception {
     init(
-        "--cloud aws --node a,b --address elastic-ip --route 192.168.50.0/24 --tunnel-check 192.168.50.1:443 --service %s --port %d"
+        "--cloud aws --node a,b --address elastic-ip --route 192.168.50.0/24 --tunnel-check 192.168.50.1:443,192.168.50.2:443 --service %s --port %d"
             .formatted(unit, port));
 
     Path file = Path.of("../../infra/examples", recipe, "cluster.yaml");
@@ -465,6 +467,82 @@ final class InitCommandTest {
     assertEquals(
         List.of("10.8.0.0/24", "10.9.0.1/32"),
         addresses.stream().skip(1).map(Address::displayName).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "aws, openvpn-server@vpn, true, true",
+    "aws, wg-quick@wg0, true, true",
+    "oci, strongswan, true, false",
+    "aws, haproxy, false, false"
+  })
+  void onlyATunnelSendsFromItsPrivateIp(String cloud, String unit, boolean source, boolean noted)
+      throws Exception {
+    init(
+        "--node a,b --address private-ip --ip 10.0.0.5/24 --cloud " + cloud + " --service " + unit);
+
+    Address address = spec().addresses().findFirst().orElseThrow();
+    assertEquals(source, assertInstanceOf(Address.PrivateIp.class, address).source());
+    assertEquals(noted, printed().contains("bind an Elastic IP"), out::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a:1, 2", "'a:1,[2001:db8::1]:2 --tunnel-check c:3', 3"})
+  void theHostsBehindATunnelShareOneMonitorWithTimeForEach(String hosts, int seconds)
+      throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service ipsec --tunnel-check " + hosts);
+
+    List<Monitor> monitors = spec().groups().getFirst().services().getLast().monitors();
+    assertEquals(
+        List.of(Duration.ofSeconds(seconds)), monitors.stream().map(Monitor::timeout).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"strongswan, true", "strongswan-swanctl.service, true", "strongswan-starter, false"})
+  void swanctlIsAllowedAsACheckWhereTheUnitUsesIt(String unit, boolean allowed) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service " + unit);
+
+    String variables = Files.readString(folder.resolve("terraform.tfvars"));
+    assertEquals(allowed, variables.contains("[\"/usr/sbin/swanctl\", \"--stats\"]"), variables);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"apache2", "httpd.service"})
+  void apachesCheckWaitsInItsQueue(String unit) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service " + unit);
+
+    Service apache = spec().groups().getFirst().services().getLast();
+    assertEquals(Duration.ofSeconds(30), apache.monitors().getFirst().timeout());
+    assertNull(apache.monitors().getFirst().retry());
+    assertEquals(Duration.ofSeconds(10), apache.stopTimeout());
+  }
+
+  @Test
+  void apacheRunsOnlyOnTheOwnerAndIsRestartedThereFirst() throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service apache2");
+
+    GroupSpec group = spec().groups().getFirst();
+    assertEquals(Service.Runs.ACTIVE, group.services().getLast().runs());
+    assertEquals(3, group.options("apache2").meta().migrationThreshold().value());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "container-shop --port 80, runs a container, true",
+    "traefik --port 443, runs a container, true",
+    "nginx, runs a container, false",
+    "postgresql --elected-by none, runs a container, false",
+    "openvpn-server@vpn, keepalive, true",
+    "openvpn@office.service, keepalive, true",
+    "openvpn-client@office, keepalive, false",
+    "freeradius --port 1812/udp, A UDP server, true",
+    "wg-quick@wg0 --port 51820/udp, A UDP server, false"
+  })
+  void aPitfallIsPrintedOnlyForTheServicesThatHaveIt(String service, String note, boolean expected)
+      throws Exception {
+    init("--cloud aws --node a,b --address private-ip --ip 10.0.0.5/24 --service " + service);
+
+    assertEquals(expected, printed().contains(note), out::toString);
   }
 
   /** Patroni 3.0.2 was seen to answer 200 with the state "stopping" until its lease ended. */
@@ -526,6 +604,11 @@ final class InitCommandTest {
     words.addAll(List.of("--offline", "--output=" + folder));
     new CommandLine(command).setOut(new PrintWriter(out)).parseArgs(words.toArray(String[]::new));
     return command.call();
+  }
+
+  /** Returns the output as one line. */
+  private String printed() {
+    return out.toString().replaceAll("\\s+", " ");
   }
 
   private ClusterSpec spec() {

@@ -1,4 +1,4 @@
-/** {@code handoff init}: writes the spec and the Terraform files for existing instances. */
+/** Tests of {@code handoff init}. */
 @NullMarked
 package dev.handoff.commands.init;
 

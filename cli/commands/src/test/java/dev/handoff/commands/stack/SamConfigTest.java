@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.handoff.ui.InvalidInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,5 +51,13 @@ final class SamConfigTest {
   private SamConfig read(String text) throws Exception {
     Files.writeString(folder.resolve(SamConfig.FILE), text);
     return SamConfig.read(folder, Map.of());
+  }
+
+  @Test
+  void deployAndDeleteUseAFolderOfTheStacksOwn() throws Exception {
+    String text = new SamConfig("web", "eu-west-1").text(Map.of());
+
+    assertEquals(
+        "web", new TomlMapper().readTree(text).at("/default/global/parameters/s3_prefix").asText());
   }
 }

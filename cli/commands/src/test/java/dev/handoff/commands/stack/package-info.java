@@ -1,4 +1,4 @@
-/** Tests of what reads the files of SAM. */
+/** Tests of the code that reads SAM configuration files. */
 @NullMarked
 package dev.handoff.commands.stack;
 

@@ -1,4 +1,8 @@
-/** Reads CIB XML. */
+/**
+ * Reads Pacemaker's XML configuration, the cluster information base (CIB).
+ *
+ * <p>Start reading at {@code ConfigurationReader}.
+ */
 @NullMarked
 package dev.handoff.importer.cib;
 

@@ -46,7 +46,8 @@ public final class SpecWriter {
             + ". Handoff's defaults apply to anything that is not written here.");
     lines.add("# 'fill in' marks a placeholder, or something that was not carried over.");
     lines.add("# Afterwards: handoff validate FILE");
-    lines.add("# To be notified of moves, add: alerts: {topic: …}");
+    lines.add(
+        "# Alerts go to the installation's topic. To use another one, add: alerts: {topic: …}");
     lines.add("");
     losses(0, "");
   }

@@ -1,4 +1,9 @@
-/** The spec that an import writes, and its remarks. The imports of both tools use it. */
+/**
+ * The output of a Pacemaker or keepalived import: a draft spec, and remarks for the operator to
+ * review.
+ *
+ * <p>Start reading at {@code ImportResult}.
+ */
 @NullMarked
 package dev.handoff.importer.draft;
 

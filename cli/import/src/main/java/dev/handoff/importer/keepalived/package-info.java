@@ -1,4 +1,8 @@
-/** Converts {@code keepalived.conf} and the shell scripts that it names. Nothing is executed. */
+/**
+ * Converts {@code keepalived.conf} and the shell scripts that it names. Nothing is executed.
+ *
+ * <p>Start reading at {@code KeepalivedImport}.
+ */
 @NullMarked
 package dev.handoff.importer.keepalived;
 

@@ -1,6 +1,8 @@
 /**
  * The model of a Pacemaker configuration, common to a CIB and the output of {@code crm configure
  * show} and {@code pcs config}.
+ *
+ * <p>Start reading at {@code Configuration}.
  */
 @NullMarked
 package dev.handoff.importer.model;

@@ -1,4 +1,9 @@
-/** Converts a Pacemaker configuration, however it was read, into a spec. */
+/**
+ * Converts a parsed Pacemaker configuration into a spec. The parsers are in the sibling packages
+ * {@code cib}, {@code crm} and {@code pcs}.
+ *
+ * <p>Start reading at {@code PacemakerImport}.
+ */
 @NullMarked
 package dev.handoff.importer.pacemaker;
 

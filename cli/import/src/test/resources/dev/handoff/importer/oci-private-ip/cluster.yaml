@@ -1,7 +1,7 @@
 # Imported from Pacemaker. Handoff's defaults apply to anything that is not written here.
 # 'fill in' marks a placeholder, or something that was not carried over.
 # Afterwards: handoff validate FILE
-# To be notified of moves, add: alerts: {topic: …}
+# Alerts go to the installation's topic. To use another one, add: alerts: {topic: …}
 
 cluster: vip-failover-test
 defaults:

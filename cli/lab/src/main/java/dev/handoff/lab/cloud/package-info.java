@@ -1,4 +1,9 @@
-/** The lab's own cloud: the controller's ports over an embedded database, and what nodes reach. */
+/**
+ * The lab's emulated cloud. It implements the controller's cloud interfaces and the endpoints that
+ * nodes call.
+ *
+ * <p>Start reading at {@code EmbeddedCloud}.
+ */
 @NullMarked
 package dev.handoff.lab.cloud;
 

@@ -47,10 +47,12 @@ import picocli.CommandLine.Parameters;
     name = "lab",
     description = {
       "Run a cluster on this machine, without a cloud account.",
-      "The lab runs real beacons and services against a simulated cloud. With"
-          + " --scenario it runs the steps of a file and checks the results.",
-      "Without a scenario you cause failures yourself: type 'help' at the prompt. The"
-          + " default limit on moves is then 60 per minute."
+      "The lab runs real beacons (the node agents) and real services against a simulated"
+          + " cloud. With --scenario, the lab runs the steps in a scenario file and checks the"
+          + " results.",
+      "Without a scenario, the lab is interactive and you cause the failures yourself."
+          + " Type 'help' at the prompt to see how. In this mode, the default rate limit is 60"
+          + " moves per minute."
     },
     footer = "handoff lab --dashboard 8421")
 public class LabCommand extends BaseCommand {
@@ -59,8 +61,8 @@ public class LabCommand extends BaseCommand {
       arity = "0..1",
       paramLabel = "SPEC",
       description =
-          "The cluster spec to run. With -, the lab reads it from standard input and shows"
-              + " one failover. Default: the quickstart.")
+          "The cluster spec to run. If you pass a dash (-), the lab reads the spec from"
+              + " standard input and demonstrates one failover. Default: the quickstart cluster.")
   private @Nullable Path specFile;
 
   @Option(names = "--scenario", paramLabel = "FILE", description = "The scenario to run.")
@@ -89,7 +91,7 @@ public class LabCommand extends BaseCommand {
 
   @Option(
       names = "--verbose",
-      description = "Print every step and event, even if the scenario tells a story.")
+      description = "Print every step and event, even if the scenario has its own narration.")
   private boolean verbose;
 
   @Option(names = "--json", description = "Print one JSON object per line.")
@@ -204,7 +206,7 @@ public class LabCommand extends BaseCommand {
       try (LabSession session =
           LabSession.start(first, settings(first.spec(), Set.of()), textReporter)) {
         textReporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
-        screen.run(session.lab());
+        screen.run(session.lab(), session.client());
       }
     }
   }
@@ -215,6 +217,7 @@ public class LabCommand extends BaseCommand {
       reporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
       LineMode.run(
           session.lab(),
+          session.client(),
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
           json ? err()::println : out()::println);
     }

@@ -22,6 +22,7 @@ public final class LabSession implements AutoCloseable {
 
   private final LocalHttpServer server;
   private final Lab lab;
+  private final LabClient client;
   private final LabFile file;
   private final @Nullable DashboardServer page;
   private final Thread shutdownHook = new Thread(this::end, "lab-shutdown");
@@ -57,15 +58,14 @@ public final class LabSession implements AutoCloseable {
     String token = LocalHttpServer.newToken();
     OperatorEndpoint.open(server, lab, token);
     file = LabFile.write(LabFile.directory(), first.spec().cluster(), server.url(), token);
-    page = settings.dashboard() == null ? null : page(settings.dashboard(), token);
+    long pid = ProcessHandle.current().pid();
+    client = new LabClient(new LabFile.Endpoint(first.spec().cluster(), pid, server.url(), token));
+    page = settings.dashboard() == null ? null : page(settings.dashboard());
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
   /** Opens the dashboard as an ordinary lab client. */
-  private DashboardServer page(int port, String token) throws IOException {
-    String cluster = lab.spec().cluster();
-    long pid = ProcessHandle.current().pid();
-    LabClient client = new LabClient(new LabFile.Endpoint(cluster, pid, server.url(), token));
+  private DashboardServer page(int port) throws IOException {
     try {
       return DashboardServer.open(client, port, new SystemTime());
     } catch (IOException e) {
@@ -91,6 +91,11 @@ public final class LabSession implements AutoCloseable {
       notes.add("The page is " + page.address());
     }
     return notes;
+  }
+
+  /** Returns a client of this lab, as the commands use it. */
+  public LabClient client() {
+    return client;
   }
 
   public Lab lab() {

@@ -1,4 +1,8 @@
-/** {@code handoff lab}. */
+/**
+ * Implements {@code handoff lab}, which starts a cluster on the local machine.
+ *
+ * <p>Start reading at {@code LabCommand}.
+ */
 @NullMarked
 package dev.handoff.lab.command;
 

@@ -1,5 +1,8 @@
 /**
- * The loopback network of the lab: an address is a TCP forwarder, a client is a loop of requests.
+ * The lab's network, on loopback. A TCP forwarder stands in for each floating IP, and a client
+ * sends requests continuously to measure downtime.
+ *
+ * <p>Start reading at {@code Forwarder}.
  */
 @NullMarked
 package dev.handoff.lab.net;

@@ -82,6 +82,7 @@ public final class JsonReporter implements LabReporter {
           ClusterEvent.ResourceRecovered _,
           ClusterEvent.WarningRaised _,
           ClusterEvent.WarningCleared _,
+          ClusterEvent.UnknownEvent _,
           ClusterEvent.FallbackBegun _,
           ClusterEvent.FallbackEnded _,
           ClusterEvent.MemberChanged _,

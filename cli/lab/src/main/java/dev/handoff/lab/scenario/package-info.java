@@ -1,4 +1,9 @@
-/** Reads and runs scenarios, and reports them as text or JSON lines. */
+/**
+ * Reads and runs lab scenarios, which are scripts of faults, commands and expected results. Reports
+ * the results as text or JSON lines.
+ *
+ * <p>Start reading at {@code ScenarioPlayer}.
+ */
 @NullMarked
 package dev.handoff.lab.scenario;
 

@@ -1,6 +1,7 @@
 package dev.handoff.lab.screen;
 
 import dev.handoff.lab.Lab;
+import dev.handoff.ui.client.ClusterClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -15,9 +16,10 @@ public final class LineMode {
    *
    * @throws IOException if the input cannot be read
    */
-  public static void run(Lab lab, BufferedReader in, Consumer<String> out) throws IOException {
+  public static void run(Lab lab, ClusterClient client, BufferedReader in, Consumer<String> out)
+      throws IOException {
     LabHelp.welcome(lab).forEach(out);
-    Prompt prompt = new Prompt(lab, out);
+    Prompt prompt = new Prompt(lab, client, out);
     boolean goOn = true;
     while (goOn) {
       String line = in.readLine();

@@ -1,6 +1,7 @@
 package dev.handoff.lab.screen;
 
 import dev.handoff.controller.evaluation.Operator.Reply;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -13,6 +14,9 @@ import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.scenario.ScenarioTarget.ActionFailedException;
 import dev.handoff.lab.screen.FaultCommandParser.InvalidCommandException;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.client.CheckedApply;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.operator.OperatorLine;
 import dev.handoff.ui.status.ExplanationText;
 import dev.handoff.ui.status.JournalMessages;
@@ -41,6 +45,7 @@ final class Prompt {
   private static final Duration STEADY = Duration.ofMillis(300);
 
   private final Lab lab;
+  private final ClusterClient client;
   private final Consumer<String> out;
   private final AtomicLong breaks = new AtomicLong();
 
@@ -49,7 +54,8 @@ final class Prompt {
    *
    * @param out receives each line of an answer
    */
-  Prompt(Lab lab, Consumer<String> out) {
+  Prompt(Lab lab, ClusterClient client, Consumer<String> out) {
+    this.client = client;
     this.lab = lab;
     this.out = out;
   }
@@ -148,8 +154,12 @@ final class Prompt {
           if (new ScenarioStep.Run(line, command).breaks()) {
             watchClients();
           }
-          out.accept(words(lab.operate(command, System.getProperty("user.name"))));
-        } catch (InvalidInputException e) {
+          if (command instanceof OperatorCommand.Apply apply) {
+            new CheckedApply(client, new SystemTime(), out, out).run(apply);
+          } else {
+            out.accept(words(lab.operate(command, System.getProperty("user.name"))));
+          }
+        } catch (InvalidInputException | ClusterClientException e) {
           out.accept(String.valueOf(e.getMessage()));
         }
       }

@@ -2,6 +2,7 @@ package dev.handoff.lab.screen;
 
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.lab.Lab;
+import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.LineWrapper;
 import java.io.IOException;
@@ -79,7 +80,7 @@ public final class TerminalScreen implements AutoCloseable {
   }
 
   /** Runs until {@code quit}, Ctrl-C or Ctrl-D. */
-  public void run(Lab lab) {
+  public void run(Lab lab, ClusterClient client) {
     FaultCommandParser names = new FaultCommandParser(lab.spec(), _ -> Optional.empty());
     reader.setCompleter(
         completer(
@@ -91,7 +92,7 @@ public final class TerminalScreen implements AutoCloseable {
                 .toList()));
     LabHelp.welcome(lab).forEach(lines());
     Thread.ofVirtual().name("panel").start(() -> refreshPanel(lab));
-    Prompt prompt = new Prompt(lab, lines());
+    Prompt prompt = new Prompt(lab, client, lines());
     boolean goOn = true;
     while (goOn) {
       try {

@@ -1,4 +1,8 @@
-/** The interactive lab: a prompt, a live panel and an event log. */
+/**
+ * The interactive lab: a prompt, a live panel and an event log.
+ *
+ * <p>Start reading at {@code TerminalScreen}.
+ */
 @NullMarked
 package dev.handoff.lab.screen;
 

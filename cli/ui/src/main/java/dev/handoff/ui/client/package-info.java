@@ -1,4 +1,8 @@
-/** The interface through which commands read and operate a cluster. */
+/**
+ * The interface through which commands read and operate a cluster.
+ *
+ * <p>Start reading at {@code ClusterClient}.
+ */
 @NullMarked
 package dev.handoff.ui.client;
 

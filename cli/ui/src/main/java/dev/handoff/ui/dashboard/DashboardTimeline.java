@@ -196,6 +196,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         // A successful restart is too short to draw. The event list shows it.
         case ClusterEvent.ResourceRecovered _ -> {}
         case ClusterEvent.WarningRaised h -> lane(h.warning().group()).mark(entry, text);
+        case ClusterEvent.UnknownEvent h -> lane(h.group()).mark(entry, text);
         case ClusterEvent.WarningCleared h -> lane(h.warning().group()).mark(entry, text);
         case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
         case ClusterEvent.NodeReturned h ->

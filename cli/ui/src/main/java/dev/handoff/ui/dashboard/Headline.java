@@ -120,6 +120,6 @@ record Headline(Level level, String title, List<String> notes) {
   }
 
   private static boolean isOnline(NodeView node) {
-    return node.presence() == NodeState.ONLINE && !node.standby();
+    return node.presence() == NodeState.ONLINE;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The web dashboard. {@code SnapshotPublisher} polls and {@code DashboardServer} serves the
- * browser. The code between them is pure.
+ * The web dashboard. {@code SnapshotPublisher} polls the cluster's state, and {@code
+ * DashboardServer} serves it to the browser. The rendering code between them does no I/O.
  */
 @NullMarked
 package dev.handoff.ui.dashboard;

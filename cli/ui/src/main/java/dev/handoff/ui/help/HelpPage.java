@@ -24,7 +24,10 @@ public record HelpPage(
           "Exit codes",
           List.of(
               exit(ExitCode.DONE, "The command succeeded."),
-              exit(ExitCode.FAILED, "A check failed, or the controller refused the command."),
+              exit(
+                  ExitCode.FAILED,
+                  "A check failed, the request was refused, or the output could not be"
+                      + " written."),
               exit(ExitCode.BAD_INPUT, "The command line or an input file is invalid."),
               exit(ExitCode.UNREACHABLE, "The cloud or the lab is unreachable or denied access."),
               exit(ExitCode.DIFFERS, "A dry run with --exit-code found a difference."),

@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
 /** Prints the manual, or writes it as files that {@code man} finds. */
 @Command(
     name = "man",
-    description = "Print or install the man pages.",
+    description = {
+      "Print or install the man pages.",
+      "This command is not a stable interface, and may change in any release."
+    },
     footer = {"handoff man status | man -l -", "handoff man --into ~/.local/share/man/man1"})
 public final class ManCommand extends BaseCommand {
 

@@ -20,8 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "manual",
     description = {
-      "Read the manual: what to do about an alert, or a whole page.",
-      "Each mail names its entry. Without a topic, the command lists the pages."
+      "Show the runbook entry for an alert, or a page of the manual.",
+      "Each alert email names the topic to look up. If you give no topic, the command"
+          + " lists the pages of the manual."
     },
     footer = {"handoff manual node-unreachable", "handoff manual haproxy | less"})
 public final class ManualCommand extends BaseCommand {
@@ -29,9 +30,9 @@ public final class ManualCommand extends BaseCommand {
   private static final Pattern ENTRY =
       Pattern.compile("(?s)<a id=\"([a-z-]+)\"></a>\n\n(.*?)(?=\n<a id|\n## )");
 
-  /** In a recipe, a line that is only a link to one of its files stands for that file. */
+  /** A line that is only a link to a play or to a file of a recipe stands for that file. */
   private static final Pattern RECIPE_FILE =
-      Pattern.compile("\\[`[^`]+`]\\((\\.\\./\\.\\./infra/examples/[^)]+)\\)");
+      Pattern.compile("\\[`[^`]+`]\\((\\.\\./\\.\\./infra/(?:examples|ansible)/[^)]+)\\)");
 
   @Parameters(
       arity = "0..1",

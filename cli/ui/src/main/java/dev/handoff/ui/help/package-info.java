@@ -1,4 +1,8 @@
-/** Help texts and manual pages, rendered from the annotations of the commands. */
+/**
+ * Help texts and manual pages, rendered from the annotations of the commands.
+ *
+ * <p>Start reading at {@code HelpPage}.
+ */
 @NullMarked
 package dev.handoff.ui.help;
 

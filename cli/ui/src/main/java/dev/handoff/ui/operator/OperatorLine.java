@@ -40,7 +40,7 @@ public final class OperatorLine {
    */
   public static Result read(String line, List<String> otherVerbs) {
     List<String> words = words(line);
-    CommandLine grammar = new CommandLine(new Root());
+    CommandLine grammar = new CommandLine(new Root()).setExpandAtFiles(false);
     OperatorVerbs.all().forEach(grammar::addSubcommand);
     if (words.isEmpty()) {
       return new Result.ParseError("no command; allowed: " + names(grammar, otherVerbs));

@@ -54,7 +54,8 @@ public final class OperatorVerbs {
     @Option(
         names = "--yes",
         description =
-            "Agree that a served group may be interrupted, and that a new group's program is stopped on all nodes but one.")
+            "Do not ask for confirmation. This allows the change to interrupt running"
+                + " groups, and to stop a new group's service on all nodes but one.")
     private boolean yes;
 
     private String text = "";
@@ -108,8 +109,12 @@ public final class OperatorVerbs {
       name = "move",
       description = {
         "Move a group to another node.",
-        "The group prefers that node until the move expires or you run 'handoff clear'."
-            + " It can still fail over. The command waits until the new owner has served for 10 s and has passed the outside-check. If the new owner fails before that, the move is rolled back, and the command fails."
+        "A group is a set of addresses and services that move together. After the move,"
+            + " the group prefers the target node until the move expires or you run 'handoff"
+            + " clear'. The group can still fail over during that time.",
+        "The command waits until the target node has served the group for 10 seconds and"
+            + " has passed the outside-check, if the spec defines one. If the group fails on the"
+            + " target node before then, the move is rolled back and the command fails."
       },
       footer = "handoff move web node-b --lifetime 30m")
   static final class Move extends Expiring {
@@ -136,8 +141,11 @@ public final class OperatorVerbs {
       name = "ban",
       description = {
         "Keep a group off a node.",
-        "If no other node can run the group, the command asks first. The ban lasts until it"
-            + " expires or you run 'handoff clear'. The command waits like 'handoff move', and fails if the new owner does, but the group does not return to a banned node."
+        "The ban lasts until it expires or you run 'handoff clear'. If no other node can"
+            + " run the group, the command asks for confirmation.",
+        "If the group has to move, the command waits for the result, as 'handoff move'"
+            + " does. If the group fails on its new node, the command fails too. There is no"
+            + " rollback, because a group does not return to a banned node."
       },
       footer = "handoff ban web node-a --lifetime 2h")
   static final class Ban extends Expiring {
@@ -154,7 +162,11 @@ public final class OperatorVerbs {
         description = "The node to ban. Default: the node that runs the group.")
     private @Nullable String node;
 
-    @Option(names = "--yes", description = "Agree that a served group may be left nowhere to run.")
+    @Option(
+        names = "--yes",
+        description =
+            "Do not ask for confirmation, even if a group will stop because no other node can"
+                + " run it.")
     private boolean yes;
 
     @Override
@@ -178,7 +190,7 @@ public final class OperatorVerbs {
         index = "1",
         arity = "0..1",
         paramLabel = "NODE",
-        description = "Remove only those for this node.")
+        description = "Remove only the moves and bans that name this node.")
     private @Nullable String node;
 
     @Override
@@ -211,15 +223,29 @@ public final class OperatorVerbs {
   @Command(
       name = "standby",
       description = {
-        "Move everything off a node and keep it empty.",
-        "Use this before you patch or reboot the node. 'handoff online' ends the standby. If a served group would have nowhere to run, the command asks first. It succeeds only when each new owner has served for 10 s and has passed the outside-check. If one fails before that, the group goes to another node or comes back. If it comes back, the command fails, and the standby is withdrawn. During maintenance nothing moves: for a node that has a group the command asks first and then fails, and the standby takes effect when the maintenance ends."
+        "Drain a node: move all groups off it and keep them off.",
+        "Put a node on standby before you patch or reboot it, and run 'handoff online'"
+            + " afterwards. If no other node can take over a running group, the command asks for"
+            + " confirmation.",
+        "The command succeeds when each group has run on its new node for 10 seconds and"
+            + " has passed the outside-check, if the spec defines one. A group that fails before"
+            + " then moves to another node, or returns to the original node. If a group returns,"
+            + " the standby is cancelled and the command fails.",
+        "Groups do not move while the cluster is in maintenance mode. In that mode, if the"
+            + " node runs a group, the command asks for confirmation and then fails because the"
+            + " node is not drained. The standby is still recorded, and takes effect when"
+            + " maintenance ends."
       },
       footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {
-    @Parameters(paramLabel = "NODE", description = "The node to empty.")
+    @Parameters(paramLabel = "NODE", description = "The node to drain.")
     private String node = "";
 
-    @Option(names = "--yes", description = "Agree that a served group may be left nowhere to run.")
+    @Option(
+        names = "--yes",
+        description =
+            "Do not ask for confirmation, even if a group will stop because no other node can"
+                + " run it.")
     private boolean yes;
 
     @Override
@@ -232,7 +258,10 @@ public final class OperatorVerbs {
       name = "online",
       description = {
         "Return a node to service after a standby.",
-        "With --wait, the command ends when the node could take over each group that it may have, and has stayed so for at least 10 s. After the timeout it fails and says why, and the node stays online."
+        "With --wait, the command returns once the node has been ready for at least 10"
+            + " seconds. A node is ready when it can take over every group that is allowed to run"
+            + " on it. On a timeout, the command fails and prints the reason, but the node stays"
+            + " online."
       },
       footer = "handoff online node-a --wait")
   static final class Online implements OperatorVerb {
@@ -241,7 +270,7 @@ public final class OperatorVerbs {
     @Parameters(paramLabel = "NODE", description = "The node that is on standby.")
     private String node = "";
 
-    @Option(names = "--wait", description = "Wait until the node could take over.")
+    @Option(names = "--wait", description = "Wait until the node is ready to take over.")
     private boolean waits;
 
     @Option(
@@ -271,12 +300,13 @@ public final class OperatorVerbs {
       name = "maintenance",
       description = {
         "Pause or resume all automatic actions.",
-        "During maintenance the controller reports failures, but does not start, stop or"
-            + " move anything. Maintenance ends when its lifetime expires."
+        "In maintenance mode, the controller still reports failures, but does not start,"
+            + " stop or move anything. Maintenance mode ends when you turn it off, or"
+            + " automatically after the time set by --lifetime."
       },
       footer = "handoff maintenance on --lifetime 4h")
   static final class Maintenance extends Expiring {
-    @Parameters(paramLabel = "on|off", description = "Start or end the maintenance.")
+    @Parameters(paramLabel = "on|off", description = "Turn maintenance mode on or off.")
     private Switch wanted = Switch.on;
 
     @Override
@@ -291,7 +321,9 @@ public final class OperatorVerbs {
         names = "--lifetime",
         paramLabel = "DURATION",
         converter = LifetimeWithUnit.class,
-        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
+        description =
+            "How long the command stays in effect: a duration such as 30m, or 'forever'."
+                + " Default: 1h.")
     @Nullable Lifetime lifetime;
   }
 
@@ -301,6 +333,7 @@ public final class OperatorVerbs {
     off
   }
 
+  /** Removes a cluster from the controller. */
   @Command(
       name = "destroy",
       description = {
@@ -308,14 +341,13 @@ public final class OperatorVerbs {
         "Until the removal has finished, 'handoff apply' cancels it."
       },
       footer = "handoff destroy --addresses keep --yes")
-  static final class Destroy implements OperatorVerb {
+  public static final class Destroy implements OperatorVerb {
     @Option(
         names = "--addresses",
-        paramLabel = "keep|release|NODE",
+        paramLabel = "keep|release",
         description =
-            "With keep, services and addresses stay as they are. With release, the groups"
-                + " stop and their addresses are detached. With the name of a node, all groups move"
-                + " there first. Default: keep.")
+            "With keep, the services keep running and the addresses stay assigned. With release, the"
+                + " groups are stopped and their addresses are detached. Default: keep.")
     private String addresses = "keep";
 
     @Option(
@@ -329,7 +361,11 @@ public final class OperatorVerbs {
           switch (addresses) {
             case "keep" -> new DeletionPolicy.Keep();
             case "release" -> new DeletionPolicy.Release();
-            default -> new DeletionPolicy.MoveTo(addresses);
+            default ->
+                throw new InvalidInputException(
+                    ("--addresses must be keep or release, not '%s'; to leave the addresses on a"
+                            + " particular node, first run 'handoff move GROUP NODE' for each group")
+                        .formatted(addresses));
           };
       if (!yes) {
         throw new InvalidInputException(

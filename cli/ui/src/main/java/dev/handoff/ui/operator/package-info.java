@@ -1,4 +1,9 @@
-/** Operator commands, shared by the shell, a scenario's run step and the lab prompt. */
+/**
+ * Operator commands such as move, ban and standby. The command line, lab scenarios and the lab
+ * prompt share these definitions.
+ *
+ * <p>Start reading at {@code OperatorVerbs}.
+ */
 @NullMarked
 package dev.handoff.ui.operator;
 

@@ -1,7 +1,6 @@
 package dev.handoff.ui.report;
 
 import dev.handoff.controller.alert.Alerts;
-import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.controller.record.ClusterRecord;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param where the cluster's location, for display
  * @param view the cluster at report time
- * @param answer the group's placement explanation at report time
  * @param excerpt the related journal entries
  * @param alerts the alerts for those entries, with the state at report time
  */
@@ -28,7 +26,6 @@ public record HandoverReport(
     String where,
     Handover handover,
     ClusterView view,
-    Answer answer,
     IncidentExcerpt excerpt,
     List<Alert> alerts) {
 
@@ -62,7 +59,6 @@ public record HandoverReport(
         client.where(),
         handover,
         view,
-        client.explain(handover.group()),
         excerpt,
         excerpt.entries().stream().flatMap(entry -> Alerts.past(entry, record).stream()).toList());
   }

@@ -83,6 +83,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
       case ClusterEvent.ResourceRecovered h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.WarningRaised h -> h.warning().group();
+      case ClusterEvent.UnknownEvent h -> h.group();
       case ClusterEvent.WarningCleared h -> h.warning().group();
       case ClusterEvent.ConstraintExpiring h -> h.group();
       case ClusterEvent.HandoverBegun h -> h.group();

@@ -6,7 +6,6 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
-import dev.handoff.ui.status.ExplanationText;
 import dev.handoff.ui.status.JournalMessages;
 import dev.handoff.ui.status.StatusText;
 import dev.handoff.ui.text.Timestamps;
@@ -43,7 +42,6 @@ public final class ReportPage {
     head(title);
     course();
     timeline();
-    decision();
     alerts();
     state();
     journal();
@@ -147,12 +145,6 @@ public final class ReportPage {
   private String offset(Instant at) {
     Duration off = Duration.between(handover.begun(), at);
     return off.isZero() ? "0" : (off.isNegative() ? "− " : "+ ") + TimeText.span(off.abs());
-  }
-
-  private void decision() {
-    html.element("h2", "Why it was decided");
-    html.element("p", "This explanation uses the state at report time.");
-    pre(ExplanationText.lines(report.answer()));
   }
 
   private void alerts() {

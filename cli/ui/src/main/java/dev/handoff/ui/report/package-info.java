@@ -1,4 +1,8 @@
-/** Finds handovers in the journal and renders reports of them. */
+/**
+ * Renders reports of the handovers in a cluster's journal (its event history).
+ *
+ * <p>Start reading at {@code HandoverReport}.
+ */
 @NullMarked
 package dev.handoff.ui.report;
 

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +19,11 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Help, error messages and exit codes, which are the same for every entry point. */
 public final class Commands {
+
+  // The bits of a file's type and the type of a pipe, as in sys/stat.h.
+  private static final int S_IFMT = 0xF000;
+  private static final int S_IFIFO = 0x1000;
+
   private Commands() {}
 
   /** Builds a command tree, runs it, and exits with its exit code. */
@@ -26,7 +33,28 @@ public final class Commands {
         .setUncaughtExceptionHandler((_, problem) ->
             System.exit(
                 printCrash(problem, new PrintWriter(System.err, true, StandardCharsets.UTF_8))));
-    System.exit(tree.get().execute(args));
+    exit(tree.get().execute(args));
+  }
+
+  /** Exits with this code, but with 1 instead of 0 if standard output could not be written. */
+  public static void exit(int code) {
+    // A pipeline saves its rollback copy with 'handoff spec >FILE', and the disk is full.
+    boolean outputIsLost = System.out.checkError();
+    if (outputIsLost && !writesToAPipe()) {
+      System.err.println(
+          "standard output could not be written, so it is incomplete. Check that its disk is not"
+              + " full. Any change that the command has made remains in effect.");
+    }
+    System.exit(outputIsLost && code == ExitCode.DONE ? ExitCode.FAILED : code);
+  }
+
+  /** A reader such as {@code head} closes its pipe on purpose, which needs no message. */
+  private static boolean writesToAPipe() {
+    try {
+      return ((int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT) == S_IFIFO;
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /**
@@ -42,6 +70,8 @@ public final class Commands {
     line.setExecutionExceptionHandler((problem, command, _) -> printError(problem, command));
     line.setParameterExceptionHandler(Commands::printUsageError);
     line.setCaseInsensitiveEnumValuesAllowed(true);
+    // A script passes on a name that it got from a node. '@FILE' must not read the operator's file.
+    line.setExpandAtFiles(false);
     return line;
   }
 

@@ -1,4 +1,4 @@
-/** Runs a command tree. */
+/** Parses the command line with picocli and runs the selected subcommand. */
 @NullMarked
 package dev.handoff.ui.run;
 

@@ -34,6 +34,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.status.ClusterView.AddressView;
 import dev.handoff.ui.status.ClusterView.ConstraintView;
@@ -240,7 +241,9 @@ final class ClusterViewBuilder {
         assignment.owner(),
         assignment.epoch(),
         detail(group, assignment),
-        Stream.concat(reasons(assignment), awaitedInspections(assignment)).toList(),
+        Stream.of(reasons(assignment), awaitedInspections(assignment), awaitedRestarts(group))
+            .flatMap(lines -> lines)
+            .toList(),
         group.resources().stream().map(Resource::name).toList(),
         services,
         group.managed(),
@@ -312,6 +315,32 @@ final class ClusterViewBuilder {
       case Phase.Settled _, Phase.Releasing _, Phase.Waiting _, Phase.Moving _, Phase.Starting _ ->
           Stream.empty();
     };
+  }
+
+  /** Says when the nodes will restart the services that are left running after a failure. */
+  private Stream<String> awaitedRestarts(GroupSpec group) {
+    return group.services().stream()
+        .map(Service::name)
+        .filter(
+            service -> !record.maintenance() && group.managed() && group.options(service).managed())
+        .flatMap(service ->
+            record.spec().nodes().stream()
+                .map(NodeSpec::name)
+                .filter(this::isPresent)
+                .flatMap(node -> awaitedRestart(group, service, node).stream()));
+  }
+
+  private Optional<String> awaitedRestart(GroupSpec group, String service, String node) {
+    return beat(node)
+        .flatMap(beat -> beat.restartIn(service))
+        .map(wait ->
+            "%s fails its monitor on %s: next restart in about %s, or now with 'handoff cleanup %s %s'"
+                .formatted(
+                    service,
+                    node,
+                    Durations.format(Duration.ofSeconds(wait.plusMillis(999).toSeconds())),
+                    group.name(),
+                    node));
   }
 
   /** Explains why a newly added service has not started. */

@@ -41,6 +41,7 @@ public final class JournalMessages {
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
       case ClusterEvent.ResourceRecovered h -> recovered(h);
       case ClusterEvent.WarningRaised h -> "warning: " + h.warning().describe();
+      case ClusterEvent.UnknownEvent h -> h.describe();
       case ClusterEvent.WarningCleared h -> "warning cleared: " + h.warning().title();
       case ClusterEvent.ConstraintExpiring h -> expires(h);
       case ClusterEvent.HandoverBegun h -> begun(h);

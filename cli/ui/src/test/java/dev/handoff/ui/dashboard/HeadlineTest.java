@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.ui.status.ClusterHealth.Level;
+import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.GroupState;
 import dev.handoff.ui.status.NodeState;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class HeadlineTest {
@@ -66,6 +68,21 @@ final class HeadlineTest {
     assertEquals(Level.DEGRADED, headline.level());
     assertEquals("b is UNREACHABLE.", headline.notes().getFirst());
     assertTrue(headline.notes().getLast().startsWith("1 of 2 nodes are online;"));
+  }
+
+  @Test
+  void aNodeOnStandbyCountsAsOnline() {
+    var standby =
+        new NodeView("b", NodeState.ONLINE, true, Map.of(), Map.of(), null, null, null, null);
+
+    Headline headline =
+        Headline.of(
+            view(
+                group(GroupState.ACTIVE, "a", null, 0),
+                List.of(node("a", NodeState.ONLINE), standby)));
+
+    assertTrue(
+        headline.notes().getLast().startsWith("2 of 2 nodes are online"), headline::toString);
   }
 
   @Test

@@ -35,6 +35,11 @@ final class ManualCommandTest {
   }
 
   @Test
+  void thePatchGuideShowsItsPlay() {
+    assertTrue(read("patch").contains("      hosts: handoff\n"));
+  }
+
+  @Test
   void withoutATopicThePagesAreListed() {
     assertTrue(read().lines().anyMatch(line -> line.matches("uninstall +Uninstall.*")));
   }

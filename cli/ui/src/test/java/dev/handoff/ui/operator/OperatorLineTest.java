@@ -43,10 +43,7 @@ final class OperatorLineTest {
         Arguments.of("  destroy  --yes", new OperatorCommand.Destroy(new DeletionPolicy.Keep())),
         Arguments.of(
             "destroy --addresses release --yes",
-            new OperatorCommand.Destroy(new DeletionPolicy.Release())),
-        Arguments.of(
-            "destroy --yes --addresses=node-b",
-            new OperatorCommand.Destroy(new DeletionPolicy.MoveTo("node-b"))));
+            new OperatorCommand.Destroy(new DeletionPolicy.Release())));
   }
 
   @ParameterizedTest
@@ -112,5 +109,19 @@ final class OperatorLineTest {
 
     assertTrue(unknown.why().endsWith(", kill, quit"), unknown.why());
     assertEquals(OperatorLine.read("standby"), OperatorLine.read("standby", others));
+  }
+
+  @Test
+  void destroyRefusesANodeAndSaysToMoveFirst() {
+    OperatorLine.Result.Understood destroy =
+        assertInstanceOf(
+            OperatorLine.Result.Understood.class,
+            OperatorLine.read("destroy --addresses node-b --yes"));
+
+    InvalidInputException refusal =
+        assertThrows(InvalidInputException.class, () -> destroy.verb().command(Path.of("")));
+
+    assertTrue(
+        String.valueOf(refusal.getMessage()).contains("first run 'handoff move GROUP NODE'"));
   }
 }

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.alert.Alerts;
-import dev.handoff.controller.explain.Answer;
-import dev.handoff.controller.explain.Answer.NodeLine;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.controller.operation.Operations;
@@ -44,7 +42,7 @@ final class ReportPageTest {
           19, changed("b", "a", 5));
 
   @Test
-  void showsCauseTimingDecisionAndAlerts() {
+  void showsCauseTimingAndAlerts() {
     String html = ReportPage.html(report(JOURNAL));
 
     for (String output :
@@ -54,7 +52,6 @@ final class ReportPageTest {
             "It was served there 940 ms after the fault.",
             "httpd failed on a (exit code 1): failure 2 of 2, so it has to leave",
             "− 2 s",
-            "web stays on b.",
             " is failing over a -&gt; b (httpd failed 2 of 2)</summary>",
             "<summary>shop/web: 52.198.1.2 moved a -&gt; b in 940 ms",
             "<summary>shop: a is unreachable")) {
@@ -120,14 +117,6 @@ final class ReportPageTest {
         "a test",
         handover,
         SampleViews.healthy(),
-        new Answer(
-            "web",
-            "b",
-            "b",
-            List.of("web stays on b."),
-            List.of("not on a: httpd failed 2 of 2"),
-            List.of("2 more failures of httpd on b"),
-            List.of(new NodeLine("b", "200", List.of("stickiness 200"), "chosen"))),
         excerpt,
         excerpt.entries().stream().flatMap(e -> Alerts.past(e, RECORD).stream()).toList());
   }

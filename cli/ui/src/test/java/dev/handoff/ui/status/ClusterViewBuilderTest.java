@@ -70,6 +70,29 @@ class ClusterViewBuilderTest {
   }
 
   @Test
+  void saysWhenALiveServiceIsRestarted() {
+    var waiting =
+        new ResourceReport(
+            "httpd",
+            State.FAILED,
+            3,
+            null,
+            null,
+            null,
+            null,
+            null,
+            false,
+            null,
+            Duration.ofSeconds(47));
+
+    GroupView front = front(Presence.ONLINE, beatWith("node-b", List.of(waiting)));
+
+    assertEquals(
+        "httpd fails its monitor on node-b: next restart in about 40s, or now with 'handoff cleanup front node-b'",
+        front.reasons().getLast());
+  }
+
+  @Test
   void aRefusalOfTheCloudIsNoManualMove() {
     var refused =
         new RuntimeConstraint("front", "node-b", RuntimeConstraint.Kind.ADDRESS_REFUSED, null);

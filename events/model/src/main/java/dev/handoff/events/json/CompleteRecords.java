@@ -7,6 +7,7 @@ import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
+import dev.handoff.events.spec.Score;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -134,6 +135,7 @@ final class CompleteRecords implements TypeAdapterFactory {
   private static final class RecordAdapter<T> extends TypeAdapter<T> {
     private final Constructor<?> constructor;
     private final @Nullable String tag;
+    private final boolean isPartOfSpec;
     private final List<Part> parts;
     private final Map<String, Part> byName = new HashMap<>();
 
@@ -147,6 +149,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       parts = List.of(all);
       constructor = canonical(raw, components);
       tag = SealedTypes.tagOf(raw);
+      isPartOfSpec = raw.getPackageName().equals(Score.class.getPackageName());
     }
 
     private static Constructor<?> canonical(Class<?> raw, RecordComponent[] components) {
@@ -195,8 +198,14 @@ final class CompleteRecords implements TypeAdapterFactory {
       boolean[] seen = new boolean[values.length];
       in.beginObject();
       while (in.hasNext()) {
-        Part part = byName.get(in.nextName());
+        String name = in.nextName();
+        Part part = byName.get(name);
         if (part == null) {
+          // A later version has a key that keeps a service from running twice. This version would
+          // ignore it, and drop it from the stored spec without a word.
+          if (isPartOfSpec && !name.equals(SealedTypes.TAG)) {
+            throw JsonMismatchException.ofUnknownName(path + "." + name, "unknown key of the spec");
+          }
           in.skipValue();
         } else {
           values[part.index()] = part.read(in, path);

@@ -19,9 +19,9 @@ import java.util.function.Function;
  * The JSON codec of all messages. Records become objects, sealed types carry their variant as
  * {@code "type"} in kebab case, enums are written in kebab case, durations and instants as ISO-8601
  * text, scores as in the spec. Unknown members are ignored, so an older reader accepts a newer
- * writer's output. Null, empty lists and empty maps are omitted, and so is a boolean that is {@link
- * OmittedIfFalse}. Any other missing member is an error, unless its record declares it
- * {@code @Nullable}.
+ * writer's output; see also {@link Extensible}. Only a spec must have no unknown member. Null,
+ * empty lists and empty maps are omitted, and so is a boolean that is {@link OmittedIfFalse}. Any
+ * other missing member is an error, unless its record declares it {@code @Nullable}.
  */
 public final class Json {
 
@@ -36,6 +36,7 @@ public final class Json {
           .registerTypeAdapterFactory(new SealedTypes())
           .registerTypeAdapterFactory(new KebabEnums())
           .registerTypeAdapterFactory(new StrictScalars())
+          .registerTypeAdapterFactory(new ExtensibleTypes())
           .registerTypeAdapter(Duration.class, text(Duration::parse))
           .registerTypeAdapter(Instant.class, text(Instant::parse))
           .registerTypeAdapter(Score.class, text(Json::score))

@@ -9,6 +9,7 @@ final class JsonMismatchException extends JsonParseException {
 
   private final String path;
   private final String what;
+  private boolean unknownName;
 
   /**
    * Notes what is wrong.
@@ -25,6 +26,18 @@ final class JsonMismatchException extends JsonParseException {
     super(what + " at " + path, cause);
     this.path = path;
     this.what = what;
+  }
+
+  /** Returns the error for a well-formed name that a later version may have introduced. */
+  static JsonMismatchException ofUnknownName(String path, String what) {
+    var error = new JsonMismatchException(path, what);
+    error.unknownName = true;
+    return error;
+  }
+
+  boolean isOfUnknownName() {
+    return unknownName
+        || (getCause() instanceof JsonMismatchException inner && inner.isOfUnknownName());
   }
 
   /** Returns the inner error with its path relative to the enclosing document. */

@@ -5,6 +5,7 @@ import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.PlainText;
@@ -40,12 +41,16 @@ final class KebabEnums implements TypeAdapterFactory {
       @Override
       public T read(JsonReader in) throws IOException {
         String path = in.getPath();
+        boolean isText = in.peek() == JsonToken.STRING;
         String name = in.nextString();
         T constant = constants.get(name);
         if (constant == null) {
           // The message has a limit, and a long list would leave no room for the path.
           String known = PlainText.line(constants.keySet().toString(), 120);
-          throw new JsonMismatchException(path, "'" + name + "' is not one of " + known);
+          String what = "'" + name + "' is not one of " + known;
+          throw isText
+              ? JsonMismatchException.ofUnknownName(path, what)
+              : new JsonMismatchException(path, what);
         }
         return constant;
       }

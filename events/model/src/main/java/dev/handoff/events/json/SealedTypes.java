@@ -71,12 +71,13 @@ final class SealedTypes implements TypeAdapterFactory {
       public T read(JsonReader in) throws IOException {
         String path = in.getPath();
         if (!(tree.read(in) instanceof JsonObject object)
-            || !(object.get(TAG) instanceof JsonPrimitive tag)) {
+            || !(object.get(TAG) instanceof JsonPrimitive tag && tag.isString())) {
           throw new JsonMismatchException(path, "an object with a \"" + TAG + "\" was expected");
         }
         TypeAdapter<?> variant = byTag.get(tag.getAsString());
         if (variant == null) {
-          throw new JsonMismatchException(path, tag + " is " + describeUnknown(raw, byTag));
+          throw JsonMismatchException.ofUnknownName(
+              path, tag + " is " + describeUnknown(raw, byTag));
         }
         try {
           return (T) variant.fromJsonTree(object);

@@ -1,4 +1,8 @@
-/** JSON codecs of all messages. */
+/**
+ * Converts all messages to and from JSON.
+ *
+ * <p>Start reading at {@code Json}.
+ */
 @NullMarked
 package dev.handoff.events.json;
 

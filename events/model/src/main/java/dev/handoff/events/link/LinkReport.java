@@ -1,5 +1,6 @@
 package dev.handoff.events.link;
 
+import dev.handoff.events.text.PlainText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,11 @@ public record LinkReport(@Nullable LinkEndpoint endpoint, List<Peer> peers) {
    *
    * @param beat the peer's beat that {@link State#LOST} and {@link State#RELEASED} refer to
    */
-  public record Peer(String node, State state, @Nullable BeatId beat) {}
+  public record Peer(String node, State state, @Nullable BeatId beat) {
+    public Peer {
+      node = PlainText.line(node, BeatId.MAX_LENGTH);
+    }
+  }
 
   /** What a node knows about a peer. */
   public enum State {

@@ -1,4 +1,7 @@
-/** What beats, orders and datagrams say about the peer link; see docs/explanation/peer-link.md. */
+/**
+ * Messages for the peer link, the optional direct UDP connection between nodes. See
+ * docs/explanation/peer-link.md.
+ */
 @NullMarked
 package dev.handoff.events.link;
 

@@ -1,4 +1,4 @@
-/** The text of location rules: reading and writing {@link dev.handoff.events.spec.Rule}. */
+/** Parses and formats the expressions of location rules ({@link dev.handoff.events.spec.Rule}). */
 @NullMarked
 package dev.handoff.events.rule;
 

@@ -24,6 +24,8 @@ public record Monitor(
     @Nullable Duration startDelay,
     @Nullable Retry retry) {
 
+  public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
+
   /**
    * Tolerates short failures of a running service, like {@code fall} in keepalived and HAProxy.
    *
@@ -47,6 +49,20 @@ public record Monitor(
   /** A monitor that begins at once. */
   public Monitor(Check check, Duration interval, Duration timeout, OnFail onFail) {
     this(check, interval, timeout, onFail, null);
+  }
+
+  /**
+   * Returns the built-in check for a service whose monitors do not include it. It has the default
+   * timing, and reacts to a failure as the first of those monitors does that reacts at all.
+   */
+  public static Monitor builtInBeside(List<Monitor> others) {
+    OnFail onFail =
+        others.stream()
+            .map(Monitor::onFail)
+            .filter(action -> action != OnFail.IGNORE)
+            .findFirst()
+            .orElse(OnFail.RESTART);
+    return new Monitor(new Check.Own(), DEFAULT_INTERVAL, DEFAULT_INTERVAL, onFail);
   }
 
   /** How long the first check waits; zero: not at all. */

@@ -34,11 +34,6 @@ public record OutsideCheck(Check check, Duration interval, Duration timeout, OnF
     return interval.plus(attempt.multipliedBy(RETRY.fall()));
   }
 
-  /** Returns a short word that changes with {@link #check}. A changed check has to pass anew. */
-  public String id() {
-    return Integer.toHexString(check.toString().hashCode());
-  }
-
   /**
    * Returns the monitor that asks an IP address. The host of a URL is still sent as the {@code
    * Host} header, and is the name that a certificate must have.

@@ -1,6 +1,8 @@
 /**
- * The cluster spec: what an operator writes. Values only, valid by construction; the YAML reader
- * lives in {@code dev.handoff.config}.
+ * The cluster spec ({@code cluster.yaml}) as immutable values. The YAML reader is in {@code
+ * dev.handoff.config}.
+ *
+ * <p>Start reading at {@code ClusterSpec}.
  */
 @NullMarked
 package dev.handoff.events.spec;

@@ -1,6 +1,7 @@
 package dev.handoff.events.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,13 +81,17 @@ class JsonRoundTripTest {
 
   @ParameterizedTest
   @MethodSource("types")
-  <T> void anUnknownMemberIsIgnored(Class<T> type) {
+  <T> void anUnknownMemberIsIgnoredExceptInASpec(Class<T> type) {
     seeds()
         .forEach(seed -> {
           T value = new Arbitrary(seed).value(type);
           JsonObject object = JsonParser.parseString(Json.write(value, type)).getAsJsonObject();
           object.add("from-the-future", new JsonArray());
-          assertEquals(value, read(object.toString(), type, seed), () -> "seed " + seed);
+          if (type.getPackageName().endsWith(".spec")) {
+            assertThrows(MalformedMessageException.class, () -> Json.read(object.toString(), type));
+          } else {
+            assertEquals(value, read(object.toString(), type, seed), () -> "seed " + seed);
+          }
         });
   }
 
@@ -198,5 +203,17 @@ class JsonRoundTripTest {
       }
     }
     return damaged.toString();
+  }
+
+  /**
+   * The arbitrary texts have tabs and line breaks, and reach each member that a beat will ever get.
+   */
+  @Test
+  void noTextOfABeatKeepsAControlCharacter() {
+    for (int seed = 0; seed < 500; seed++) {
+      String json = Json.write(new Arbitrary(seed).value(Beat.class));
+
+      assertFalse(json.contains("\\t"), json);
+    }
   }
 }

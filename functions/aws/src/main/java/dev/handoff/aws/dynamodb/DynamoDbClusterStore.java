@@ -5,6 +5,7 @@ import static dev.handoff.aws.dynamodb.Items.text;
 
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.MalformedRecord;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
@@ -58,14 +59,16 @@ public final class DynamoDbClusterStore implements ClusterStore {
   }
 
   private static Reading parse(String cluster, Map<String, AttributeValue> item) {
+    String json = Objects.requireNonNullElse(text(item, RECORD), "");
     try {
-      String json = Objects.requireNonNullElse(text(item, RECORD), "");
       ClusterRecord record = Json.read(json, ClusterRecord.class);
       String named = record.spec().cluster();
       return named.equals(cluster)
           ? new Reading.Found(number(item, VERSION), record)
           : new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
-    } catch (MalformedMessageException | NumberFormatException e) {
+    } catch (MalformedMessageException e) {
+      return MalformedRecord.reading(cluster, json, e);
+    } catch (NumberFormatException e) {
       return new Reading.Unreadable("the record of cluster " + cluster + ": " + e.getMessage());
     }
   }

@@ -1,4 +1,8 @@
-/** The controller's state in DynamoDB: records, beats, orders, plans and the journal. */
+/**
+ * The controller's state in DynamoDB: records, beats, orders, plans and the journal.
+ *
+ * <p>Start reading at {@code DynamoDbClusterStore}.
+ */
 @NullMarked
 package dev.handoff.aws.dynamodb;
 

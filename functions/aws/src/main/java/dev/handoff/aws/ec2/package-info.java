@@ -1,4 +1,8 @@
-/** Addresses and fencing on EC2, through the SDK's {@code Ec2Client}. */
+/**
+ * Moves addresses and fences (stops) instances through the EC2 API.
+ *
+ * <p>Start reading at {@code Ec2Addresses}.
+ */
 @NullMarked
 package dev.handoff.aws.ec2;
 

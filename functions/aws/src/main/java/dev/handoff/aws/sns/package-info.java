@@ -1,4 +1,4 @@
-/** Alerts by SNS. */
+/** Publishes the controller's alerts to an SNS topic. */
 @NullMarked
 package dev.handoff.aws.sns;
 

@@ -250,6 +250,7 @@ public final class Alerts {
       case ClusterEvent.ConstraintExpiring h -> ClusterAlerts.expires(entry, h);
       case ClusterEvent.ClusterDestroyed h -> ClusterAlerts.destroyed(h);
       case ClusterEvent.WarningRaised h -> WarningAlerts.raised(h);
+      case ClusterEvent.UnknownEvent h -> ClusterAlerts.unknown(h);
       case ClusterEvent.WarningCleared h -> WarningAlerts.cleared(h);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,

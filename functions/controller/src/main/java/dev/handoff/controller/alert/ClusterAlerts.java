@@ -107,7 +107,7 @@ final class ClusterAlerts {
           """
               .formatted(h.node());
       case Hold.RecordBehind _ ->
-          "The record in which Handoff saves its decisions has lost the latest ones, usually because somebody has restored it from a backup. Your services keep running, but nothing fails over until you apply your spec again.";
+          "Handoff's latest decisions are missing from the cluster record, usually because someone has restored the record from a backup. Your services keep running, but nothing fails over until you apply your spec again.";
       case Hold.RecordTooLarge _ ->
           "Handoff cannot save a decision, so nothing fails over until the record fits into the store again.";
     };
@@ -220,5 +220,14 @@ final class ClusterAlerts {
             new SuggestedCommand(
                 "apply cluster.yaml", "creates the cluster again, if this was a mistake"))
         .withWhy(addresses);
+  }
+
+  static AlertContent unknown(ClusterEvent.UnknownEvent event) {
+    return AlertContent.of(
+            Severity.WARNING,
+            event.describe(),
+            "This version of Handoff does not know that event. The manual of the later version explains it.",
+            new SuggestedCommand("status", "shows the present state"))
+        .withGroupAndNode(event.group(), event.node());
   }
 }

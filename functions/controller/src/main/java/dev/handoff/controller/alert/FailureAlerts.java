@@ -55,7 +55,7 @@ final class FailureAlerts {
             Severity.WARNING,
             "something else has moved it",
             """
-            Handoff is moving the address back. Find out what took it, such as a change in
+            Handoff is moving the address back. Find out what reassigned it, such as a change in
             the cloud console or a 'terraform apply'.\
             """,
             new SuggestedCommand(

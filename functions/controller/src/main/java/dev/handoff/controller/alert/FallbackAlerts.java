@@ -30,7 +30,8 @@ final class FallbackAlerts {
 Open connections break, and new ones have the gateway's public address. The routes come back
 once a node has been healthy for a minute.\
 """,
-            new SuggestedCommand("explain " + begun.group(), "shows why no node has them"))
+            new SuggestedCommand(
+                "explain " + begun.group(), "shows why no node can take the routes"))
         .withAddresses(List.copyOf(begun.gateways().keySet()))
         .withGroupAndNode(begun.group(), null)
         .withWhy(why);

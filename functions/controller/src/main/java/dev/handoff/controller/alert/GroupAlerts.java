@@ -99,15 +99,15 @@ final class GroupAlerts {
           when requester != null && requester.drill() ->
           "This was a drill. Nothing has failed.";
       case Cause.Drift _ ->
-          "Handoff has moved the address back. Find out what took it, such as a change in the cloud console or a 'terraform apply'.";
+          "Handoff has moved the address back. Find out what reassigned it, such as a change in the cloud console or a 'terraform apply'.";
       case Cause.NewPrimary _ ->
           "The address has followed the new primary. If nobody has asked for a switchover, find out why the former one was replaced.";
       case Cause.CalledOff _ -> "The move did not take place.";
       case Cause.MoveFailed _ ->
-          "The move has failed, and %s still serves, even under a ban. Do not shut it down. Handoff does not try again until you act."
+          "The move has failed, and %s still serves clients, even if it is banned. Do not shut it down. Handoff does not try again until you act."
               .formatted(changed.to());
       case Cause.TakeoverFailed failed when failed.returns() ->
-          "%s could not take over, so the switchover was rolled back, and %s serves again. Do not shut it down. A standby or move is withdrawn, and a failback waits until the failure is cleared."
+          "%1$s could not take over, so the switchover was rolled back, and %2$s serves again. Do not shut down %2$s. If you requested a standby or a move, Handoff has cancelled that request. An automatic failback waits until the failure is cleared."
               .formatted(failed.node(), changed.to());
       case Cause cause when cause.isFailure() ->
           "The recovery has finished. Its cause may still need a fix.";
@@ -205,7 +205,7 @@ final class GroupAlerts {
             Severity.WARNING,
             "no node may run it" + (stopped.cause() instanceof Cause.NoEligibleNode ? "" : why),
             """
-            It starts by itself as soon as a node may run it. The reason for each node is
+            The group starts automatically as soon as a node is eligible. The reason for each node is
             listed below, with a fix if there is one.\
             """,
             new SuggestedCommand("explain " + group, "shows what would start it"),
@@ -228,7 +228,7 @@ final class GroupAlerts {
                 Severity.WARNING,
                 "it runs only in part: " + shutDown + why,
                 parts
-                    + "no node may run all of it. The rest starts by itself as soon as a node may.",
+                    + "no node is eligible to run the whole group. The rest starts automatically as soon as a node is eligible.",
                 new SuggestedCommand("explain " + group, "shows what keeps it off each node"),
                 new SuggestedCommand("cleanup " + group, "after the fix: clears its failures"));
     return content

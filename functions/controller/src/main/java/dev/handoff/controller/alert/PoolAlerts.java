@@ -40,7 +40,7 @@ final class PoolAlerts {
                       Severity.WARNING,
                       "the new node " + changed.node() + " cannot take over",
 """
-Handoff does not report it as ready, so Auto Scaling will terminate it and keep the old nodes. Check
+Handoff does not report the new node as ready, so Auto Scaling will terminate it and keep the old nodes. Check
 the image and the user data of the launch template.\
 """,
                       STATUS)

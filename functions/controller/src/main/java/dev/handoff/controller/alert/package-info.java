@@ -1,4 +1,8 @@
-/** Builds alerts. Pure. */
+/**
+ * Builds the alerts that operators receive. This package does no I/O.
+ *
+ * <p>Start reading at {@code Alerts}.
+ */
 @NullMarked
 package dev.handoff.controller.alert;
 

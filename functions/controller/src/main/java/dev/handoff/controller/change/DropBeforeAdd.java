@@ -16,15 +16,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Drop, confirm, then add: <em>no spec adds an exclusive service while a node may still run one
- * that was dropped</em>. The controller cannot tell whether the two are the same program. To it, a
- * rename is one dropped and one added service, and so is a move to another group.
+ * Prevents a spec from adding an owner-only service while a node may still be running one that was
+ * removed. The two could be the same program: the controller sees a rename, or a move to another
+ * group, as one removal and one addition.
  *
- * <p>Only the holders of a group have to confirm a drop. Any other node needs a new start order,
- * and that counts only with the new plan.
+ * <p>Only a group's holders (the nodes that may be running it) must confirm the removal. Any other
+ * node would need a new start order, which is valid only with the new plan.
  *
- * <p>A holder that is lost confirms nothing. It becomes a holder of each group that gains a service
- * instead, so that the service waits for its fence or the end of its lease, as in any failover.
+ * <p>An unreachable holder cannot confirm. Instead, it becomes a holder of each group that gains a
+ * service. The new service then waits until that node is fenced or its lease expires, as in any
+ * failover.
  */
 public final class DropBeforeAdd {
   private DropBeforeAdd() {}

@@ -19,10 +19,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Services that are new to their group. They may already run on any node: started by hand, or left
- * there by an earlier spec. The controller has every node inspect a service (Pacemaker says
- * "probe") before its first start. The owner's plan omits it until each other node has reported it
- * down, and no other node holds the group or shows a service that the spec lacks.
+ * Delays the start of a service that is new to its group until the nodes have inspected it (in
+ * Pacemaker's terms, probed it). The service may already be running on any node, started manually
+ * or left over from an earlier spec.
+ *
+ * <p>The owner's plan omits the service until every other node has reported it stopped, and no
+ * other node holds the group or reports a service that is missing from the spec.
  */
 public final class PendingInspections {
 

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts an accepted spec into the record. Most specs take one step. One that {@link DropBeforeAdd}
- * holds back takes two: the record keeps the wanted spec, and an evaluation takes the second step.
- * So a change is finished even if the command that began it is gone.
+ * Writes an accepted spec into the cluster record. Most specs take one step. If {@link
+ * DropBeforeAdd} requires two, the record stores the requested spec, and a later evaluation takes
+ * the second step. The change therefore completes even if the command has exited.
  */
 public final class SpecSteps {
   private final ClusterRecord record;
@@ -51,9 +51,7 @@ public final class SpecSteps {
   /** Returns the record after the second step; empty: there is none, or it is not due yet. */
   public Optional<ClusterRecord> finish() {
     ClusterSpec spec = record.appliedSpec();
-    if (record.wanted() == null
-        || record.deletion() != null
-        || !DropBeforeAdd.awaited(record, spec).isEmpty()) {
+    if (record.wanted() == null || !DropBeforeAdd.awaited(record, spec).isEmpty()) {
       return Optional.empty();
     }
     LatestApply apply = record.alerting().latestApply();

@@ -1,4 +1,9 @@
-/** What a new spec changes, and how it takes effect without running anything twice. Pure. */
+/**
+ * Works out what a new spec changes, and applies the changes in an order that never runs a service
+ * twice. This package does no I/O.
+ *
+ * <p>Start reading at {@code SpecSteps}.
+ */
 @NullMarked
 package dev.handoff.controller.change;
 

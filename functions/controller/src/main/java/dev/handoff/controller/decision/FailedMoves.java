@@ -22,8 +22,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the groups whose switchover the cloud has failed. Placement then chooses the former owner
- * (see {@link KeptGroups}), and an ordinary handover brings back whatever has left it.
+ * Marks the groups whose switchover failed because the cloud did not move an address. Placement
+ * then chooses the former owner (see {@link KeptGroups}), and an ordinary handover moves the group
+ * back.
  */
 public final class FailedMoves {
 

@@ -34,11 +34,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code otherwise}: a group's routes point to NAT gateways while no node may have them.
+ * Implements {@code otherwise}, which points a group's routes to NAT gateways while no node is
+ * eligible for them.
  *
- * <p>A gateway runs no service, so it waits for no holder, and takes no part in the handover. The
- * group goes on without these routes, and gets them back once it has served for a while. Each
- * switch breaks all connections.
+ * <p>A gateway runs no service, so this switch needs no handover and does not wait for any node to
+ * stop. The group continues without these routes, and gets them back once it has served for a
+ * while. Each switch breaks all connections.
  */
 public final class Fallbacks {
   private final Snapshot snapshot;

@@ -6,6 +6,7 @@ import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
@@ -22,11 +23,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The first start of a group waits until every node has sent a beat, published its probes, started
- * the services that run everywhere, and checked those that ran already. So the spec chooses the
- * first owner, and not the order in which the nodes boot. The wait lasts at most one beat timeout.
- * It begins when a spec is applied, and again at the cluster's first beat: machines are often set
- * up much later.
+ * Delays a group's first start, so that the spec determines the first owner rather than the boot
+ * order. Every node must first send a heartbeat, publish its probes, start the services that run on
+ * all nodes, and check the services that were already running.
+ *
+ * <p>The wait lasts at most one beat timeout. It begins when a spec is applied, and again at the
+ * cluster's first heartbeat, because nodes are often set up much later.
  */
 final class FirstStart {
 
@@ -43,7 +45,8 @@ final class FirstStart {
       Map<String, LivenessVerdict> verdicts,
       PlacementDecision choice) {
     Instant now = snapshot.now();
-    Assignment assignment = record.group(group.name());
+    Copies asked = RunningCopies.unanswered(snapshot.record(), group);
+    Assignment assignment = record.group(group.name()).withCopies(asked);
     List<String> missing = missingInspections(record, group, verdicts);
     Duration wait = remainingWait(record, verdicts, now);
     if (wait.isPositive()) {
@@ -54,17 +57,23 @@ final class FirstStart {
       return Optional.of(
           new Step.RequeueAfter(assignment.withPhase(new Phase.Stopped(missing)), beat.interval()));
     }
-    if (!group.managed() || (choice.node() == null && assignment.holders().isEmpty())) {
+    if (asked == null
+        && (!group.managed() || (choice.node() == null && assignment.holders().isEmpty()))) {
       return Optional.empty();
+    }
+    // The group is unmanaged while its master is patched. The question must outlast that.
+    if (!group.managed()) {
+      return Optional.of(new Step.NoChange(assignment));
     }
     Optional<Step> adoption =
         new Adoption(record, group, verdicts, snapshot.places()).step(choice, now);
     if (adoption.isPresent() && adoption.get().next().isNew()) {
-      return adoption; // It is not known yet which copy would stay.
+      // It is not known yet which copy would stay.
+      return Optional.of(
+          new Step.RequeueAfter(adoption.get().next().withCopies(asked), beat.interval()));
     }
     String owner = adoption.isPresent() ? adoption.get().next().owner() : choice.node();
-    return RunningCopies.of(
-            record, group, verdicts, owner, snapshot.record().group(group.name()).copies())
+    return RunningCopies.of(record, group, verdicts, owner, asked, snapshot.places())
         .<Step>map(copies ->
             new Step.NoChange(
                 assignment

@@ -20,7 +20,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Keeps the {@link Fitness} of each node: since when it is ready, and which moves to it failed. */
+/**
+ * Updates each node's {@link Fitness}: how long it has been ready, and which moves to it failed.
+ */
 public final class FitnessUpdate {
 
   private FitnessUpdate() {}

@@ -25,7 +25,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Takes each group one step towards the node that was chosen for it. */
+/**
+ * Takes each group one step towards the node that placement has chosen. It visits the groups in
+ * start order, and calls {@link Handovers} for each group that does not have to wait.
+ */
 public final class GroupSteps {
   private GroupSteps() {}
 
@@ -90,7 +93,7 @@ public final class GroupSteps {
     return new Decision(Moves.arrived(next), verdicts, steps);
   }
 
-  /** Returns the record without a wait for an agreement, which each round has to find anew. */
+  /** Returns the record without a wait for an agreement, which only a first start carries on. */
   private static ClusterRecord withoutCopies(ClusterRecord record, GroupSpec group) {
     Assignment now = record.group(group.name());
     return now.copies() == null
@@ -109,7 +112,8 @@ public final class GroupSteps {
     boolean begins =
         assignment.isNew() && (choice.node() != null || !assignment.holders().isEmpty());
     if (begins && group.isManaged() && !snapshot.knowsAllMembers()) {
-      return new Step.AwaitListing(assignment);
+      return new Step.AwaitListing(
+          assignment.withCopies(RunningCopies.unanswered(snapshot.record(), group)));
     }
     if (assignment.isNew()) {
       Optional<Step> first = FirstStart.step(snapshot, record, group, verdicts, choice);

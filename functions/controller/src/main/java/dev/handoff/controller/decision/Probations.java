@@ -24,10 +24,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one rule: <em>every switchover is verified, or rolled back</em>. If the {@link NewOwner}
- * fails during its {@link Probation}, the group goes to another ready node, or else returns once.
- * This class only marks the failed node and withdraws the request. Placement and an ordinary
- * handover do the rest, so a rollback obeys bans, the spec and fencing like any other move.
+ * Watches the new owner after a planned move: <em>every switchover is verified, or rolled
+ * back</em>. If the {@link NewOwner} fails during its {@link Probation}, the group goes to another
+ * ready node, or else returns once. This class only marks the failed node and withdraws the
+ * request. Placement and an ordinary handover do the rest, so a rollback obeys bans, the spec and
+ * fencing like any other move.
  */
 public record Probations(
     ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Journals a probe's value when it crosses a threshold of a rule, and not at each measurement. */
+/**
+ * Writes a probe's value to the journal when it crosses a threshold in a location rule. Other
+ * measurements are not recorded.
+ */
 public final class ProbeChanges {
   /** The record has to stay small. Further changes wait until the outbox has been delivered. */
   private static final int FULL_OUTBOX = 50;

@@ -1,6 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
@@ -31,18 +32,17 @@ final class RunningCopies {
    * Returns the copies that keep a new group waiting; empty: it may start.
    *
    * @param owner the node that would get the group; null: none
-   * @param before the copies for which the group has waited so far; null: none
+   * @param before the {@linkplain #unanswered question} that is still open; null: none
+   * @param places where the addresses point, by name
    */
   static Optional<Copies> of(
       ClusterRecord record,
       GroupSpec group,
       Map<String, LivenessVerdict> verdicts,
       @Nullable String owner,
-      @Nullable Copies before) {
-    // A spec that stops the group says itself that no copy is to run.
-    if (record.agreed().contains(group.name())
-        || RequiredResources.isStoppedBySpec(group)
-        || record.spec().stopsAll()) {
+      @Nullable Copies before,
+      Map<String, Place> places) {
+    if (mayStopCopies(record, group)) {
       return Optional.empty();
     }
     // The master's node reboots during the wait. If only nodes that are heard counted, the replica
@@ -58,7 +58,9 @@ final class RunningCopies {
         group.controlledServices().stream()
             .filter(service -> !(service.kind() instanceof Kind.InterfaceAddress))
             .map(Service::name)
-            .filter(name -> beats.stream().anyMatch(beat -> runs(beat, name)))
+            .filter(name ->
+                (before != null && before.programs().contains(name))
+                    || beats.stream().anyMatch(beat -> runs(beat, name)))
             .toList();
     List<String> nodes =
         beats.stream()
@@ -66,7 +68,47 @@ final class RunningCopies {
             .map(Beat::node)
             .sorted()
             .toList();
-    return nodes.size() > 1 ? Optional.of(new Copies(programs, nodes, owner)) : Optional.empty();
+    if (before == null) {
+      return nodes.size() > 1
+          ? Optional.of(new Copies(programs, nodes, List.of(), owner))
+          : Optional.empty();
+    }
+    // A package upgrade stops the master for ten seconds, which looks like a stop by an operator.
+    // That answers the question only if the clients stay with the copy that they use already.
+    if (owner != null && nodes.equals(List.of(owner)) && hasAllAddresses(group, owner, places)) {
+      return Optional.empty();
+    }
+    List<String> stopped =
+        Stream.concat(named.stream(), before.stopped().stream())
+            .filter(node -> !nodes.contains(node))
+            .sorted()
+            .toList();
+    return Optional.of(new Copies(programs, nodes, stopped, owner));
+  }
+
+  /** Returns the copies of a wait that neither a yes nor a new spec has ended; null: none. */
+  static @Nullable Copies unanswered(ClusterRecord record, GroupSpec group) {
+    Copies asked = record.group(group.name()).copies();
+    List<Service> controlled =
+        group.managed() ? group.controlledServices() : group.exclusiveServices();
+    return asked != null
+            && !mayStopCopies(record, group)
+            && controlled.stream().anyMatch(service -> asked.programs().contains(service.name()))
+        ? asked
+        : null;
+  }
+
+  /** A spec that stops the group says itself that no copy is to run. */
+  private static boolean mayStopCopies(ClusterRecord record, GroupSpec group) {
+    return record.agreed().contains(group.name())
+        || RequiredResources.isStoppedBySpec(group)
+        || record.spec().stopsAll();
+  }
+
+  private static boolean hasAllAddresses(GroupSpec group, String node, Map<String, Place> places) {
+    return !group.addresses().isEmpty()
+        && group.addresses().stream()
+            .allMatch(address -> new Place.AtNode(node).equals(places.get(address.name())));
   }
 
   /** A copy whose check fails, or cannot be made, may still hold the only good data. */

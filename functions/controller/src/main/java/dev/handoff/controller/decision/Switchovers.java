@@ -22,9 +22,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one rule: <em>a group that serves is taken from its owner only after the cloud has answered
- * a dry run for each of its addresses</em>. A failover or a shutdown never waits for that. {@link
- * FailedMoves} deals with a move that the cloud does not allow, or does not complete.
+ * Delays a planned move until its dry run is done: <em>a group that serves is taken from its owner
+ * only after the cloud has answered a dry run for each of its addresses</em>. A failover or a
+ * shutdown never waits for that. {@link FailedMoves} deals with a move that the cloud does not
+ * allow, or does not complete.
  *
  * @param record with a mark on each group whose dry run has failed
  * @param choices those of placement, except that such a group stays with its owner

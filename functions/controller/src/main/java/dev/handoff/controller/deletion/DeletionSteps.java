@@ -35,7 +35,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   keep      ────────────────────────────────────────────────► done
- *   move to   groups move to the node ── all have settled ────► done
  *   release   groups stop in order ── all stopped, no call
  *             can land late ── addresses are released ────────► done
  *   done      last orders stored ── outbox delivered ── record removed
@@ -50,7 +49,7 @@ public final class DeletionSteps {
 
   private DeletionSteps() {}
 
-  /** Returns the next step under the policies keep and release. */
+  /** Returns the next step of the deletion. */
   public static Decision next(
       Snapshot snapshot,
       ClusterRecord record,
@@ -62,24 +61,9 @@ public final class DeletionSteps {
     }
     return switch (deletion.policy()) {
       case DeletionPolicy.Release _ -> release(snapshot, record, verdicts, deletion);
-      case DeletionPolicy.Keep _, DeletionPolicy.MoveTo _ ->
+      case DeletionPolicy.Keep _ ->
           done(new Decision(record, verdicts, Map.of()), deletion, snapshot.now());
     };
-  }
-
-  /** Completes the deletion if every managed group has settled on the target node. */
-  public static Decision ifArrived(Decision decision, Deletion deletion, Instant now) {
-    boolean arrived =
-        deletion.policy() instanceof DeletionPolicy.MoveTo(String node)
-            && managed(decision.next().spec())
-                .allMatch(group -> hasSettled(decision.next().group(group.name()), node));
-    return arrived ? done(decision, deletion, now) : decision;
-  }
-
-  private static boolean hasSettled(Assignment assignment, String node) {
-    return node.equals(assignment.owner())
-        && assignment.phase() instanceof Phase.Settled
-        && assignment.fallback() == null;
   }
 
   private static Decision release(

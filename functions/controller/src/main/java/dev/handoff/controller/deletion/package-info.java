@@ -1,4 +1,4 @@
-/** The steps that delete a cluster. Pure. */
+/** The steps that the controller takes to delete a cluster. This package does no I/O. */
 @NullMarked
 package dev.handoff.controller.deletion;
 

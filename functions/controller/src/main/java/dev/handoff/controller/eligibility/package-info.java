@@ -1,4 +1,9 @@
-/** The one answer to whether a node may have a group, with its reason. Pure. */
+/**
+ * Decides whether a node may run a group, and gives the reason if it may not. This package does no
+ * I/O.
+ *
+ * <p>Start reading at {@code Eligibility}.
+ */
 @NullMarked
 package dev.handoff.controller.eligibility;
 

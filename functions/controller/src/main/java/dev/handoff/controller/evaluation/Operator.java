@@ -63,7 +63,7 @@ public final class Operator {
     if (objection.isPresent()) {
       return new Reply.Refused(objection.get());
     }
-    if (command instanceof OperatorCommand.Apply(ClusterSpec spec, _, _)
+    if (command instanceof OperatorCommand.Apply(ClusterSpec spec, _, _, _)
         && !spec.pools().isEmpty()
         && ports.pools().equals(Pools.NONE)) {
       return new Reply.Refused(
@@ -105,7 +105,13 @@ public final class Operator {
       return new Reply.Done("cluster " + cluster + " is already destroyed");
     }
     if (!(command
-        instanceof OperatorCommand.Apply(ClusterSpec spec, String text, List<String> agreed))) {
+            instanceof
+            OperatorCommand.Apply(
+                ClusterSpec spec,
+                String text,
+                List<String> agreed,
+                String replaces))
+        || replaces != null) {
       return new Reply.Refused("there is no cluster '" + cluster + "'; apply a spec first");
     }
     if (!spec.cluster().equals(cluster)) {
@@ -243,7 +249,7 @@ public final class Operator {
    * once the record is known to name this text, so that a failed apply leaves the live one's text.
    */
   private String storeText(String cluster, OperatorCommand command) {
-    if (command instanceof OperatorCommand.Apply(_, String text, _) && text != null) {
+    if (command instanceof OperatorCommand.Apply(_, String text, _, _) && text != null) {
       try {
         ports.store().writeSpecText(cluster, text);
       } catch (CloudUnavailableException e) {

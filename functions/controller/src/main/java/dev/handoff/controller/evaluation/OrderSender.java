@@ -14,6 +14,7 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Stamp;
 import dev.handoff.events.Unproven;
+import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.HashMap;
@@ -116,7 +117,9 @@ final class OrderSender {
     Plan content = plans.plan(seen, node, peer -> ports.channel().key(seen, peer));
     List<Unproven> unproven = record.unproven().definitions();
     String digest =
-        unproven.isEmpty() ? content.version() : Digest.of(content.version() + unproven);
+        unproven.isEmpty()
+            ? content.version()
+            : Digest.of(content.version() + Json.write(unproven));
     Plan plan =
         content
             .withUnproven(unproven)

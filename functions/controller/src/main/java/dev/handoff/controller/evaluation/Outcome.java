@@ -37,7 +37,6 @@ public sealed interface Outcome {
           + switch (deletionPolicy) {
             case DeletionPolicy.Keep _ -> "services keep running, addresses stay where they are";
             case DeletionPolicy.Release _ -> "groups are stopped and addresses are unassigned";
-            case DeletionPolicy.MoveTo to -> "everything is on " + to.node() + ", and stays there";
           };
     }
   }

@@ -1,4 +1,9 @@
-/** Explains why a group is on its node and not on another, and what would move it. Pure. */
+/**
+ * Explains why a group runs on its current node, and what would make it move. This package does no
+ * I/O.
+ *
+ * <p>Start reading at {@code Explain}.
+ */
 @NullMarked
 package dev.handoff.controller.explain;
 

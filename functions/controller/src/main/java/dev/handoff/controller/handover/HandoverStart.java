@@ -29,7 +29,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a group needs a new handover, and begins it under a new epoch. */
+/**
+ * Decides whether a group needs a new handover, and begins it under a new epoch (the group's
+ * generation number). {@link Handovers} calls this class before it continues the current phase.
+ */
 final class HandoverStart {
 
   private HandoverStart() {}
@@ -73,10 +76,10 @@ final class HandoverStart {
   }
 
   /**
-   * Returns whether the owner waits for a new epoch after self-fencing. For example, the owner has
-   * lost the store, has stopped the group, and is back before it was replaced. It cannot know that,
-   * so it would wait a whole {@code beat.timeout} for a decision that may be on its way. A new
-   * epoch is that decision, and lets it start at once.
+   * Returns whether the owner is waiting for a new epoch after self-fencing. For example, the owner
+   * loses its connection to the state store, stops the group, and reconnects before another node
+   * takes over. The owner cannot tell whether a failover is under way, so it would wait a whole
+   * {@code beat.timeout}. A new epoch lets it start immediately.
    */
   private static boolean isBackFromSelfFencing(HandoverContext c, Assignment now) {
     return now.phase() instanceof Phase.Settled
@@ -257,10 +260,9 @@ final class HandoverStart {
   }
 
   /**
-   * Returns by how long the fault came before the beat that reports it. A proxy hangs, and clients
-   * have waited since the first of its three checks. Or a node shuts down, and sends its last beat
-   * only when its server has finished a long download. Or a firewall drops clients, and the check
-   * from outside has to fail for a while. Or a database has had no primary during its election.
+   * Returns the time between the start of a fault and the heartbeat that reported it. For example,
+   * when a proxy hangs, the downtime begins with the first failed health check, not the last. A
+   * slow shutdown, a failing outside check and a database election cause similar delays.
    */
   private static Duration timeToNotice(HandoverContext c, Cause cause) {
     Optional<Duration> time =

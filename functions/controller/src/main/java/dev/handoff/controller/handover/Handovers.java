@@ -32,11 +32,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handover state machine; see {@link Phase} and internals/handover.md. It keeps one rule:
- * <em>no node is ordered to start a group while another node holds it</em>.
+ * The state machine that moves a group to the node that placement has chosen. It guarantees that
+ * <em>no node is ordered to start a group while another node may be running it</em>. Start reading
+ * at {@link #advance}. {@link Phase} and internals/handover.md describe the states.
  *
- * <p>A step depends only on the record and on what this evaluation has read. So any evaluation can
- * continue the work of one that died.
+ * <p>A step depends only on the record and on what this evaluation has read, so any evaluation can
+ * continue the work of one that crashed.
  */
 public final class Handovers {
 
@@ -87,7 +88,7 @@ public final class Handovers {
     };
   }
 
-  /** A reachable holder's time to stop runs only once its backup order is stored. */
+  /** Restarts the stop deadline while a reachable holder's backup order is not yet stored. */
   private static Assignment withTimeToStop(HandoverContext c, Assignment now) {
     if (now.phase() instanceof Phase.Releasing(Handover handover, _)) {
       for (String node : now.otherHolders()) {
@@ -173,9 +174,9 @@ public final class Handovers {
   }
 
   /**
-   * Returns whether only its peers hear a node, and none of them knows that it serves. For example,
-   * the owner has lost the store, and keeps its group because no other node may take it. But it
-   * claims no failsafe mode, so its last beat is outdated, and it may have stopped its services.
+   * Returns whether a node is reachable only by its peers, and none of them reports it in failsafe
+   * mode. For example, an owner that cannot reach the state store keeps its group because no other
+   * node can take over. Its last beat is outdated, and it may have stopped its services since.
    */
   private static boolean mayHaveStoppedUnheard(HandoverContext c, @Nullable String node) {
     return c.verdict(node) instanceof LivenessVerdict.Alive owner
@@ -266,7 +267,7 @@ public final class Handovers {
     return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.WaitForNode(next));
   }
 
-  /** Returns why the start has failed; null: it has not, or it waits for a person. */
+  /** Returns why the start failed, or null if it has not failed or is waiting for an operator. */
   private static @Nullable String startFailure(HandoverContext c, Assignment now, boolean overdue) {
     ReportedState report = c.report(now.owner()).orElse(null);
     if (report != null && report.isBlocked(Map.of())) {
@@ -316,7 +317,7 @@ public final class Handovers {
     return settle(c, now.withHold(null)).after(List.of(changed));
   }
 
-  /** Brings the group to rest, and reports it if only a part runs. */
+  /** Marks the group as settled, or reports it as partially active if some resources do not run. */
   private static Step settle(HandoverContext c, Assignment now) {
     List<String> off = now.inactive();
     if (off.isEmpty()) {

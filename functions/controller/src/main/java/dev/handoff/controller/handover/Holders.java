@@ -39,28 +39,26 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides which nodes may still run a group. No node is ordered to start a group while another node
- * holds it, so this class is what keeps a service from running twice.
+ * Tracks the holders of a group, which are the nodes that may still be running it. {@link
+ * Handovers} never orders a node to start a group while another node holds it. This prevents a
+ * service from running twice. Start reading at {@link #observed} and {@code clearance}.
  *
- * <p>A node <em>becomes</em> a holder in the commit that orders it to start ({@link Assignment}),
- * or when a reading shows something that the record does not know ({@link #observed}). Each
- * handover has a higher epoch, and orders all nodes but the owner to be backups under it.
+ * <p>A node becomes a holder in the commit that orders it to start (see {@link Assignment}), or
+ * when the state store shows that it may be running the group. Each handover increments the group's
+ * epoch (its generation number), and orders every node except the owner to be a backup in that
+ * epoch.
  *
- * <p>A node <em>ceases</em> to be a holder, and only this class removes one, when both are true:
+ * <p>Only this class removes a holder, and it needs two proofs. First, the node runs no part of the
+ * group: it has reported so in a later epoch than its start order, or it has been cut off long
+ * enough for self-fencing to stop it. Second, the node will not start again: the state store shows
+ * that its start order has been replaced. Neither proof is needed if the cloud has powered the node
+ * off or an operator has removed it.
  *
- * <ol>
- *   <li>It runs nothing of the group. It has reported that under a later epoch than that of its
- *       start order, or it has been cut off for so long that self-fencing has stopped it.
- *   <li>It will not start again: the store shows that its start order is replaced.
- * </ol>
- *
- * A node that the cloud has powered off, or that an operator has removed, needs neither proof.
- *
- * <p>Terms. A node's <em>plan</em> is its part of the spec, which it may read late. A service is
- * <em>exclusive</em> if only the owner may run it, and <em>controlled</em> if it is managed too. A
- * node's <em>lease</em> is the time for which self-fencing lets it serve without hearing from
- * anyone. Over the optional <em>link</em> between the nodes, peers extend that lease; a peer
- * <em>releases</em> a node by reporting that the last extension has run out.
+ * <p>A node's <em>plan</em> is its part of the spec, and the node may still be using an old plan. A
+ * service is <em>exclusive</em> if only the owner may run it, and <em>controlled</em> if Handoff
+ * also starts and stops it. A node's <em>lease</em> is how long self-fencing lets it serve without
+ * contact with the cluster. Peers extend the lease over the optional peer <em>link</em>. A peer
+ * <em>releases</em> a node by reporting that the last extension has expired.
  */
 public final class Holders {
 
@@ -147,7 +145,9 @@ public final class Holders {
         .toList();
   }
 
-  /** Combines what is known of a holder with the time that it has had, and with its orders. */
+  /**
+   * Returns a holder's state, based on its last report, its stop deadline and its stored orders.
+   */
   static Clearance clearance(HandoverContext c, Assignment assignment, String node) {
     if (c.cluster().node(node).isEmpty() || c.fences().get(node) instanceof Fenced.Off) {
       return CLEAR;
@@ -178,8 +178,8 @@ public final class Holders {
   }
 
   /**
-   * Whether a lost node should long have been released. The peers that could release it are lost
-   * too, so it may serve on their promises. Without fencing, a person has to be told.
+   * Returns whether the peers' release of a lost node is long overdue. The peers may be unreachable
+   * too and still be extending the node's lease. Without fencing, an operator must be alerted.
    */
   public static boolean isReleaseOverdue(
       ClusterRecord record, String node, LivenessVerdict verdict, Instant now) {
@@ -209,8 +209,9 @@ public final class Holders {
   }
 
   /**
-   * Returns whether the node's backup order was stored at least a beat timeout ago. No beat is on
-   * its way for longer. The deadline has begun when the order was stored.
+   * Returns whether the node's backup order was stored at least one beat timeout ago, which is the
+   * longest that a beat can be in transit. The time is derived from the stop deadline, which was
+   * set when the order was stored.
    */
   private static boolean hasHadItsOrderForATimeout(
       HandoverContext c, Assignment assignment, String node) {
@@ -397,7 +398,10 @@ public final class Holders {
       return (progress() == Progress.BACKUP || onlyUnmanaged) && !runsGroup();
     }
 
-    /** Whether the node has given the group up, and stays so with these failures forgiven. */
+    /**
+     * Whether the node has given up the group, and will not retry even after it learns that the
+     * given failures were cleared.
+     */
     boolean hasGivenUp(Map<String, Long> forgiven) {
       return progress() == Progress.FAILED
           && !runsGroup()

@@ -1,4 +1,9 @@
-/** The steps that take a group from one owner to the next. Pure. */
+/**
+ * The state machine that moves a group from one owner (active node) to the next. See
+ * internals/handover.md. This package does no I/O.
+ *
+ * <p>Start reading at {@code Handovers}.
+ */
 @NullMarked
 package dev.handoff.controller.handover;
 

@@ -85,6 +85,7 @@ public final class HandoverFinder {
           ClusterEvent.ResourceRecovered _,
           ClusterEvent.WarningRaised _,
           ClusterEvent.WarningCleared _,
+          ClusterEvent.UnknownEvent _,
           ClusterEvent.FallbackBegun _,
           ClusterEvent.FallbackEnded _,
           ClusterEvent.MemberChanged _,

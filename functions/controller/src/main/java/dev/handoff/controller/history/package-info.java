@@ -1,4 +1,8 @@
-/** Reads what happened from a journal. */
+/**
+ * Reconstructs past handovers from a cluster's journal (its event history).
+ *
+ * <p>Start reading at {@code HandoverFinder}.
+ */
 @NullMarked
 package dev.handoff.controller.history;
 

@@ -30,8 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects the verdicts from the store by what nodes report about the peer link. The three rules
- * are those of docs/explanation/peer-link.md: failsafe, fast detection and release.
+ * Refines the verdicts of {@link Liveness} with the nodes' reports about the peer link, their
+ * optional direct connection. It implements the three rules in docs/explanation/peer-link.md:
+ * failsafe mode, fast detection and release.
  */
 final class LinkEvidence {
 
@@ -89,9 +90,10 @@ final class LinkEvidence {
   }
 
   /**
-   * Returns a peer that hears an owner which has lost the store; empty: the owner is not in
-   * failsafe mode. To declare an owner lost is to stop it, because its peers then stop promising.
-   * So that is done only if it has orders that it cannot read, or if another node may serve better.
+   * Returns a peer that can still reach an owner that is cut off from the state store, or empty if
+   * the owner is not in failsafe mode. Declaring an owner lost stops it, because its peers no
+   * longer extend its lease. The controller therefore declares it lost only if it has orders that
+   * it cannot read, or if another node may serve better.
    */
   private Optional<String> failsafeWitness(Beat beat, LinkReport own) {
     String node = beat.node();
@@ -122,8 +124,8 @@ final class LinkEvidence {
   }
 
   /**
-   * Whether the node has done all that the controller wants of it for the groups that it holds. A
-   * plan that it has not read is no such thing: it is judged by the one that it has.
+   * Whether the node has carried out all orders for the groups that it holds. An unread plan does
+   * not count as an outstanding order, because the node is judged by the plan that it has.
    */
   private boolean needsNoOrders(Beat beat, List<String> owned) {
     NodeReading reading = evidence.readings().get(beat.node());
@@ -168,9 +170,9 @@ final class LinkEvidence {
   }
 
   /**
-   * Returns whether the link shows that a node is lost. A node that loses a link writes a beat at
-   * once. So it is lost if every live peer has lost it, and its beat is still the one that it last
-   * announced, which shows these links up.
+   * Returns whether the peer link shows that a node is lost. A live node writes a beat as soon as
+   * it loses a link. A node is therefore lost if no live peer can reach it, and its stored beat is
+   * still the one that it last announced, in which those links are up.
    */
   private boolean isLostByAll(Beat beat, LinkReport own) {
     var lost =
@@ -189,10 +191,9 @@ final class LinkEvidence {
   }
 
   /**
-   * Returns whether a peer has reported that the lease of a lost node is over. A node needs the
-   * promises of all its peers, so the release by one of them ends its lease. The release names a
-   * beat, and stays true however old it is. A node that joined later does not count: the lost node
-   * does not need its promise.
+   * Returns whether a peer has reported that a lost node's lease has expired. All peers must extend
+   * a lease, so one such report is enough. The report refers to a specific beat, and never becomes
+   * outdated. Peers that joined later are ignored, because the lease does not depend on them.
    */
   private boolean isReleased(
       String node, @Nullable LinkReport own, LivenessVerdict.Unreachable unreachable) {

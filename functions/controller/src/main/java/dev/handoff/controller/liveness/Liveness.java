@@ -21,20 +21,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes are alive. A node is unreachable only if two things agree: its silence was
- * measured on a monotonic clock, and the controller finds the same beat unchanged. Either a watcher
- * has measured it, which is a peer that reads the node's beats, or this evaluation measures it
- * between two reads.
+ * Decides from the heartbeats (beats) which nodes are alive. This is the first step of every
+ * decision. Start reading at {@link #judge}.
  *
- * <p>A wall clock alone never makes a node unreachable. It only decides whether a watcher's report
- * is accepted at once, or after a second read.
+ * <p>A node is unreachable only if its silence was measured on a monotonic clock, and the
+ * controller finds its last beat unchanged. The measurement comes from a watcher, which is a peer
+ * that reads the node's beats, or from two reads by this evaluation.
  *
- * <p>Each node is judged by {@linkplain ClusterRecord#timingOf the slowest timing that it may
- * follow}. If a spec shortens the timeout from 60 s to 16 s, a node that has not read it still
- * beats rarely, and still takes up to 60 s to stop its services when it is cut off.
+ * <p>Wall-clock time alone never makes a node unreachable. It only determines whether a watcher's
+ * report is accepted immediately or after a second read.
  *
- * <p>Not promised: that an unreachable node has stopped serving. That is what self-fencing and
- * fencing are for.
+ * <p>Each node is judged by {@linkplain ClusterRecord#timingOf the slowest timing that it may still
+ * be using}. Suppose a new spec shortens the timeout from 60 s to 16 s. A node that has not read
+ * the change still sends beats at the old rate, and still takes up to 60 s to stop its services
+ * when it is cut off.
+ *
+ * <p>An unreachable node may still be serving. Stopping it is the job of self-fencing and fencing.
  */
 public final class Liveness {
 
@@ -50,7 +52,7 @@ public final class Liveness {
 
   private Liveness() {}
 
-  /** Judges every node of the spec, by name. */
+  /** Returns a verdict for every node in the spec, keyed by node name. */
   public static Map<String, LivenessVerdict> judge(Evidence evidence) {
     Map<String, LivenessVerdict> verdicts = new TreeMap<>();
     for (NodeSpec node : evidence.record().spec().nodes()) {
@@ -83,11 +85,11 @@ public final class Liveness {
   }
 
   /**
-   * Returns the verdict on a node whose stored beat is malformed. A malformed beat proves nothing:
-   * the beacon may run another version. But a live beacon overwrites it every interval. If the same
-   * text is still there after a whole timeout, the node is lost. Should it be alive after all, it
-   * knows that no beat was accepted for as long. Beats that look stale but keep arriving for a
-   * whole timeout are not stale.
+   * Returns the verdict on a node whose stored beat is malformed. One malformed beat proves
+   * nothing, because the beacon may run a different version. A live beacon overwrites its beat
+   * every interval, so the node counts as lost if the text stays the same for a whole timeout. If
+   * the node is in fact alive, it knows that none of its beats was accepted during that time. Beats
+   * that look stale count as current if they keep arriving for a whole timeout.
    */
   private static LivenessVerdict judgeMalformed(
       Evidence evidence, String node, NodeReading.Malformed malformed) {
@@ -170,9 +172,9 @@ public final class Liveness {
   }
 
   /**
-   * Whether the record knows this beat, and contradicts the wall clock by which it looks fresh. All
-   * nodes are dead, and a function's clock is minutes behind, or that of an earlier one was ahead.
-   * It must not move an address to a dead node.
+   * Returns whether the record shows that a beat is older than the wall clock suggests. This
+   * happens when this function's clock is behind, or an earlier function's clock was ahead. Without
+   * this check, the controller could move an address to a dead node.
    */
   private static boolean isOlderThanItLooks(Evidence evidence, Beat beat, BeatSpec spec) {
     LastBeat known = evidence.record().node(beat.node()).lastBeat();
@@ -183,8 +185,8 @@ public final class Liveness {
   }
 
   /**
-   * Returns how long after the first read an accused node may still answer. A report about a beat
-   * that looks fresh means a wrong clock, or a false report.
+   * Returns how long after the first read a node has to disprove a peer's report that it is down.
+   * If the node's beat looks fresh, either a clock or the report is wrong.
    */
   private static Duration timeToRefute(Evidence evidence, Beat beat, BeatSpec spec) {
     // A node is cut off for a moment, and cannot refute a false report. It still serves until its
@@ -247,8 +249,8 @@ public final class Liveness {
   }
 
   /**
-   * Returns whether a beat is older than a timeout by its own timestamp. That may be a wrong clock,
-   * so it takes nothing from a node. But it is a reason to wait for the next beat.
+   * Returns whether a beat's own timestamp is more than a timeout old. A clock may be wrong, so
+   * this is only a reason to wait for the next beat, and never to take a group from the node.
    */
   public static boolean looksOld(ClusterRecord record, Beat beat, Instant now) {
     BeatSpec spec = record.timingOf(beat.node());
@@ -281,8 +283,9 @@ public final class Liveness {
   }
 
   /**
-   * Returns the time between two reads if no watcher has measured. It is a whole timeout: the last
-   * beat's age relies on wall clocks, and a node that fences itself needs that time.
+   * Returns how long to wait between two reads when no watcher has measured the silence. The wait
+   * is a whole timeout, because the beat's age depends on wall clocks, and the node needs that long
+   * to fence itself.
    */
   private static Duration confirmationTime(BeatSpec spec) {
     return spec.timeout().compareTo(MAX_CONFIRMATION_TIME) < 0

@@ -33,7 +33,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Updates the record from the beats: which nodes joined or left, and what failed. */
+/**
+ * Updates the cluster record from the heartbeats: which nodes joined or left, and which services
+ * failed. This runs after {@link Liveness} and before placement, which uses the fail-counts.
+ */
 public final class NodeStatusUpdate {
 
   /** Limit per evaluation: with more events the record might not fit into the store. */
@@ -69,8 +72,9 @@ public final class NodeStatusUpdate {
   }
 
   /**
-   * Returns whether an event is left out of the journal. A member that comes or goes may fail and
-   * vanish. If it never gets ready, one alert says so.
+   * Returns whether an event is expected, and is therefore left out of the journal. Failures are
+   * normal while a pool member launches or terminates. A member that never becomes ready causes a
+   * single alert.
    */
   private static boolean isExpected(ClusterRecord record, ClusterEvent event) {
     return switch (event) {
@@ -257,10 +261,10 @@ public final class NodeStatusUpdate {
   }
 
   /**
-   * Returns whether a report's counter is from before its service last entered the spec. For
-   * example, a failure is cleaned up, and the cluster is destroyed and created again. The node
-   * counts from zero once it has read its new plan. One that refuses the plan never does, so it is
-   * believed while its service is down.
+   * Returns whether a reported failure counter dates from before the service was last added to the
+   * spec. This happens, for example, when a cluster is destroyed and created again. The node resets
+   * the counter when it reads its new plan. A node that rejects the plan never resets the counter,
+   * so its report is accepted while the service is down.
    */
   private boolean countsForAFormerSpec(Beat beat, ResourceReport report) {
     return PlanVersions.predatesEntry(record, beat.planVersion(), report.resource())
@@ -315,7 +319,8 @@ public final class NodeStatusUpdate {
   }
 
   /**
-   * At exactly the timeout failures still count, as in Pacemaker; those that block never expire.
+   * Expires old failures. As in Pacemaker, a failure still counts at exactly the timeout, and a
+   * blocking failure never expires.
    */
   private Failures expire(Failures failures, @Nullable Instant end) {
     return end != null && now.isAfter(end) ? failures.withAllForgiven() : failures;

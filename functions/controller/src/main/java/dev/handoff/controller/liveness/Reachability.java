@@ -28,12 +28,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps each node's {@link OutsideResult} for one group. The backups check the owner, and the owner
- * checks the backups if they run the services too.
+ * Records each node's {@link OutsideResult}, the result of checking a group over the network. The
+ * backups check the owner, and the owner checks the backups if they also run the services.
  *
- * <p>It keeps one rule: <em>a finding belongs to the node, and time is no repair</em>. For example,
- * a backup reboots and loses the firewall rule for its port. Later the owner dies, so the backup
- * gets the group, and nobody is left to check it. Its finding stays, and pages the operator.
+ * <p><em>A failed result stays with the node, and does not expire.</em> For example, a backup
+ * reboots and loses the firewall rule for its port. Later the owner dies and the backup takes over,
+ * with no node left to check it. The earlier result still applies, and pages the operator.
  */
 public record Reachability(
     ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
@@ -87,7 +87,7 @@ public record Reachability(
     if (check == null) {
       return Optional.empty();
     }
-    OutsideResult none = OutsideResult.none(check.id());
+    OutsideResult none = OutsideResult.none(OutsideReport.idOf(check));
     OutsideResult known = OutsideResult.of(record, group, node).orElse(none);
     return Optional.of(updated(node, known.withPassesAsBackup(false), check))
         .filter(result -> !result.equals(none));
@@ -260,7 +260,9 @@ public record Reachability(
           .filter(_ -> !other.equals(node))
           .flatMap(beat -> owns(node) ? aboutOwner(node, beat) : aboutBackup(node, beat))
           .filter(r ->
-              check != null && r.epoch() == assignment().epoch() && r.check().equals(check.id()))
+              check != null
+                  && r.epoch() == assignment().epoch()
+                  && r.check().equals(OutsideReport.idOf(check)))
           .forEach(report -> reports.put(other, report));
     }
     return reports;

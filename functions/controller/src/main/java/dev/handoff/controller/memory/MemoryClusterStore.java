@@ -1,6 +1,7 @@
 package dev.handoff.controller.memory;
 
 import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.MalformedRecord;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
@@ -34,7 +35,7 @@ public class MemoryClusterStore implements ClusterStore {
           ? new Reading.Found(item.version, record)
           : new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
     } catch (MalformedMessageException e) {
-      return new Reading.Unreadable("record of cluster " + cluster + ": " + e.getMessage());
+      return MalformedRecord.reading(cluster, item.text, e);
     }
   }
 

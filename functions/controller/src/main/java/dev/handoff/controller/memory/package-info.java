@@ -1,4 +1,7 @@
-/** Thread-safe ports in memory. The lab runs on them, and tests extend them with faults. */
+/**
+ * Thread-safe, in-memory implementations of the controller's cloud interfaces. The lab uses them,
+ * and tests extend them to inject faults.
+ */
 @NullMarked
 package dev.handoff.controller.memory;
 

@@ -37,7 +37,7 @@ public final class Admission {
 
   /** Returns why a command is invalid in any cluster state; empty: it is valid. */
   public static Optional<String> objection(OperatorCommand command, Instant now) {
-    if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec, String text, _))) {
+    if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec, String text, _, _))) {
       return Optional.empty();
     }
     int bytes = text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;

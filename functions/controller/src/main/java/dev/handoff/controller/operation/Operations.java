@@ -143,6 +143,10 @@ public final class Operations {
               .formatted(record.spec().cluster()));
     }
     return switch (command) {
+      case OperatorCommand.Apply apply
+          when apply.replaces() != null
+              && (!apply.replaces().equals(record.textDigest()) || record.deletion() != null) ->
+          new Refused("the cluster was changed in the meantime; 'handoff spec' shows its spec");
       case OperatorCommand.Apply apply ->
           withText(
               withAgreement(apply(apply.spec().withMembersOf(record.spec())), apply), apply.text());
@@ -256,7 +260,7 @@ public final class Operations {
     if (harm.isPresent()) {
       return new Refused(harm.get());
     }
-    ClusterRecord next = step.apply(new SpecSteps(DeleteCluster.cancelled(record), request.now()));
+    ClusterRecord next = step.apply(new SpecSteps(record.withDeletion(null), request.now()));
     List<String> changes = changes(record, next.spec());
     if (next.wanted() != null) {
       changes.add(ClusterEvent.SpecApplied.FIRST_STEP);

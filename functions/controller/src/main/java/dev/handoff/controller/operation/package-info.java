@@ -1,4 +1,9 @@
-/** Operators' commands, and their changes to the record. Pure. */
+/**
+ * Applies operator commands, such as move and standby, to the cluster record. This package does no
+ * I/O.
+ *
+ * <p>Start reading at {@code Operations}.
+ */
 @NullMarked
 package dev.handoff.controller.operation;
 

@@ -1,4 +1,9 @@
-/** What each node is told: its orders and its plan. Pure. */
+/**
+ * Builds each node's orders (which groups to run) and plan (its part of the spec). This package
+ * does no I/O.
+ *
+ * <p>Start reading at {@code NodeOrders}.
+ */
 @NullMarked
 package dev.handoff.controller.orders;
 

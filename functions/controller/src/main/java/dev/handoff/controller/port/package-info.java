@@ -1,6 +1,9 @@
 /**
- * The controller's interfaces to a cloud. Each port is small, named by its role, blocking, and has
- * one contract test suite.
+ * The interfaces, called ports, through which the controller uses a cloud. The AWS and Oracle Cloud
+ * modules implement them. All calls block, and contract tests check that the implementations behave
+ * alike.
+ *
+ * <p>Start reading at {@code ClusterStore}.
  */
 @NullMarked
 package dev.handoff.controller.port;

@@ -18,9 +18,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns events to incidents, such as a group's failover from start to end, or a node's absence
- * until its return. Incidents are stored in the record, so that one evaluation can resolve what
- * another has opened.
+ * Groups related events into incidents, such as a failover from start to finish, or a node's outage
+ * until it returns. {@link ClusterRecord} calls this class when an event is added. Incidents are
+ * stored in the record, so one evaluation can resolve an incident that another opened.
  */
 public final class Incidents {
 
@@ -162,6 +162,7 @@ public final class Incidents {
       case ClusterEvent.WarningRaised h -> part(WARNING + " " + h.warning().key(), Role.BEGINS);
       case ClusterEvent.WarningCleared h -> part(WARNING + " " + h.warning().key(), Role.ENDS);
       case ClusterEvent.SpecApplied _,
+          ClusterEvent.UnknownEvent _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.ProbeChanged _,
@@ -189,10 +190,9 @@ public final class Incidents {
   }
 
   /**
-   * Lets a group's open incident begin anew at a handover, if the group was served until then. For
-   * example, a group is at the move limit, or its addresses go ahead of a switchover. It serves all
-   * the while, and then its owner dies. The incident goes on, but the duration of the failover
-   * begins only now.
+   * Resets the start time of a group's open incident at a handover, if the group was serving until
+   * then. For example, a group at the move limit has an open incident but still serves. If its
+   * owner then dies, the failover time must not include the earlier part of the incident.
    */
   private static void restartIfServed(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {

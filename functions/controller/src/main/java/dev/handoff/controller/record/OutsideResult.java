@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
@@ -62,7 +63,7 @@ public record OutsideResult(
   public static Optional<OutsideResult> of(ClusterRecord record, GroupSpec group, String node) {
     OutsideCheck check = group.outside();
     return Optional.ofNullable(record.node(node).fitness(group.name()).outside())
-        .filter(result -> check != null && result.check.equals(check.id()));
+        .filter(result -> check != null && result.check.equals(OutsideReport.idOf(check)));
   }
 
   /** Returns whether a failure on an owner counts: the check has passed on any owner. */

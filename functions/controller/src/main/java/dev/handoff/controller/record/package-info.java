@@ -1,4 +1,8 @@
-/** The cluster record: all that the controller knows of a cluster between two evaluations. */
+/**
+ * The cluster record, which holds all the state that the controller keeps between evaluations.
+ *
+ * <p>Start reading at {@code ClusterRecord}.
+ */
 @NullMarked
 package dev.handoff.controller.record;
 

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts the constraints of the spec and of operators for placement.
+ * Converts the spec's constraints, and operators' moves and bans, into placement constraints.
  *
- * @param kept the node of each group that stays there since a switchover failed
+ * @param kept for each group whose switchover failed, the node on which the group is kept
  */
 record ConstraintsInForce(
     ClusterRecord record, Map<String, LivenessVerdict> verdicts, Map<String, String> kept) {
@@ -48,8 +48,9 @@ record ConstraintsInForce(
   }
 
   /**
-   * Returns whether a rule tests a probe that the nodes have yet to report. For example, a spec
-   * adds a probe and a rule "not defined". Judged at once, it would ban every node.
+   * Returns whether a rule tests a probe that the nodes have not reported yet. For example, a spec
+   * adds a probe, and a rule that bans nodes where its value is not defined. Applying the rule
+   * immediately would ban every node.
    */
   private boolean awaitsProbe(Constraint constraint) {
     return constraint instanceof Constraint.ByRule by

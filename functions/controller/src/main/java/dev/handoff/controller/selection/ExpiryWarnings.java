@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of operator constraints that expire soon, while there is time to extend them: every ban,
- * and each move whose expiry would move the group.
+ * Warns operators before a ban or manual move expires, so that they have time to extend it. A
+ * manual move causes a warning only if its expiry would move the group.
  */
 public final class ExpiryWarnings {
 
@@ -24,9 +24,6 @@ public final class ExpiryWarnings {
   /** Returns the record with an event for each warning that is due. */
   public static ClusterRecord of(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
-    if (record.deletion() != null) {
-      return record; // Constraints do not matter in a cluster that is being deleted.
-    }
     ClusterRecord updated = record;
     for (RuntimeConstraint constraint : record.constraints()) {
       Instant until = constraint.until();

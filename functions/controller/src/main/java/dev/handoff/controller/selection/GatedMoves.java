@@ -210,8 +210,7 @@ record GatedMoves(ClusterRecord record, Map<String, LivenessVerdict> verdicts, I
 
   /** Returns whether an operator moves the group, or one with which it is colocated. */
   private boolean isAsked(GroupSpec group) {
-    return record.deletion() != null
-        || Moves.released(record).contains(group.name())
+    return Moves.released(record).contains(group.name())
         || record.constraints().stream()
             .anyMatch(c -> c.kind() == Kind.AWAY && c.isOn(owner(group)));
   }

@@ -139,26 +139,30 @@ final class LastResort {
    */
   private static boolean looksForAPass(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
-    Assignment assignment = record.group(group.name());
     String owner = owner(record, group);
     if (owner == null || heard(verdicts, owner).isEmpty()) {
       return true;
     }
     // The owner's service has died, and the node can neither restart nor check it. Elsewhere a
-    // check
-    // that cannot be made counts as up, but here the last known result is a failure.
+    // check that cannot be made counts as up, but here the last known result is a failure.
     boolean hasPassedSince =
         givenUp(record, group, owner)
             .allMatch(s -> record.node(owner).failures(s.name()).passingSince() != null);
     if (hasPassedSince && isUp(record, group, owner, verdicts)) {
       return false;
     }
+    return hasAMoveLeft(record, group, owner);
+  }
+
+  /** Returns whether the services that have failed on a node may still cause one such move. */
+  static boolean hasAMoveLeft(ClusterRecord record, GroupSpec group, String node) {
+    Assignment assignment = record.group(group.name());
     boolean hasTried =
         ActiveWarning.raised(record, WarningKind.FAILS_EVERYWHERE, group.name())
             .filter(trouble -> assignment.moves().stream().anyMatch(trouble.since()::isBefore))
             .isPresent();
     return (!hasTried && !(assignment.hold() instanceof Hold.MoveLimitReached))
-        || givenUp(record, group, owner).allMatch(s -> s.kind() instanceof Kind.External);
+        || givenUp(record, group, node).allMatch(s -> s.kind() instanceof Kind.External);
   }
 
   /** Returns the record without a group's failures on the nodes where its services pass now. */

@@ -21,10 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the fact behind a move to a better node. It changes no choice.
+ * Finds out what made another node score better, so that the journal can give a specific cause for
+ * a move. This class never affects the choice of node.
  *
  * @param before the record as the evaluation read it
- * @param record the record that placement was asked about
+ * @param record the record that was passed to placement
  */
 public record MoveFacts(
     ClusterRecord before,
@@ -84,7 +85,7 @@ public record MoveFacts(
     };
   }
 
-  /** Returns a node's terms, except those by which the members of the group follow each other. */
+  /** Returns the terms of a node's score, except for colocations within the group. */
   private static List<Term> terms(Explanation group, String node) {
     return group.members().stream()
         .flatMap(member -> member.nodes().stream())

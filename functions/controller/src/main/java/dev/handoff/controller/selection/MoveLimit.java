@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Holds a group that has used up its moves, but only on a node that can still run it. */
+/**
+ * Implements the move limit (flap damping). A group that has moved too often stays on its current
+ * node, as long as that node can still run it.
+ */
 public final class MoveLimit {
 
   private MoveLimit() {}

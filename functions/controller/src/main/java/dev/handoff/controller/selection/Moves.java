@@ -30,8 +30,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which runtime constraints placement follows. One that {@linkplain Kind#givesWay gives
- * way} blocks and stops nothing: it has no effect until it can be fulfilled.
+ * Decides which runtime constraints, such as manual moves and drains, are passed to placement. A
+ * constraint that {@linkplain Kind#givesWay gives way} never stops or blocks a group. It is ignored
+ * until it can be satisfied.
  */
 public final class Moves {
   private Moves() {}
@@ -115,10 +116,11 @@ public final class Moves {
   }
 
   /**
-   * Returns the problem that shows whether a group can do without the node of a constraint. A node
-   * whose service keeps failing may still serve at times, so it is better than one without the
-   * address, and than a closed backup. But that backup may be closed only to its peer, so it gets
-   * its turn once the outage has paged, and keeps the group until another node is healthy.
+   * Returns the placement problem that tests whether a group can run without the constraint's node.
+   * A node whose service keeps failing may still serve at times. It is therefore preferred to a
+   * node that cannot get the address, and to a backup that fails the outside check. However, that
+   * backup may be unreachable only from its peer. So the backup is tried once the outage has paged
+   * an operator, and it keeps the group until another node is healthy.
    */
   private static PlacementProblem alternatives(
       ClusterRecord record,

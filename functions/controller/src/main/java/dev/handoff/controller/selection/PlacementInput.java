@@ -40,7 +40,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a cluster's record and the verdicts on its nodes to a placement problem. */
+/**
+ * Converts the cluster record and the liveness verdicts into the input of the placement module.
+ * That module knows nothing of heartbeats or handovers, so this class expresses them in its terms.
+ */
 public final class PlacementInput {
 
   private final ClusterRecord record;
@@ -50,7 +53,7 @@ public final class PlacementInput {
   /** Groups whose stickiness is ignored because of a manual move. */
   private final Set<String> released;
 
-  /** The node of each group that stays there since a switchover failed. */
+  /** For each group whose switchover failed, the node on which the group is kept. */
   private final Map<String, String> kept;
 
   private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
@@ -251,9 +254,9 @@ public final class PlacementInput {
   }
 
   /**
-   * Returns the nodes on which placement takes a resource to run. After a reboot nothing runs,
-   * whatever the record says. A group at the move limit still must not move: it restarts on the
-   * same node.
+   * Returns the nodes on which placement should consider a resource to be running. Nothing runs
+   * after a reboot, whatever the record says. The exception is a group at the move limit, which
+   * must restart on the same node.
    */
   private List<String> activeOn(GroupSpec group, Assignment assignment, Resource resource) {
     String owner = assignment.owner();
@@ -277,7 +280,10 @@ public final class PlacementInput {
         .map(ResourceReport::state);
   }
 
-  /** Returns why a node's beat keeps a group away. The record's obstacles have scores already. */
+  /**
+   * Returns why a node's heartbeat makes it ineligible for a group. Obstacles stored in the record
+   * are left out, because the scores already reflect them.
+   */
   private Optional<String> notReady(GroupSpec group, String node) {
 
     LivenessVerdict verdict = verdicts.get(node);

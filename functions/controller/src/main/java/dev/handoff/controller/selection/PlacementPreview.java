@@ -206,9 +206,10 @@ public final class PlacementPreview {
 
   private boolean isAllowedOnceCleaned(String group, String node) {
     ClusterRecord asked = wanted.asked();
-    ClusterRecord passed =
-        LastResort.overlookingPassed(asked, asked.spec().group(group).orElseThrow(), now);
+    GroupSpec spec = asked.spec().group(group).orElseThrow();
+    ClusterRecord passed = LastResort.overlookingPassed(asked, spec, now);
     return asked.spec().keepsTrying()
+        && LastResort.hasAMoveLeft(asked, spec, node)
         && !passed.equals(asked)
         && new PlacementPreview(passed, verdicts, now).isAllowed(group, node);
   }

@@ -27,23 +27,24 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs placement, and finds for each group its best node and why it would leave its owner.
+ * Chooses the best node for each group, and the cause to report if the group has to move.
  *
- * <p>Four layers adjust what the scores ask for. Each runs placement, with all layers below it, on
- * an altered copy of the record. An earlier one takes precedence:
+ * <p>Four layers of rules can override the placement scores. Each runs placement, with all layers
+ * below it, on an altered copy of the record. Layers higher in this list take precedence:
  *
  * <ol>
  *   <li>{@link MoveLimit}: a group that has used up its moves stays, unless its owner may not run
  *       it even as a last resort, or an operator moves it.
- *   <li>{@link GatedMoves}: a group that serves stays until its target has passed its gate, and
- *       while its move would stop another group, unless it may not stay.
+ *   <li>{@link GatedMoves}: a serving group moves only if the target node has proved ready and the
+ *       move stops no other group. This does not apply if the group must leave its owner.
  *   <li>{@link Moves#inForce}: a manual move, a drain, a failed outside check or a refusal by the
  *       cloud counts only while the group can run elsewhere. Bans and drains do not count on the
  *       node that keeps a group after the cloud has failed its move; see {@link KeptGroups}.
  *   <li>{@link LastResort}: failures count only while the group can run elsewhere.
  * </ol>
  *
- * <p>A new rule belongs into one of these. docs/explanation/moves.md has the same list for users.
+ * <p>Add any new rule to one of these layers. docs/explanation/moves.md has the same list for
+ * users.
  */
 public final class TargetSelection {
 

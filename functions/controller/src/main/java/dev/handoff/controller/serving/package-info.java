@@ -1,4 +1,9 @@
-/** The one judgement of whether a group is served. It is only reported, never acted on. Pure. */
+/**
+ * Determines whether a group is serving clients. The status and the {@code group-down} warning are
+ * based on the result. This package does no I/O.
+ *
+ * <p>Start reading at {@code Serving}.
+ */
 @NullMarked
 package dev.handoff.controller.serving;
 

@@ -213,7 +213,7 @@ public final class Conditions {
     if (copies != null) {
       String detail =
           copies.describe()
-              + ". Use 'runs: everywhere' or 'follows', stop a copy by hand, or agree with 'handoff apply FILE --yes'";
+              + ". Use 'runs: everywhere' or 'follows', or agree with 'handoff apply FILE --yes'";
       found.add(new Warning(WarningKind.SEVERAL_COPIES, group.name(), null, null, detail));
     }
   }

@@ -1,4 +1,9 @@
-/** Conditions that need a person: finds them, and alerts when they last. Pure. */
+/**
+ * Detects conditions that need an operator's attention, and raises a warning when one persists.
+ * This package does no I/O.
+ *
+ * <p>Start reading at {@code Warnings}.
+ */
 @NullMarked
 package dev.handoff.controller.warning;
 

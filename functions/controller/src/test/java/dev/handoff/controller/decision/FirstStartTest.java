@@ -65,6 +65,7 @@ class FirstStartTest {
                         null,
                         null,
                         true,
+                        null,
                         null)))
             .build();
     Map<String, LivenessVerdict> verdicts = Map.of("a", new LivenessVerdict.Alive(proving));

@@ -1,4 +1,4 @@
-/** Tests of what each node is told. */
+/** Tests of the orders and plans that the controller sends to nodes. */
 @NullMarked
 package dev.handoff.controller.orders;
 

@@ -20,7 +20,7 @@ public record NetworkFinding(
     WARN
   }
 
-  /** Returns a fault for which {@code apply} refuses a spec that brings it. */
+  /** Returns a definite error in a spec. {@code apply} rejects a spec that introduces one. */
   public static NetworkFinding certain(String culprit, String what, String remedy) {
     return new NetworkFinding(Severity.FAIL, what, remedy, culprit);
   }

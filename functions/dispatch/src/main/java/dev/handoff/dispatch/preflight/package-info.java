@@ -1,4 +1,9 @@
-/** Judges, for both clouds, whether the addresses of a spec can move to its nodes. */
+/**
+ * The preflight check, which verifies that the cloud network allows a spec's addresses to move to
+ * its nodes. Both clouds use it.
+ *
+ * <p>Start reading at {@code Preflight}.
+ */
 @NullMarked
 package dev.handoff.dispatch.preflight;
 

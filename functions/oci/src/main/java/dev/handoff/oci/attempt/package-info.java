@@ -1,4 +1,8 @@
-/** Retries, timeouts and results of OCI calls. */
+/**
+ * Retries, timeouts and results of OCI calls.
+ *
+ * <p>Start reading at {@code RetryingCaller}.
+ */
 @NullMarked
 package dev.handoff.oci.attempt;
 

@@ -15,6 +15,7 @@ import com.oracle.bmc.functions.FunctionsInvokeClient;
 import com.oracle.bmc.http.client.ProxyConfiguration;
 import com.oracle.bmc.http.client.StandardClientProperties;
 import com.oracle.bmc.http.client.jersey3.ApacheClientProperties;
+import com.oracle.bmc.http.client.jersey3.Jersey3ClientProperties;
 import com.oracle.bmc.monitoring.Monitoring;
 import com.oracle.bmc.monitoring.MonitoringClient;
 import com.oracle.bmc.objectstorage.ObjectStorage;
@@ -35,8 +36,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.apache.http.impl.client.DefaultHttpRequestRetryHandler;
+import org.glassfish.jersey.client.ClientAsyncExecutor;
+import org.glassfish.jersey.spi.ExecutorServiceProvider;
 
 /**
  * Lazily created SDK clients, with timeouts on every call and retries disabled. Only the adapters
@@ -215,8 +220,28 @@ public final class OciClients implements AutoCloseable {
                 .build())
         .additionalClientConfigurator(http ->
             http.property(
-                ApacheClientProperties.RETRY_HANDLER,
-                new DefaultHttpRequestRetryHandler(0, false)));
+                    ApacheClientProperties.RETRY_HANDLER,
+                    new DefaultHttpRequestRetryHandler(0, false))
+                .property(Jersey3ClientProperties.EXECUTOR_SERVICE_PROVIDER, new VirtualThreads()));
+  }
+
+  /**
+   * Runs each request on a virtual thread. By default, every client starts a platform thread for
+   * each of its first 50 requests and keeps it. Fn's default limit is 50 threads for the whole
+   * container, so the function would fail after a few calls.
+   */
+  @ClientAsyncExecutor
+  private static final class VirtualThreads implements ExecutorServiceProvider {
+
+    @Override
+    public ExecutorService getExecutorService() {
+      return Executors.newVirtualThreadPerTaskExecutor();
+    }
+
+    @Override
+    public void dispose(ExecutorService executor) {
+      executor.shutdown();
+    }
   }
 
   /**

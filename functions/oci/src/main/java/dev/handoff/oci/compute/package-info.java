@@ -1,4 +1,4 @@
-/** Fencing by OCI Compute. */
+/** Fences (stops) instances through the OCI Compute API. */
 @NullMarked
 package dev.handoff.oci.compute;
 

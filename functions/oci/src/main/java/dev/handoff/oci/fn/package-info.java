@@ -1,6 +1,6 @@
 /**
- * Fn's container contract: HTTP over a Unix socket. Uses JDK sockets, because the Java FDK's codec
- * needs a native library that is not in its jar.
+ * Receives invocations from Fn, the platform behind OCI Functions, as HTTP over a Unix socket. Uses
+ * JDK sockets, because Fn's own Java codec needs a native library that its jar does not include.
  */
 @NullMarked
 package dev.handoff.oci.fn;

@@ -1,4 +1,4 @@
-/** The metrics that the alarms watch. */
+/** Publishes the controller's health metrics to OCI Monitoring, where alarms watch them. */
 @NullMarked
 package dev.handoff.oci.monitoring;
 

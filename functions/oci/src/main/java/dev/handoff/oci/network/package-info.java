@@ -1,4 +1,8 @@
-/** Addresses in an OCI Virtual Cloud Network. */
+/**
+ * Moves addresses between nodes in an OCI Virtual Cloud Network.
+ *
+ * <p>Start reading at {@code OciAddresses}.
+ */
 @NullMarked
 package dev.handoff.oci.network;
 

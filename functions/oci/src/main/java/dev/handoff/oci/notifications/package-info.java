@@ -1,4 +1,4 @@
-/** Alerts through OCI Notifications. */
+/** Publishes the controller's alerts through OCI Notifications. */
 @NullMarked
 package dev.handoff.oci.notifications;
 

@@ -2,6 +2,7 @@ package dev.handoff.oci.objectstorage;
 
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.MalformedRecord;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
@@ -59,7 +60,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     try {
       parsed = parse(stored.get());
     } catch (MalformedMessageException e) {
-      return new Reading.Unreadable("the record of cluster " + cluster + ": " + e.getMessage());
+      return MalformedRecord.reading(cluster, stored.get().text(), e);
     }
     String named = parsed.record().spec().cluster();
     if (!named.equals(cluster)) {

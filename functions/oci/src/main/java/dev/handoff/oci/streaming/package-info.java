@@ -1,4 +1,7 @@
-/** The channel between controller and beacons: streams for beats, objects for the rest. */
+/**
+ * Connects the controller to the beacons on Oracle Cloud. Heartbeats arrive through OCI Streaming,
+ * and orders and plans go out through Object Storage.
+ */
 @NullMarked
 package dev.handoff.oci.streaming;
 

@@ -1,4 +1,8 @@
-/** Floating addresses on the network interfaces of this machine. */
+/**
+ * Adds and removes floating IPs on this machine's network interfaces.
+ *
+ * <p>Start reading at {@code AddressDriver}.
+ */
 @NullMarked
 package dev.handoff.beacon.host.address;
 

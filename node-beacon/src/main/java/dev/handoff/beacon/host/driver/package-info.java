@@ -1,6 +1,8 @@
 /**
- * What it takes to start, stop and inspect a kind of service, and the kinds that need neither
- * systemd nor a resource agent.
+ * The driver interface for starting, stopping and inspecting a service, and the basic drivers. The
+ * systemd and OCF drivers have their own packages.
+ *
+ * <p>Start reading at {@code ServiceDriver}.
  */
 @NullMarked
 package dev.handoff.beacon.host.driver;

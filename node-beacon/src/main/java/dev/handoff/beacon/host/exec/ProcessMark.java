@@ -62,11 +62,16 @@ public record ProcessMark(long number) {
   /** Returns a line for each hierarchy. systemd may use only some of them (cgroups(7)). */
   private static Stream<String> controlGroups(long pid) {
     try {
-      return Files.readString(Path.of("/proc/" + pid + "/cgroup"), StandardCharsets.ISO_8859_1)
-          .lines();
+      return kernelLines(
+          Files.readString(Path.of("/proc/" + pid + "/cgroup"), StandardCharsets.ISO_8859_1));
     } catch (IOException _) {
       return Stream.empty();
     }
+  }
+
+  /** Users name their own control groups, and the kernel forbids only the line feed in a name. */
+  static Stream<String> kernelLines(String text) {
+    return Stream.of(text.split("\n", 0));
   }
 
   /** Returns the live processes with this mark. */

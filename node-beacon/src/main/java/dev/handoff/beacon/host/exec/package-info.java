@@ -1,6 +1,8 @@
 /**
- * Runs programs and ends them: allowed commands, their environment and output, and the processes
- * that they leave.
+ * Runs external programs for the beacon. Checks that a command is allowed, sets its environment,
+ * captures its output and cleans up leftover processes.
+ *
+ * <p>Start reading at {@code CommandRun}.
  */
 @NullMarked
 package dev.handoff.beacon.host.exec;

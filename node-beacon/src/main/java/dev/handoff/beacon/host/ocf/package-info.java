@@ -1,4 +1,8 @@
-/** Services that an OCF resource agent manages. */
+/**
+ * Manages services through OCF resource agents, the scripts that Pacemaker uses.
+ *
+ * <p>Start reading at {@code OcfDriver}.
+ */
 @NullMarked
 package dev.handoff.beacon.host.ocf;
 

@@ -1,4 +1,8 @@
-/** The files with which a restarted beacon continues where the last one ended. */
+/**
+ * Saves the beacon's state to disk, so that it can resume after a restart.
+ *
+ * <p>Start reading at {@code StateDirectory}.
+ */
 @NullMarked
 package dev.handoff.beacon.host.state;
 

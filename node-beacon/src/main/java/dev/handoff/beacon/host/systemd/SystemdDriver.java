@@ -291,6 +291,7 @@ public final class SystemdDriver implements ServiceDriver {
       return new TaskResult.Failed("unit crashed, and " + by + " starts it again");
     }
     if (unit.isActive()) {
+      Optional.ofNullable(runs.get(service.name())).ifPresent(run -> run.watch().resume());
       return new TaskResult.Ok(UnitAdvice.whileRunning(service, unit));
     }
     if (planned) {

@@ -3,7 +3,9 @@ package dev.handoff.beacon.host.systemd;
 import dev.handoff.beacon.host.exec.ProcessStat;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.linux.ProcessExit;
+import dev.handoff.beacon.threads.Background;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ final class UnitWatch implements Runnable {
 
   private final Supplier<@Nullable UnitProperties> unit;
   private final Runnable down;
+  private final AtomicBoolean hasReported = new AtomicBoolean();
   private volatile boolean ended;
 
   /**
@@ -37,6 +40,13 @@ final class UnitWatch implements Runnable {
   UnitWatch(Supplier<@Nullable UnitProperties> unit, Runnable down) {
     this.unit = unit;
     this.down = down;
+  }
+
+  /** Watches again after a report, because somebody else has started the unit since. */
+  void resume() {
+    if (hasReported.getAndSet(false)) {
+      Background.run(this);
+    }
   }
 
   /** Stops watching. */
@@ -59,12 +69,19 @@ final class UnitWatch implements Runnable {
       UnitProperties state = unit.get();
       if (state != null && state.isDown()) {
         if (!ended) {
+          hasReported.set(true);
           down.run();
         }
         return;
       }
       if (state != null && state.isActive() && state.mainPid() == 0) {
-        return; // There is no process that could be watched.
+        if (!state.hasProcesses()) {
+          return; // There is no process that could be watched.
+        }
+        // A forking unit without a PID file ends with its last process.
+        while (!ended && state.hasProcesses()) {
+          Thread.sleep(MAX_BACKOFF);
+        }
       }
       if (state != null && state.mainPid() != 0 && awaitExit(SupervisedPid.of(state.mainPid()))) {
         pause = INITIAL_BACKOFF;

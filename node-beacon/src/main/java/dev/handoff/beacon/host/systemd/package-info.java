@@ -1,5 +1,7 @@
 /**
  * Services that are systemd units, and the drop-ins that put them under the control of the cluster.
+ *
+ * <p>Start reading at {@code SystemdDriver}.
  */
 @NullMarked
 package dev.handoff.beacon.host.systemd;

@@ -1,4 +1,9 @@
-/** Decides what a beat reports, when it is sent, and when the orders are read between beats. */
+/**
+ * Decides what each heartbeat reports, when to send it, and when to poll for orders between
+ * heartbeats.
+ *
+ * <p>Start reading at {@code BeatScheduler}.
+ */
 @NullMarked
 package dev.handoff.beacon.loop.beat;
 

@@ -1,4 +1,7 @@
-/** What enters and leaves the loop: events, actions, and the values that they carry. */
+/**
+ * The inputs ({@code Event}) and outputs ({@code Action}) of the beacon's loop, and the values that
+ * they carry.
+ */
 @NullMarked
 package dev.handoff.beacon.loop.message;
 

@@ -1,4 +1,7 @@
-/** Notices other nodes that have stopped beating, through the store and over the direct link. */
+/**
+ * Detects peers that have stopped sending heartbeats. {@code PeerWatch} uses the state store, and
+ * {@code PeerLink} uses the direct connection between nodes.
+ */
 @NullMarked
 package dev.handoff.beacon.loop.peer;
 

@@ -192,7 +192,7 @@ public final class OutsideChecks {
                 target.group(),
                 target.peer(),
                 target.epoch(),
-                target.check().id(),
+                OutsideReport.idOf(target.check()),
                 target.boot(),
                 watch.failure));
       }

@@ -1,4 +1,7 @@
-/** Checks of what lies outside this node: probes, and a group's check from outside. */
+/**
+ * Schedules the spec's probes ({@code ProbeSet}), and the checks that test a group on another node
+ * over the network ({@code OutsideChecks}).
+ */
 @NullMarked
 package dev.handoff.beacon.loop.probe;
 

@@ -98,6 +98,18 @@ public final class FailureTracker {
     return mayTry(nowNanos) ? Nanos.NEVER : backoff.notBeforeNanos();
   }
 
+  /**
+   * Returns when a service that fails its monitors is stopped for a restart. Below the threshold it
+   * does not wait long, because only a further failure would move its group.
+   */
+  long restartAtNanos() {
+    return isAtThreshold() ? backoff.liveNotBeforeNanos() : backoff.notBeforeNanos();
+  }
+
+  RestartBackoff backoff() {
+    return backoff;
+  }
+
   /** Failures up to this counter no longer count. */
   void forgive(long upTo) {
     if (upTo > forgiven) {
@@ -162,7 +174,7 @@ public final class FailureTracker {
 
   /** Whether a failed service is to be restarted later, and need not be stopped before that. */
   boolean awaitsRetry(long nowNanos) {
-    return keepsTrying && hold() == null && !mayTry(nowNanos);
+    return keepsTrying && hold() == null && nowNanos < restartAtNanos();
   }
 
   /** Returns whether to ignore this failed start. A second one in a row counts. */

@@ -150,6 +150,11 @@ final class Health {
     return onExit(spec) != OnFail.BLOCK && onExit(spec) != OnFail.IGNORE;
   }
 
+  /** Returns whether the beacon knows the service's processes, so it can watch and kill them. */
+  static boolean hasProcess(Service spec) {
+    return spec.kind() instanceof Kind.Supervised || spec.kind() instanceof Kind.Systemd;
+  }
+
   static boolean isExternal(Service spec) {
     return spec.kind() instanceof Kind.External;
   }

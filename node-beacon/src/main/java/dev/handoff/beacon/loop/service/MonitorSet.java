@@ -33,7 +33,16 @@ public final class MonitorSet {
   static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
   /** Result of one run. */
-  record Verdict(Monitor monitor, TaskResult outcome) {}
+  record Verdict(Monitor monitor, TaskResult outcome) {
+    /** Returns whether a check has failed that looks for the process, and sends it no request. */
+    boolean showsAnExit() {
+      return switch (monitor.check()) {
+        case Monitor.Check.Own _, Monitor.Check.PidFile _, Monitor.Check.Processes _ ->
+            outcome instanceof TaskResult.Failed;
+        default -> false;
+      };
+    }
+  }
 
   private final List<Round> rounds = new ArrayList<>();
 
@@ -57,7 +66,7 @@ public final class MonitorSet {
   void awaitRecovery(long nowNanos) {
     polling = RECOVERY_INTERVAL;
     for (Round round : rounds) {
-      if (round.last instanceof TaskResult.Failed) {
+      if (round.last instanceof TaskResult.Failed || round.nextRunNanos == Nanos.NEVER) {
         round.nextRunNanos = Math.min(round.nextRunNanos, Nanos.after(nowNanos, polling));
       }
     }
@@ -138,8 +147,17 @@ public final class MonitorSet {
    * Runs the monitors now because the service's supervisor reports it down. A check in flight may
    * predate that, so it is repeated. A failure is then no hiccup, and counts whatever {@code fall}
    * is.
+   *
+   * <p>The monitors may all pass although the unit is dead, for example if they ask another host.
+   * So the built-in check is added to them until it passes.
    */
-  void runNow(long nowNanos) {
+  void confirmDown(long nowNanos) {
+    List<Monitor> monitors = rounds.stream().map(round -> round.monitor).toList();
+    if (monitors.stream().noneMatch(monitor -> monitor.check() instanceof Monitor.Check.Own)) {
+      Round confirmation = new Round(Monitor.builtInBeside(monitors), nowNanos);
+      confirmation.temporary = true;
+      rounds.add(confirmation);
+    }
     for (Round round : rounds) {
       round.reportedDown = true;
       if (round.task != 0) {
@@ -148,6 +166,11 @@ public final class MonitorSet {
         round.nextRunNanos = nowNanos;
       }
     }
+  }
+
+  /** Returns whether the check that {@link #confirmDown} has added has yet to pass. */
+  boolean isConfirmingDown() {
+    return rounds.stream().anyMatch(round -> round.temporary);
   }
 
   /**
@@ -187,9 +210,12 @@ public final class MonitorSet {
 
   /** Records a result. Returns null if it is unexpected or the check is retried. */
   public @Nullable Verdict finished(long task, TaskResult outcome, long nowNanos) {
-    for (Round round : rounds) {
+    for (Round round : List.copyOf(rounds)) {
       if (round.task == task) {
         round.task = 0;
+        if (round.temporary && !round.again && outcome instanceof TaskResult.Ok) {
+          rounds.remove(round);
+        }
         return conclude(round, outcome, nowNanos);
       }
     }
@@ -277,7 +303,7 @@ public final class MonitorSet {
       round.nextRunNanos = Nanos.after(round.beganNanos, retry.interval());
       return null;
     }
-    outcome = unlessUnproven(round, outcome, down);
+    outcome = unlessUnproven(round, outcome);
     round.last = outcome;
     Duration interval = round.monitor.interval();
     boolean again = round.again;
@@ -287,7 +313,9 @@ public final class MonitorSet {
     } else if (polling == null) {
       round.nextRunNanos = Nanos.after(round.beganNanos, interval);
     } else if (outcome instanceof TaskResult.Ok) {
-      round.nextRunNanos = Nanos.NEVER;
+      // A failed service may wait for minutes, and a check that passes now may find it dead later.
+      round.nextRunNanos =
+          polling.equals(RECOVERY_INTERVAL) ? Nanos.after(nowNanos, interval) : Nanos.NEVER;
     } else {
       long pauseNanos = Math.min(Nanos.of(interval), Nanos.of(polling));
       round.nextRunNanos = Nanos.after(nowNanos, pauseNanos);
@@ -298,13 +326,9 @@ public final class MonitorSet {
   /**
    * A spec has a typo in a port. Its check would fail on every node, and restart services that
    * work. So the outcome of a check is unknown until it has passed somewhere.
-   *
-   * @param down whether the supervisor reports the service down. Then it has failed, whatever the
-   *     check is worth
    */
-  private TaskResult unlessUnproven(Round round, TaskResult outcome, boolean down) {
-    boolean foundDown = down || round.last instanceof TaskResult.Failed;
-    if (outcome instanceof TaskResult.Failed failed && isUnproven(round) && !foundDown) {
+  private TaskResult unlessUnproven(Round round, TaskResult outcome) {
+    if (outcome instanceof TaskResult.Failed failed && isUnproven(round)) {
       round.excused = Objects.requireNonNullElse(round.excused, failed.detail());
       return new TaskResult.Unknown("its monitor has never passed: " + failed.detail());
     }
@@ -330,6 +354,9 @@ public final class MonitorSet {
 
     /** The monitor has run at least once: the delay of its first run is over. */
     boolean hasRun;
+
+    /** The spec does not have this monitor. It ends with its first pass. */
+    boolean temporary;
 
     /** Run again as soon as the current run ends. */
     boolean again;

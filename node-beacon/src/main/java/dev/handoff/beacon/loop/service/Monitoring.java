@@ -48,7 +48,7 @@ final class Monitoring {
 
   /** Runs the monitors that are due, and fails those that have timed out. */
   Phase advance(Phase.Monitored phase, long nowNanos, Outbox out) {
-    if (phase instanceof Phase.Unhealthy && health.failures().mayTry(nowNanos)) {
+    if (phase instanceof Phase.Unhealthy && nowNanos >= health.failures().restartAtNanos()) {
       return broken(out);
     }
     if (phase instanceof Phase.Running running) {
@@ -106,6 +106,9 @@ final class Monitoring {
   }
 
   private Phase apply(Phase phase, MonitorSet.Verdict verdict, long nowNanos, Outbox out) {
+    if (verdict.showsAnExit()) {
+      health.failures().backoff().processExited();
+    }
     if (phase instanceof Phase.Running running) {
       if (health.monitors().allOk()) {
         health.failures().externalPassed();

@@ -39,6 +39,9 @@ public final class ServiceMachine {
   private Phase phase;
   private boolean rechecksWhenBroken;
 
+  /** The instance that its supervisor has reported down, until the monitors take over; or zero. */
+  private long reportedDown;
+
   ServiceMachine(Service spec, FailureRecord record, long nowNanos) {
     definition = new Definition(spec);
     health = new Health(record);
@@ -51,10 +54,6 @@ public final class ServiceMachine {
 
   public Service spec() {
     return definition.current();
-  }
-
-  Health health() {
-    return health;
   }
 
   FailureTracker failures() {
@@ -73,7 +72,7 @@ public final class ServiceMachine {
 
   /** Returns whether SIGKILL ends the service. Any other service needs its stop action. */
   public boolean endsBySignal() {
-    return spec().kind() instanceof Kind.Supervised || spec().kind() instanceof Kind.Systemd;
+    return Health.hasProcess(spec());
   }
 
   public boolean isDown() {
@@ -143,6 +142,7 @@ public final class ServiceMachine {
     definition.replace(next);
     if (change == Kind.Change.NONE) {
       if (otherMonitors && phase instanceof Phase.Monitored p) {
+        reportedDown = health.monitors().isConfirmingDown() ? p.instance() : reportedDown;
         phase = monitoring.replaceMonitors(p, nowNanos, out);
       }
       return;
@@ -282,15 +282,29 @@ public final class ServiceMachine {
         };
   }
 
-  /** Runs the monitors to confirm that the service is down, as its supervisor reports. */
-  public void wentDown(long task, long nowNanos) {
-    if (phase instanceof Phase.Monitored p && p.instance() == task) {
-      health.monitors().runNow(nowNanos);
+  /**
+   * Notes that the supervisor reports an instance as down. The report comes only once, and may
+   * overtake the result of the start, so it is kept until the monitors can confirm it.
+   */
+  public void wentDown(long task) {
+    boolean isCurrent =
+        switch (phase) {
+          case Phase.Monitored p -> p.instance() == task;
+          case Phase.Launching p -> p.task() == task;
+          case Phase.Inspecting p -> p.task() == task;
+          default -> false;
+        };
+    if (isCurrent) {
+      reportedDown = task;
     }
   }
 
   /** Runs due work and handles timeouts. */
   void advance(long nowNanos, Outbox out) {
+    if (phase instanceof Phase.Monitored p && p.instance() == reportedDown) {
+      reportedDown = 0;
+      health.monitors().confirmDown(nowNanos);
+    }
     switch (phase) {
       case Phase.Unknown p ->
           phase = nowNanos >= p.tryAtNanos() ? inspections.begin(nowNanos, out) : p;
@@ -344,7 +358,8 @@ public final class ServiceMachine {
       case Phase.Running _ ->
           Math.min(health.monitors().nextWakeNanos(), restartCheck.nextWakeNanos());
       case Phase.Unhealthy _ ->
-          Math.min(failures().nextTryNanos(nowNanos), health.monitors().nextWakeNanos());
+          Math.min(
+              Math.max(nowNanos, failures().restartAtNanos()), health.monitors().nextWakeNanos());
       case Phase.Broken _ -> rechecksWhenBroken ? recheck.nextWakeNanos() : Nanos.NEVER;
       case Phase.Timed p -> p.nextPollNanos(spec(), nowNanos);
       case Phase.Stuck p -> p.retryAtNanos() > nowNanos ? p.retryAtNanos() : Nanos.NEVER;

@@ -4,6 +4,7 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.text.PlainText;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one service's report for a beat. */
@@ -33,7 +34,10 @@ record ServiceReport(
             : runs ? restartCheck.unchecked() : null,
         neverPassed == null ? null : PlainText.line(neverPassed, DETAIL_LENGTH),
         neverPassed == null && isProving(),
-        health.failingFor());
+        health.failingFor(),
+        phase instanceof Phase.Unhealthy
+            ? Duration.ofNanos(health.failures().restartAtNanos())
+            : null);
   }
 
   /** Whether the service is down, and no start of it is failing. */

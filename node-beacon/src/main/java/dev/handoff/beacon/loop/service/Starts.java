@@ -45,6 +45,11 @@ final class Starts {
 
   Phase ended(Phase.Launching launching, TaskResult outcome, long nowNanos, Outbox out) {
     if (outcome instanceof TaskResult.Ok) {
+      // A proxy hangs soon after its first start, and the other node is down. No restart has been
+      // tried yet, so clients must not wait three minutes for one.
+      if (Health.hasProcess(definition.current()) && health.failures().count() > 0) {
+        health.failures().backoff().processRestarted(nowNanos);
+      }
       return monitoring.verify(launching.task(), launching.deadlineNanos(), nowNanos);
     }
     // The machine is paused during a start, and systemd's own timeout ends it. A failed start

@@ -1,4 +1,4 @@
-/** The loop's time, and the detection of pauses in it. */
+/** Represents time in the beacon's loop, and detects when the beacon has been paused. */
 @NullMarked
 package dev.handoff.beacon.loop.time;
 

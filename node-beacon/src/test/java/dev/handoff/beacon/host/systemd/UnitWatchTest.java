@@ -56,6 +56,21 @@ class UnitWatchTest {
   }
 
   @Test
+  void reportsASecondExitOnceItIsResumed() throws Exception {
+    unit.set(state("inactive", 0));
+    watch.run();
+    Process main = sleeper();
+    unit.set(state("active", main.pid()));
+    watch.resume();
+    awaitRequests(2);
+
+    unit.set(state("failed", 0));
+    main.destroyForcibly();
+
+    await().until(() -> reported.size() == 2);
+  }
+
+  @Test
   void doesNotQuerySystemdWhileProcessLives() throws Exception {
     unit.set(state("active", sleeper().pid()));
     Thread.startVirtualThread(watch);

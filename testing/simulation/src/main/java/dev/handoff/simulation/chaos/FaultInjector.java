@@ -192,7 +192,8 @@ final class FaultInjector {
   private Runnable inject(Fault fault, ClusterSpec spec) {
     return switch (fault.kind()) {
       case ZONE_LOSS -> ofNodes(fault, spec, node -> zone(node).equals(zone(node(fault, spec))));
-      case SHARED_DEPENDENCY, STORE_OUTAGE, PORT_BLOCKED -> ofNodes(fault, spec, _ -> true);
+      case SHARED_DEPENDENCY, FAILING_MONITORS, STORE_OUTAGE, PORT_BLOCKED ->
+          ofNodes(fault, spec, _ -> true);
       case FORGOTTEN -> {
         SeededRandom random = new SeededRandom(fault.choice());
         List<OperatorCommand> setAndUndo = Operators.endless(spec, random);
@@ -241,7 +242,7 @@ final class FaultInjector {
       }
       case RECREATE -> {
         SeededRandom random = new SeededRandom(fault.choice());
-        operate(spec, Operators.destroy(spec, random));
+        operate(spec, Operators.destroy(random));
         Duration gap = random.between(Duration.ofSeconds(1), RECREATE_WITHIN);
         cloud
             .queue()

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.simulation.invariant.BacksOff;
 import dev.handoff.simulation.invariant.Heals;
 import dev.handoff.simulation.invariant.Invariant;
 import dev.handoff.simulation.invariant.Invariants;
@@ -28,7 +29,10 @@ public enum FaultModel {
   /** With self-fencing, any honest faults. Those that keep a node from stopping need a fence. */
   SELF_FENCING,
   /** Any honest faults, which all end. No operator helps. */
-  PASSING_FAULTS;
+  PASSING_FAULTS,
+
+  /** The monitors fail on all nodes for a long time, while the service works. */
+  FAILING_MONITORS;
 
   /** Returns a new checker of the promise that is made under these faults; empty: there is none. */
   public Optional<Invariant> promise() {
@@ -39,6 +43,7 @@ public enum FaultModel {
       case NO_TAKEOVER -> Optional.of(new Told());
       case SELF_FENCING -> Optional.of(new Once());
       case PASSING_FAULTS -> Optional.of(new Heals());
+      case FAILING_MONITORS -> Optional.of(new BacksOff());
     };
   }
 

@@ -204,8 +204,10 @@ final class FaultPlan {
     }
   }
 
+  /** Failing monitors look like a lost dependency to Handoff, so only their model draws them. */
   private Stream<FaultKind> possibleKinds() {
     return Stream.of(FaultKind.values())
+        .filter(kind -> kind != FaultKind.FAILING_MONITORS)
         .filter(kind -> kind.happensAt(provider) && !kind.isOfPool());
   }
 

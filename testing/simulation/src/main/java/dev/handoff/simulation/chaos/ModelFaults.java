@@ -125,7 +125,9 @@ final class ModelFaults {
    */
   static ChaosScenario under(FaultModel model, ChaosScenario drawn, SeededRandom random) {
     ClusterSpec spec = drawn.specs().getFirst();
-    if (model != FaultModel.SELF_FENCING && random.chance(EXTERNAL)) {
+    if (model != FaultModel.SELF_FENCING
+        && model != FaultModel.FAILING_MONITORS
+        && random.chance(EXTERNAL)) {
       spec =
           spec.withEachGroup(
               g -> g.with(g.resources().stream().map(ModelFaults::external).toList()));
@@ -137,6 +139,7 @@ final class ModelFaults {
       case SINGLE_FAULTS -> faults.scenario(model, faults.single());
       case NO_TAKEOVER -> faults.scenario(model, faults.withoutTakeover());
       case SELF_FENCING -> faults.scenario(model, faults.honest().filter(faults::letsANodeStop));
+      case FAILING_MONITORS -> faults.scenario(model, faults.failingMonitors());
       case PASSING_FAULTS ->
           faults.scenario(model, faults.honest().filter(fault -> !fault.kind().isOfOperator()));
     };
@@ -204,6 +207,12 @@ final class ModelFaults {
     return Stream.of(
         fault(obstacle, Fault.BACKUP, Duration.ZERO, at.plus(DOWN_FOR), 1),
         fault(random.pick(ENDING_THE_SERVICE), Fault.OWNER, at, DOWN_FOR, 1));
+  }
+
+  /** The longer ones outlast the first failures, so that the group returns to its first node. */
+  private Stream<Fault> failingMonitors() {
+    Duration lasting = random.between(DOWN_FOR, FORGIVEN_AFTER);
+    return Stream.of(fault(FaultKind.FAILING_MONITORS, 0, withinAMinute(), lasting, 1));
   }
 
   /** Faults fall anywhere between two runs of the schedule. */

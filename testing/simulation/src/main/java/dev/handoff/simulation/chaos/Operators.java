@@ -70,11 +70,10 @@ final class Operators {
   }
 
   /** Returns a destroy command with a random deletion policy. */
-  static OperatorCommand destroy(ClusterSpec spec, SeededRandom random) {
+  static OperatorCommand destroy(SeededRandom random) {
     return new OperatorCommand.Destroy(
         switch (random.below(4)) {
-          case 0 -> new DeletionPolicy.Release();
-          case 1 -> new DeletionPolicy.MoveTo(random.pick(spec.nodes()).name());
+          case 0, 1 -> new DeletionPolicy.Release();
           case 2 -> new DeletionPolicy.Keep();
           default -> null;
         });

@@ -189,7 +189,8 @@ final class PlantedBugs {
                     null,
                     r.neverPassed(),
                     r.proving(),
-                    r.failingFor()))
+                    r.failingFor(),
+                    r.restartAt()))
             .toList();
     return with(beat, beat.sequence(), beat.groups().stream().map(stopped).toList(), resources);
   }

@@ -116,7 +116,8 @@ public final class ScenarioGenerator {
                 FaultModel.OWNER_IS_WELL,
                 FaultModel.SINGLE_FAULTS,
                 FaultModel.NO_TAKEOVER,
-                FaultModel.PASSING_FAULTS));
+                FaultModel.PASSING_FAULTS,
+                FaultModel.FAILING_MONITORS));
   }
 
   private List<ClusterSpec> specs(SettingsKind settings, int clusters) {

@@ -1,4 +1,4 @@
-/** The clients of the simulated addresses, and the seconds that they go without service. */
+/** Simulated clients that measure the downtime of each address. */
 @NullMarked
 package dev.handoff.simulation.client;
 

@@ -61,6 +61,7 @@ public enum FaultKind {
   DISK_FAILS("has a disk that loses the beacon's files and accepts no new ones"),
   NO_PROCESSES("beats, but can start no process, and has a service that dies"),
   SHARED_DEPENDENCY("and all other nodes lose a database that a service needs"),
+  FAILING_MONITORS("and all other nodes have monitors that fail, although their services work"),
 
   // The store, as the functions see it.
   STORE_DOWN("the store is down for functions"),

@@ -1,4 +1,8 @@
-/** The faults of a simulation, and seeded plans of them. */
+/**
+ * The faults that a simulation can inject, and reproducible schedules of those faults.
+ *
+ * <p>Start reading at {@code FaultKind}.
+ */
 @NullMarked
 package dev.handoff.simulation.fault;
 

@@ -20,6 +20,7 @@ public enum Excuse {
   MAY_RUN_ELSEWHERE("served-during-faults"),
   KEPT_DOWN("served-during-faults"),
   UNPROVEN_CHECK("served-during-faults"),
+  RESTART_BACKOFF("served-during-faults"),
   ONLY_ALERTS("served-during-faults"),
   FALSE_ALARM("no-move-without-reason"),
   FALSE_REPORT("no-move-without-reason"),

@@ -1,6 +1,5 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
@@ -132,7 +131,7 @@ public final class Intent {
   Intent after(
       OperatorCommand command, Announced announced, Function<@Nullable Lifetime, Expiry> expiry) {
     return switch (command) {
-      case OperatorCommand.Apply(ClusterSpec next, _, _) ->
+      case OperatorCommand.Apply(ClusterSpec next, _, _, _) ->
           without(effect -> effect.kind() == Kind.DESTROY).under(next.withMembersOf(spec));
       case OperatorCommand.Move(String target, String node, Lifetime lifetime, _) -> {
         String group = groupOf(target);
@@ -156,10 +155,7 @@ public final class Intent {
         Intent off = without(effect -> effect.kind() == Kind.MAINTENANCE);
         yield on ? off.with(Kind.MAINTENANCE, "", "", expiry.apply(lifetime)) : off;
       }
-      // Moving everything to one node overrides all moves and bans.
-      case OperatorCommand.Destroy(DeletionPolicy policy) ->
-          without(effect -> policy instanceof DeletionPolicy.MoveTo && !effect.group().isEmpty())
-              .with(Kind.DESTROY, "", "", Expiry.NEVER);
+      case OperatorCommand.Destroy _ -> with(Kind.DESTROY, "", "", Expiry.NEVER);
       case OperatorCommand.Cleanup _ -> this;
     };
   }

@@ -35,7 +35,7 @@ record Ledger(Intent intent, Announced announced, @Nullable ClusterSpec wanted, 
       if (event instanceof ClusterEvent.SpecApplied applied
           && applied.created() != null
           && truth.commandOf(commit.view())
-              instanceof OperatorCommand.Apply(ClusterSpec spec, _, _)) {
+              instanceof OperatorCommand.Apply(ClusterSpec spec, _, _, _)) {
         ledger = new Ledger(new Intent(spec.withoutMembers()), new Announced(), null, 0);
       } else if (ledger != null) {
         Intent intent = ledger.intentAfter(event, commit.view(), truth);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guarantee 4, checked against what really runs on the machines. A second instance needs an {@link
+ * Invariant 4, checked against what really runs on the machines. A second instance needs an {@link
  * Excuse} when it starts, and at every moment until one of the two has stopped. Two instances are
  * of one service if they have the same name or run the same program, so a rename hides nothing.
  */

@@ -161,7 +161,7 @@ final class PermittedWaits {
   /**
    * Whether the service has really failed there, and neither a cleanup nor a reboot has followed.
    */
-  private static boolean hasOpenFailure(Service service, String node, GroundTruth truth) {
+  static boolean hasOpenFailure(Service service, String node, GroundTruth truth) {
     Ledger ledger = Objects.requireNonNull(truth.ledger());
     return truth.node(node).wasFaulted(NodeGroundTruth.instance(service))
         && ledger

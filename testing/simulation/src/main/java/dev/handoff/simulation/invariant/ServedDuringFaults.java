@@ -2,8 +2,10 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -45,6 +47,7 @@ final class ServedDuringFaults implements Invariant {
   private final CloudTrouble trouble = new CloudTrouble();
   private final PermittedWaits permitted =
       new PermittedWaits(group -> waits.values().stream().anyMatch(w -> w.group.equals(group)));
+  private final Map<Fact.ServiceChanged, Long> startedNanos = new HashMap<>();
   private long evaluatedNanos;
 
   /** When a client last waited under another spec than the first, for which there is no bound. */
@@ -68,6 +71,7 @@ final class ServedDuringFaults implements Invariant {
     switch (fact) {
       case Fact.Received received -> alerts.receive(received.alert());
       case Fact.FunctionBegan _ -> evaluatedNanos = nowNanos;
+      case Fact.ServiceChanged start when start.running() -> startedNanos.put(start, nowNanos);
       case Fact.Restored _ -> {
         restoredNanos = nowNanos;
         reappliedNanos = Long.MAX_VALUE;
@@ -125,6 +129,11 @@ final class ServedDuringFaults implements Invariant {
       long spareNanos = wait.spareSinceNanos.computeIfAbsent(spare, _ -> nowNanos);
       boolean late = Math.max(ableNanos, spareNanos) < dueNanos;
       Excuse excuse = stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, truth, nowNanos);
+      if (excuse == null
+          && nowNanos - Math.max(ableNanos, spareNanos) < BacksOff.PAUSE.toNanos()
+          && awaitsRestart(request, group, spare, truth, nowNanos)) {
+        excuse = Excuse.RESTART_BACKOFF;
+      }
       if (excuse != null) {
         wait.excusedNanos.put(spare, nowNanos);
         if (late) {
@@ -136,6 +145,29 @@ final class ServedDuringFaults implements Invariant {
                 .formatted(group.name(), spare, bound));
       }
     }
+  }
+
+  /**
+   * Returns whether the client pays the price of {@link BacksOff}. A service has failed on the
+   * spare node, and there or on the client's node it is alive and failing soon after a start.
+   */
+  private boolean awaitsRestart(
+      Fact.Unanswered request, GroupSpec group, String spare, GroundTruth truth, long nowNanos) {
+    for (Service service : group.services()) {
+      String name = NodeGroundTruth.instance(service);
+      for (String node : List.of(spare, request.node() == null ? spare : request.node())) {
+        Long startNanos =
+            startedNanos.get(new Fact.ServiceChanged(request.cluster(), node, name, true));
+        if (startNanos != null
+            && nowNanos - startNanos < BacksOff.PAUSE.toNanos()
+            && truth.node(node).runs(name)
+            && truth.node(node).isFailing(name)
+            && PermittedWaits.hasOpenFailure(service, spare, truth)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static void count(Wait wait, Excuse excuse, Violations violations) {

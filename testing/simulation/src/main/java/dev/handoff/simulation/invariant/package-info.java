@@ -1,5 +1,6 @@
 /**
- * The guarantees of internals/invariants.md as checkers of what really happened in a simulation.
+ * Checks the guarantees in internals/invariants.md against what actually happened in a simulation,
+ * independently of the controller's own state.
  */
 @NullMarked
 package dev.handoff.simulation.invariant;

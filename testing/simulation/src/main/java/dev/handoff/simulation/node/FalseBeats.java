@@ -44,7 +44,8 @@ final class FalseBeats {
                         null,
                         r.neverPassed(),
                         r.proving(),
-                        r.failingFor()))
+                        r.failingFor(),
+                        r.restartAt()))
                 .toList();
     return real.toBuilder()
         .sequence(random.chance(0.5) ? real.sequence() : random.pick(EXTREMES))

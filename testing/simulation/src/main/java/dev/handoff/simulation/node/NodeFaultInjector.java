@@ -281,6 +281,10 @@ public final class NodeFaultInjector {
         machine.truth().markFaulted(service.name());
         state.dependencyLost += step;
       }
+      case FAILING_MONITORS -> {
+        all.stream().map(NodeGroundTruth::instance).forEach(machine.truth()::markFaulted);
+        machine.host().failingMonitors += step;
+      }
       case START_FAILS -> state.startFails += step;
       case START_HANGS -> state.startHangs += step;
       case STOP_HANGS -> state.stopHangs += step;

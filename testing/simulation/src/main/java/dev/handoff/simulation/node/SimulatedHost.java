@@ -43,6 +43,9 @@ final class SimulatedHost {
   /** Active faults by which no process can be started. */
   int processesRefused;
 
+  /** Active faults by which all checks fail, except the built-in ones. */
+  int failingMonitors;
+
   /** Tasks under way, and what killing each does. */
   private final Map<Long, Runnable> tasks = new HashMap<>();
 
@@ -331,8 +334,12 @@ final class SimulatedHost {
           if (mistyped) {
             machine.truth().markFaulted(service.name);
           }
+          boolean turnedAway =
+              failingMonitors > 0 && !(action.monitor().check() instanceof Monitor.Check.Own);
           TaskResult outcome =
-              mistyped ? new TaskResult.Failed("connection refused") : outcome(service);
+              mistyped || turnedAway
+                  ? new TaskResult.Failed("connection refused")
+                  : outcome(service);
           if (!(outcome instanceof TaskResult.Unknown)) {
             machine.truth().fails(service.name, outcome instanceof TaskResult.Failed);
           }

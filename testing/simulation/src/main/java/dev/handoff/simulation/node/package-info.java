@@ -1,4 +1,9 @@
-/** Machines: the production beacon's loop with simulated clocks, services and network around it. */
+/**
+ * Simulated nodes. Each runs the production beacon loop with simulated clocks, services and
+ * network.
+ *
+ * <p>Start reading at {@code Machine}.
+ */
 @NullMarked
 package dev.handoff.simulation.node;
 

@@ -1,6 +1,6 @@
 /**
- * The controller's ports, simulated: what the store, the cloud and the network do to a function.
- * The state behind them is shared by all functions; each function has adapters of its own.
+ * Simulated implementations of the controller's cloud interfaces, with fault injection. All
+ * simulated functions share the cloud's state, but each has its own adapters.
  */
 @NullMarked
 package dev.handoff.simulation.port;

@@ -1,4 +1,8 @@
-/** Virtual time, seeded randomness and suspendable functions, which make runs reproducible. */
+/**
+ * Virtual time, seeded randomness and suspendable functions, which make runs reproducible.
+ *
+ * <p>Start reading at {@code EventQueue}.
+ */
 @NullMarked
 package dev.handoff.simulation.world;
 

@@ -1,4 +1,7 @@
-/** Seeded bugs: are they caught? */
+/**
+ * Injects known bugs (mutants) into the production code, and checks that a test or the simulation
+ * catches each one. See internals/mutants.md.
+ */
 @NullMarked
 package dev.handoff.simulation.mutation;
 

@@ -51,7 +51,8 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
 
     assertEquals(List.of("a", "b"), running("httpd"));
     assertEquals(
-        new Copies(List.of("httpd"), List.of("a", "b"), "b"), record().group("web").copies());
+        new Copies(List.of("httpd"), List.of("a", "b"), List.of(), "b"),
+        record().group("web").copies());
     assertEquals(
         List.of(WarningKind.SEVERAL_COPIES),
         events(ClusterEvent.WarningRaised.class).stream().map(e -> e.warning().kind()).toList());
@@ -78,6 +79,53 @@ final class ArriveAndLeaveTest extends ScriptedCluster {
     fault("a", FaultKind.SERVICE_CRASH);
 
     assertEquals("b", record().group("web").owner());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SERVICE_CRASH", "NODE_REBOOT", "NODE_LEAVE"})
+  void aStopOfTheCopyThatHasTheAddressIsNoConsent(FaultKind kind) {
+    apply(serving(SPEC, "b", "a", "b"));
+    pass(Duration.ofMinutes(1));
+
+    Runnable end = begin("b", kind);
+    pass(Duration.ofSeconds(20));
+    end.run();
+    pass(Duration.ofSeconds(40));
+    Copies meanwhile = record().group("web").copies();
+    Objects.requireNonNull(machines.get("b"))
+        .runsAlready(record().spec().groups().getFirst().services().getFirst());
+    pass(Duration.ofMinutes(1));
+
+    assertEquals(new Copies(List.of("httpd"), List.of("a"), List.of("b"), "a"), meanwhile);
+    assertEquals(List.of("a", "b"), running("httpd"));
+    assertEquals(
+        new Copies(List.of("httpd"), List.of("a", "b"), List.of(), "b"),
+        record().group("web").copies());
+  }
+
+  @Test
+  void theQuestionOutlastsATimeInWhichTheGroupIsUnmanaged() {
+    apply(serving(SPEC, "b", "a", "b"));
+    pass(Duration.ofMinutes(1));
+    apply(SPEC + "    managed: false\n");
+    fault("b", FaultKind.SERVICE_CRASH).run();
+
+    apply(SPEC);
+
+    assertTrue(record().group("web").isNew());
+  }
+
+  @Test
+  void anAgreementAfterSuchAStopTakesTheRemainingCopy() {
+    ClusterSpec spec = serving(SPEC, "b", "a", "b");
+    apply(spec);
+    pass(Duration.ofMinutes(1));
+    fault("b", FaultKind.SERVICE_CRASH).run();
+
+    agreeTo(spec);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertTrue(isServed());
   }
 
   @Test

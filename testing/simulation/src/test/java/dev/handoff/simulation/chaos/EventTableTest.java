@@ -54,6 +54,11 @@ final class EventTableTest {
         EventTable.stories("six-groups/other-loses-power/at-once/owner-loses-power"), Provider.AWS);
   }
 
+  @Test
+  void theLastProxyIsRestartedAtOnceIfItHangsSoonAfterItsFirstStart() {
+    assertEndWell(EventTable.stories("haproxy/owner-loses-power/then/owner-hangs"), Provider.AWS);
+  }
+
   /** Each cloud gets other stories. */
   @Slow
   @ParameterizedTest

@@ -1,8 +1,10 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
@@ -138,6 +140,22 @@ final class PassingNodeTest extends ScriptedCluster {
     overload(Duration.ofSeconds(seconds), Duration.ofMinutes(10));
 
     assertTrue(moves() <= 2, moves() + " moves");
+  }
+
+  @Test
+  void aNodeIsNoBackupOnceAFailedMonitorWouldNoLongerMoveTheGroupThere() {
+    serveAfterACrash(SPEC + MANY_MOVES);
+    Runnable repair = begin("b", FaultKind.SERVICE_AILS);
+    for (int second = 0; second < 180 && moves() < 2; second++) {
+      pass(Duration.ofSeconds(1));
+    }
+    repair.run();
+    begin("a", FaultKind.SERVICE_AILS);
+
+    pass(Duration.ofMinutes(3));
+
+    assertEquals("a", owner());
+    assertFalse(PlacementPreview.of(evidence()).couldTake("web", "b"));
   }
 
   @Test

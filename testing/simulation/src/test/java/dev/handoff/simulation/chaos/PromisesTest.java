@@ -64,6 +64,15 @@ class PromisesTest {
     assertTrue(isBroken(scenario.withLost(Set.of("cluster1/node-a", "cluster1/node-b"))));
   }
 
+  @Test
+  void aServiceThatKeepsDyingIsRestartedWithoutTheLongPause() {
+    assertTrue(
+        isBroken(
+            FaultModel.FAILING_MONITORS,
+            of(FaultKind.SERVICE_FLAPS, 0),
+            of(FaultKind.SERVICE_FLAPS, 1)));
+  }
+
   private static Fault of(FaultKind kind, int node) {
     return new Fault(kind, 2 * MINUTE, 5 * MINUTE, 0, node, 1, 0);
   }

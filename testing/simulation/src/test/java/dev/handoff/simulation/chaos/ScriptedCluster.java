@@ -203,7 +203,12 @@ abstract class ScriptedCluster {
   ApplyPreview preview(String yaml) {
     SpecResult read = SpecReader.read("spec", yaml);
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
+    return ApplyPreview.of(evidence(), spec);
+  }
+
+  /** Returns what a command would see at the time of the last heartbeat of node a. */
+  Evidence evidence() {
     Instant sent = assertInstanceOf(NodeReading.Heard.class, readings().get("a")).beat().sent();
-    return ApplyPreview.of(new Evidence(record(), readings(), Map.of(), Duration.ZERO, sent), spec);
+    return new Evidence(record(), readings(), Map.of(), Duration.ZERO, sent);
   }
 }

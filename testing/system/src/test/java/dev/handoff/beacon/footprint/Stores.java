@@ -72,6 +72,7 @@ final class Stores implements AutoCloseable {
 
   private final LocalObjectStorage storage = new LocalObjectStorage(InstantSource.system());
   private final List<Runnable> closers = new ArrayList<>();
+  private volatile Duration delay = Duration.ZERO;
 
   Stores(Plan plan) {
     this.plan = plan;
@@ -79,6 +80,19 @@ final class Stores implements AutoCloseable {
 
   long beats() {
     return beats.get();
+  }
+
+  /** Makes each later request to DynamoDB or Oracle Cloud wait this long for its answer. */
+  void setDelay(Duration delay) {
+    this.delay = delay;
+  }
+
+  private void awaitDelay() {
+    try {
+      Thread.sleep(delay);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Starts a store like the lab's embedded cloud. */
@@ -192,6 +206,7 @@ final class Stores implements AutoCloseable {
 
   private void answerAsDynamoDb(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    awaitDelay();
     String target = exchange.getRequestHeaders().getFirst("X-Amz-Target");
     switch (target.substring(target.indexOf('.') + 1)) {
       case "UpdateItem" -> {
@@ -226,6 +241,7 @@ final class Stores implements AutoCloseable {
 
   /** Plays the controller when a beat arrives, and leaves the answer to the emulator. */
   private Optional<OciReply> noteBeat(OciRequest request) {
+    awaitDelay();
     if (request.has("POST", "/messages")) {
       JsonObject message = request.json().getAsJsonArray("messages").get(0).getAsJsonObject();
       byte[] beat = Base64.getDecoder().decode(message.get("value").getAsString());

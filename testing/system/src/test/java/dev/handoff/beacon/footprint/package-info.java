@@ -1,4 +1,4 @@
-/** Measures what a beacon costs; not a test. */
+/** A benchmark of the beacon's resource usage. */
 @NullMarked
 package dev.handoff.beacon.footprint;
 

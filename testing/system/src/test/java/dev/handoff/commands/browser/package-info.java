@@ -1,4 +1,4 @@
-/** A real browser, driven by its own debugging protocol. */
+/** Drives a real browser for tests of the web pages. */
 @NullMarked
 package dev.handoff.commands.browser;
 

@@ -157,12 +157,14 @@ class TemplateTest {
   })
   void theLinkIsOpenOnlyWithinItsGroup(String rule, String peer, String protocol, String port) {
     String group = "{'Fn::GetAtt': 'LinkGroup.GroupId'}";
+    var properties = template.properties(rule).deepCopy();
+    properties.remove("Description");
 
     assertEquals(
         JsonParser.parseString(
             "{GroupId: %s, %sSecurityGroupId: %s, IpProtocol: %s, FromPort: %s, ToPort: %s}"
                 .formatted(group, peer, group, protocol, port, port)),
-        template.properties(rule));
+        properties);
   }
 
   @Test

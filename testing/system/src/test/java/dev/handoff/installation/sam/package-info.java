@@ -1,3 +1,3 @@
-/** The SAM template. */
+/** Tests of the SAM template. */
 @org.jspecify.annotations.NullMarked
 package dev.handoff.installation.sam;

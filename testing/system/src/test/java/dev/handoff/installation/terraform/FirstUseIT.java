@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.sns.SubscribedQueue;
 import dev.handoff.manual.Excerpt;
+import dev.handoff.testbed.SteadyClient;
 import dev.handoff.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.manual.Excerpt;
+import dev.handoff.testbed.SteadyClient;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;

@@ -123,7 +123,9 @@ class InitIT {
             project.toString())
         .output(folder);
     try (Terraform colleague = Terraform.onAws(server, clone)) {
-      assertNotEquals(0, colleague.run("apply", "-no-color", "-auto-approve").code());
+      Program.Result apply = colleague.run("apply", "-no-color", "-auto-approve");
+      assertNotEquals(0, apply.code());
+      assertTrue(apply.output().contains("already exists"), apply::output);
       colleague.destroy("");
     }
   }

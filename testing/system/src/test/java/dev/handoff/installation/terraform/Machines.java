@@ -4,6 +4,7 @@ import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.testbed.Host;
 import dev.handoff.testbed.Namespace;
 import dev.handoff.testbed.Relay;
+import dev.handoff.testbed.SteadyClient;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testbed.Vpc;
 import dev.handoff.testing.Program;

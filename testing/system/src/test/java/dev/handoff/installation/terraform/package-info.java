@@ -1,3 +1,3 @@
-/** The Terraform module, applied by the real Terraform with the real provider. */
+/** Tests that apply the Terraform module with the real Terraform and provider binaries. */
 @org.jspecify.annotations.NullMarked
 package dev.handoff.installation.terraform;

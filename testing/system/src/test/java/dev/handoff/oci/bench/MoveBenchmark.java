@@ -42,7 +42,8 @@ final class MoveBenchmark {
   }
 
   private void play(LocalInstallation site, Duration latency) throws IOException {
-    site.apply(100);
+    // On a busy machine, the emulator is too slow for the first request.
+    site.await("the spec is applied", () -> site.apply(100).contains("\"done\""));
     site.powerOn("node1");
     site.awaitSettled("node1");
     site.powerOn("node2");

@@ -92,6 +92,12 @@ final class LocalFunctions implements AutoCloseable {
     return new String(reply, StandardCharsets.UTF_8);
   }
 
+  /** Makes a beacon's periodic call. */
+  void tick(String cluster) {
+    events.call(
+        "{\"tick\": {\"cluster\": \"%s\"}}".formatted(cluster).getBytes(StandardCharsets.UTF_8));
+  }
+
   /** Returns the logs of both functions. */
   String output() throws IOException {
     return events.output() + commands.output();

@@ -191,10 +191,25 @@ public final class LocalInstallation implements AutoCloseable {
    * @return what the function answers
    */
   public String apply(int stickiness) {
-    if (!(SpecReader.read("cluster.yaml", spec(stickiness)) instanceof SpecResult.Valid valid)) {
+    return apply(spec(stickiness));
+  }
+
+  /** Applies the text of a spec, and returns what the function answers. */
+  public String apply(String spec) {
+    if (!(SpecReader.read("cluster.yaml", spec) instanceof SpecResult.Valid valid)) {
       throw new IllegalStateException("the spec of the local installation is not valid");
     }
     return functions.operate(cluster, new OperatorCommand.Apply(valid.spec()));
+  }
+
+  /** Creates another private IP in the nodes' subnet, and returns its OCID. */
+  public String reserve(String privateIp) {
+    return vcn.reservedIp(subnet, privateIp);
+  }
+
+  /** Makes a beacon's periodic call of the function. */
+  public void tick() {
+    functions.tick(cluster);
   }
 
   /** Returns the equivalent of Terraform's {@code deployment} output. */

@@ -1,6 +1,7 @@
 package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Host;
@@ -110,13 +111,54 @@ class NatNeighboursTest extends NatCase {
   @CsvSource({
     "sysctl -q net.ipv4.conf.eth0.forwarding=0, forwarding is off",
     "nft flush chain ip handoff_nat postrouting, is not translated",
-    "nft flush ruleset, the table handoff_nat is missing"
+    "systemctl stop handoff-nat; nft flush ruleset, the table handoff_nat is missing"
   })
   void monitorFailsIfOurOwnSettingsAreGone(String change, String reason) throws Exception {
     on(A, SETUP + PAIR + "; " + FLOWS + "start; " + change);
 
     awaitCheck(A, reason);
     assertContains("exit code 1", on(A, FLOWS + "monitor || echo exit code $?"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nft -f /etc/nftables.conf", "nft flush table ip handoff_nat"})
+  void monitorRestoresAFlushedTableAndIdleConnectionsGoOn(String flush) throws Exception {
+    Traffic flows = gateway();
+
+    on(A, "systemctl stop handoff-nat@upkeep; " + flush + "; " + FLOWS + "monitor");
+
+    List<String> dead = flows.dead("after " + flush, Duration.ofSeconds(5));
+    assertFalse(dead.contains("idle") || dead.contains("push"), dead::toString);
+  }
+
+  @Test
+  void backupRestoresAFlushedTableAndLogsThat() throws Exception {
+    Traffic flows = gateway();
+    String log =
+        "journalctl _SYSTEMD_INVOCATION_ID="
+            + machine(B).show("handoff-nat@upkeep", "InvocationID");
+
+    on(B, "nft flush ruleset");
+
+    machine(B).await("the repair", () -> on(B, log).contains("restored the table handoff_nat"));
+    assertSurvivesAMoveTo(B, flows);
+  }
+
+  @Test
+  void flowThatBeganWithoutTheTableIsTranslatedOnceItIsRestored() throws Exception {
+    on(A, SETUP + PAIR);
+    moveTo(A);
+    on(A, "systemctl kill --signal=STOP handoff-nat@upkeep");
+    on(
+        A,
+        "nft 'flush ruleset; table inet site { chain in { type filter hook input priority 0; ct state established accept; }; }'");
+    packets(Host.CLIENTS, "udp:500", SERVER);
+    machine(A).await("an entry", () -> on(A, "conntrack -L -d " + SERVER).contains("dport=500 "));
+
+    on(A, "systemctl kill --signal=CONT handoff-nat@upkeep");
+
+    machine(A)
+        .await("its translation", () -> on(A, "conntrack -L --src-nat").contains("dport=500 "));
   }
 
   @Test
@@ -203,7 +245,7 @@ class NatNeighboursTest extends NatCase {
   void ourPortsStayClosedToTheInternetWithoutTheTable() throws Exception {
     on(A, SETUP + PAIR);
 
-    on(A, "nft flush ruleset");
+    on(A, "systemctl stop handoff-nat; nft flush ruleset");
 
     assertOnlyOurPortsAreClosed();
   }

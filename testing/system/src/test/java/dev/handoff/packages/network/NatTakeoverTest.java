@@ -1,7 +1,6 @@
 package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.Host;
@@ -345,7 +344,8 @@ class NatTakeoverTest extends NatCase {
     String send = "bash -c 'echo hello >/dev/udp/" + address + "/3780'";
 
     assertEquals(0, machine(A).run(send).code());
-    assertNotEquals(0, machine(A).run("setpriv --reuid=nobody " + send).code());
+    String refusal = machine(A).run("setpriv --reuid=nobody " + send).output();
+    assertTrue(refusal.contains("write error: Operation not permitted"), refusal);
   }
 
   @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks every state of the model of guarantee 4 with spin. The model explains itself. */
+/** Checks every state of the model of invariant 4 with spin. The model explains itself. */
 @Requires({Tool.SPIN, Tool.GCC})
 class LeaseModelTest {
 

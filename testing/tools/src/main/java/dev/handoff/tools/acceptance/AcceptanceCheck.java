@@ -33,6 +33,9 @@ public enum AcceptanceCheck {
   SILENT_ALARM(
       "The alarm 'controller-silent' is raised",
       "Operators get a mail when the controller stops running."),
+  SELINUX(
+      "SELinux denies Handoff nothing",
+      "No denial in a node's audit log concerns the beacon or its service."),
   MAIL("Alerts are mailed", "The subscription is confirmed, and a failover arrives as mail."),
   FIRST_ANSWER(
       "The function answers after an idle night",

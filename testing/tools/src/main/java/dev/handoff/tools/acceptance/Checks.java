@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -91,10 +92,22 @@ public final class Checks {
   private void checkAll() {
     FAILOVERS.forEach(this::failover);
     urgent();
+    awaitStoppedNode();
     testbed.checkCloud(this::add);
     // The cloud's call history lags by minutes, so it may know more by now.
     Failover.AcceptedCalls calls = acceptedCalls();
     failovers.replaceAll(failover -> failover.withAcceptedCalls(calls));
+  }
+
+  /** The last failover has stopped a node. While it boots, 'doctor' would report it as a fault. */
+  private void awaitStoppedNode() {
+    progress.accept("waiting until the stopped node is back");
+    try {
+      player.awaitHealthy(BOOT_TIMEOUT);
+    } catch (ClusterClientException e) {
+      String before = Objects.requireNonNull(results.get(AcceptanceCheck.NODE_STOPPED)).detail();
+      add(CheckResult.failed(AcceptanceCheck.NODE_STOPPED, before + "; then " + e.getMessage()));
+    }
   }
 
   private void add(CheckResult result) {

@@ -1,4 +1,8 @@
-/** An acceptance run causes and measures failovers on a cluster that Terraform has created. */
+/**
+ * Acceptance tests that trigger and measure failovers on a cluster created by Terraform.
+ *
+ * <p>Start reading at {@code Checks}.
+ */
 @NullMarked
 package dev.handoff.tools.acceptance;
 

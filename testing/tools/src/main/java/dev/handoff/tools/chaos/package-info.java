@@ -1,4 +1,7 @@
-/** {@code handoff chaos}. */
+/**
+ * Implements {@code handoff chaos}, the command line of the fault simulation in {@code
+ * testing/simulation}.
+ */
 @NullMarked
 package dev.handoff.tools.chaos;
 

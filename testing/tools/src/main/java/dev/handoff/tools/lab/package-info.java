@@ -1,4 +1,7 @@
-/** The lab on an AWS API server: EC2 and SNS from there, DynamoDB from DynamoDB Local. */
+/**
+ * Implements {@code handoff lab --endpoint}, which runs the lab against an emulator of EC2 and SNS,
+ * and against DynamoDB Local.
+ */
 @NullMarked
 package dev.handoff.tools.lab;
 

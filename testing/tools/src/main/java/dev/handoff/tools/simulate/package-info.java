@@ -1,6 +1,8 @@
 /**
- * Reads Pacemaker's cluster information base (CIB) and places its resources, as far as they use
- * what the controller supports.
+ * Implements {@code handoff simulate}, which runs Handoff's placement on a Pacemaker configuration
+ * (CIB). It covers only the features that the controller supports.
+ *
+ * <p>Start reading at {@code SimulateCommand}.
  */
 @NullMarked
 package dev.handoff.tools.simulate;

@@ -1,6 +1,7 @@
 package dev.handoff.tools.acceptance;
 
 import static dev.handoff.tools.acceptance.AcceptanceCheck.ALERTS;
+import static dev.handoff.tools.acceptance.AcceptanceCheck.DOCTOR;
 import static dev.handoff.tools.acceptance.AcceptanceCheck.NODE_STOPPED;
 import static dev.handoff.tools.acceptance.AcceptanceCheck.OPERATOR_MOVE;
 import static dev.handoff.tools.acceptance.AcceptanceCheck.SERVICE_KILLED;
@@ -14,6 +15,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the order and the verdicts of the checks, in virtual time. */
@@ -52,7 +55,7 @@ final class ChecksTest {
     AcceptanceReport report = testbed.run();
 
     assertFalse(report.passed());
-    assertEquals(List.of(START), with(Outcome.FAILED, report));
+    assertFailures(Map.of(START, "access denied"), report);
     assertEquals(List.of(), testbed.repaired);
   }
 
@@ -62,7 +65,7 @@ final class ChecksTest {
 
     AcceptanceReport report = testbed.run();
 
-    assertEquals(List.of(SERVICE_KILLED), with(Outcome.FAILED, report));
+    assertFailures(Map.of(SERVICE_KILLED, "until front has left node-b"), report);
     assertEquals(List.of(URGENT_HEARTBEAT), with(Outcome.NOT_CHECKED, report));
     assertEquals(List.of(SERVICE_KILLED, STORE_CUT_OFF, NODE_STOPPED), testbed.repaired);
   }
@@ -71,13 +74,39 @@ final class ChecksTest {
   void failsADecisionThatTakesMoreThanTwoSeconds() {
     testbed.detection = Duration.ofMillis(2_001);
 
-    assertEquals(List.of(URGENT_HEARTBEAT), with(Outcome.FAILED, testbed.run()));
+    assertFailures(Map.of(URGENT_HEARTBEAT, "decided after 2"), testbed.run());
   }
 
   @Test
   void laterAlertsDoNotHideAMissingOne() {
     testbed.unannounced.add(SERVICE_KILLED);
 
-    assertEquals(List.of(ALERTS), with(Outcome.FAILED, testbed.run()));
+    assertFailures(Map.of(ALERTS, "The service is killed: timed out"), testbed.run());
+  }
+
+  @Test
+  void waitsForANodeThatBootsForMinutes() {
+    testbed.boot = Duration.ofMinutes(8);
+
+    assertFailures(Map.of(), testbed.run());
+  }
+
+  @Test
+  void failsIfTheStoppedNodeDoesNotComeBack() {
+    testbed.boot = Duration.ofDays(1);
+
+    assertFailures(
+        Map.of(NODE_STOPPED, "no other node could take over", DOCTOR, "sends no heartbeats"),
+        testbed.run());
+  }
+
+  /** Asserts that exactly these checks have failed, each with its reason in the detail. */
+  private static void assertFailures(
+      Map<AcceptanceCheck, String> reasons, AcceptanceReport report) {
+    assertEquals(reasons.keySet(), Set.copyOf(with(Outcome.FAILED, report)), report::toString);
+    for (CheckResult result : report.results()) {
+      assertTrue(
+          result.detail().contains(reasons.getOrDefault(result.check(), "")), result::toString);
+    }
   }
 }

@@ -43,11 +43,15 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   /** How many commands the controller refuses at first. */
   int refusals;
 
+  /** How long a stopped node needs from its start to its first heartbeat. */
+  Duration boot = Duration.ZERO;
+
   private final VirtualTime time = new VirtualTime(Instant.parse("2026-12-01T09:00:00Z"));
   private final List<JournalEntry> journal = new ArrayList<>();
   private final List<ReceivedAlert> alerts = new ArrayList<>();
   private String owner = "node-a";
   private String backup = "node-b";
+  private Instant booted = Instant.MIN;
 
   AcceptanceReport run() {
     return new Checks(this, time, _ -> {}).run();
@@ -90,6 +94,13 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   @Override
   public void repair(AcceptanceCheck failure, String node) {
     repaired.add(failure);
+    if (failure == AcceptanceCheck.NODE_STOPPED) {
+      booted = time.now().plus(boot);
+    }
+  }
+
+  private boolean isBooting() {
+    return time.now().isBefore(booted);
   }
 
   @Override
@@ -109,10 +120,10 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
         """
         {"cluster": "acceptance", "at": "2026-01-01T00:00:00Z", "maintenance": false,
          "groups": [{"name": "front", "state": "active", "owner": "%1$s", "epoch": 1, "managed": true,
-                     "backups": ["%2$s"], "service": {"state": "served"}}],
+                     "backups": [%2$s], "service": {"state": "served"}}],
          "addresses": [{"name": "route", "description": "route", "node": "%1$s", "place": "", "known": true}]}
         """
-            .formatted(owner, backup);
+            .formatted(owner, isBooting() ? "" : '"' + backup + '"');
     try {
       return Json.read(json, ClusterView.class);
     } catch (MalformedMessageException e) {
@@ -140,8 +151,10 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   @Override
   public void checkCloud(Consumer<CheckResult> results) {
     results.accept(
-        new CheckResult(
-            AcceptanceCheck.DOCTOR, CheckResult.Outcome.PASSED, "20 checks without a failure"));
+        isBooting()
+            ? CheckResult.failed(AcceptanceCheck.DOCTOR, backup + " sends no heartbeats")
+            : new CheckResult(
+                AcceptanceCheck.DOCTOR, CheckResult.Outcome.PASSED, "20 checks without a failure"));
   }
 
   @Override

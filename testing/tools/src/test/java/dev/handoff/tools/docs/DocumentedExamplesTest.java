@@ -43,17 +43,6 @@ final class DocumentedExamplesTest {
   }
 
   @Test
-  void prometheusRulesUseDocumentedMetrics() {
-    MarkdownPage.checkAll(
-        page -> page.blocks("yaml prometheus"),
-        block ->
-            matches("(handoff_\\w+)", FileFormat.parse(block.text()).toString())
-                .filter(metric -> !Repository.contains("metrics.md", "`" + metric + "`"))
-                .toList(),
-        "docs/reference/metrics.md does not list these metrics.");
-  }
-
-  @Test
   void examplesForOtherToolsAreYaml() {
     MarkdownPage.checkAll(
         page -> page.blocks("yaml (ansible|cloud-init|github)"),

@@ -1,4 +1,4 @@
-/** A fleet that loses a zone: the simulation with the production adapters for EC2. */
+/** Simulates many clusters losing an Availability Zone, using the production EC2 adapters. */
 @NullMarked
 package dev.handoff.tools.zone;
 

@@ -1,6 +1,8 @@
 package dev.handoff.tools.acceptance.aws;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
@@ -11,6 +13,8 @@ import com.google.gson.JsonPrimitive;
 import dev.handoff.aws.client.CallLimits;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.sns.SubscribedQueue;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.installation.Policies;
 import dev.handoff.testbed.AwsAccount;
 import dev.handoff.testbed.Build;
@@ -77,14 +81,28 @@ final class AcceptanceOnTheTestBedIT {
         JsonParser.parseString(
                 Files.readString(bed.folder().resolve("handoff-acceptance/report.json")))
             .getAsJsonObject();
-    List<String> failed = new ArrayList<>();
+    Map<String, String> failed = new TreeMap<>();
     for (JsonElement result : report.getAsJsonArray("results")) {
       if (result.getAsJsonObject().get("outcome").getAsString().equals("failed")) {
-        failed.add(result.getAsJsonObject().get("check").getAsString());
+        failed.put(
+            result.getAsJsonObject().get("check").getAsString(),
+            result.getAsJsonObject().get("detail").getAsString());
       }
     }
-    // The test bed has no IAM, and no function that Lambda's API could describe.
-    assertEquals(List.of("doctor", "own-heartbeat-only"), failed.stream().sorted().toList());
+    // The test bed has no AWS CLI on its nodes, and no function that Lambda's API could describe.
+    // moto reports 0 confirmed subscriptions for every topic, although it delivers to them.
+    assertEquals(List.of("doctor", "own-heartbeat-only"), List.copyOf(failed.keySet()));
+    assertLinesMatch(
+        List.of(
+            "function: it does not exist: .*",
+            "stream: it does not exist: .*",
+            "topic: .* has no subscription: .*"),
+        List.of(failed.getOrDefault("doctor", "").split("; ", -1)));
+    assertTrue(
+        failed.getOrDefault("own-heartbeat-only", "").endsWith("aws: not found"), failed::toString);
+    assertFalse(
+        bed.lambda().log().contains(Kebab.of(ClusterEvent.NodeShutDown.class)),
+        "the stopped node has said goodbye");
     assertEquals(4, report.getAsJsonArray("failovers").size());
     List<Long> lags = new ArrayList<>();
     for (JsonElement failover : report.getAsJsonArray("failovers")) {
@@ -109,6 +127,7 @@ final class AcceptanceOnTheTestBedIT {
     bed.deploy(Build.OWN, LambdaService.Start.FROM_SNAPSHOT);
     bed.enroll("acceptance", "");
     for (VirtualMachine node : bed.nodes()) {
+      bed.account().turnOffSourceCheck(node.host());
       node.sh("systemctl enable handoff-beacon");
     }
     bed.api().setDelays(new Delays(Delays.USUAL.answer(), LAG));

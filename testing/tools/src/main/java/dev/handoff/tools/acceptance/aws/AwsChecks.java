@@ -7,6 +7,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.text.TimeText;
 import dev.handoff.tools.acceptance.AcceptanceCheck;
 import dev.handoff.tools.acceptance.CheckResult;
 import dev.handoff.tools.acceptance.CheckResult.Outcome;
@@ -19,6 +20,7 @@ import dev.handoff.ui.status.ClusterView.GroupView;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,8 +34,8 @@ final class AwsChecks {
 
   private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(2);
 
-  /** The alarm needs three minutes without an invocation, plus CloudWatch's delay. */
-  private static final Duration ALARM_TIMEOUT = Duration.ofMinutes(10);
+  /** The alarm needs three silent minutes, and CloudWatch uses older data points for some more. */
+  private static final Duration ALARM_TIMEOUT = Duration.ofMinutes(15);
 
   /** The network may follow the API a few seconds later. */
   private static final Duration PROPAGATION = Duration.ofSeconds(20);
@@ -243,18 +245,22 @@ final class AwsChecks {
     changeLambda(lambda ->
         lambda.putFunctionConcurrency(
             r -> r.functionName(function).reservedConcurrentExecutions(0)));
+    Instant stopped = installation.time().now();
     try {
-      return "mailed: "
-          + poller.until(
+      String mail =
+          poller.until(
               "the alarm has arrived",
               ALARM_TIMEOUT,
               () ->
                   testbed.alerts().orElseThrow().stream()
                       .map(Testbed.ReceivedAlert::subject)
-                      .filter(subject -> subject.contains("controller-silent"))
+                      // The same alarm also sends a mail when it changes to OK.
+                      .filter(subject -> subject.matches("ALARM: .*controller-silent.*"))
                       .findFirst()
                       .map(PollResult::found)
                       .orElseGet(() -> PollResult.missing("no message about it")));
+      Duration delay = Duration.between(stopped, installation.time().now());
+      return "mailed after %s: %s".formatted(TimeText.span(delay), mail);
     } finally {
       changeLambda(lambda -> lambda.deleteFunctionConcurrency(r -> r.functionName(function)));
     }

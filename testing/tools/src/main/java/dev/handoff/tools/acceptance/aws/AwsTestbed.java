@@ -163,9 +163,10 @@ public final class AwsTestbed implements Testbed {
                       + " IPAddressDeny=any IPAddressAllow=localhost IPAddressAllow=link-local"));
       case NODE_STOPPED -> {
         Instant now = time.now();
+        // With Force, EC2 would try a graceful shutdown first, and the beacon would hand over.
         AwsApi.call(
             "StopInstances",
-            () -> api.ec2().stopInstances(r -> r.instanceIds(instance(node)).force(true)));
+            () -> api.ec2().stopInstances(r -> r.instanceIds(instance(node)).skipOsShutdown(true)));
         yield now;
       }
       default -> throw new IllegalArgumentException(failure + " is not a node failure");

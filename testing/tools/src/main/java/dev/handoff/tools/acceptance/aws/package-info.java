@@ -1,4 +1,4 @@
-/** Acceptance runs on AWS. */
+/** The AWS-specific part of {@code handoff acceptance}. */
 @NullMarked
 package dev.handoff.tools.acceptance.aws;
 

@@ -48,6 +48,17 @@ final class Messages implements AutoCloseable {
    * @return the execution time on the machine's clock
    */
   Instant order(String machine, String command) throws ClusterClientException {
+    return execute(machine, command).time();
+  }
+
+  /** Sends an order, and returns what its command has printed. */
+  String output(String machine, String command) throws ClusterClientException {
+    return execute(machine, command).output();
+  }
+
+  private record Reply(Instant time, String output) {}
+
+  private Reply execute(String machine, String command) throws ClusterClientException {
     String id = UUID.randomUUID().toString();
     send(
         HttpRequest.newBuilder(urls.get(machine))
@@ -56,9 +67,9 @@ final class Messages implements AutoCloseable {
         machine + " has carried out the order '" + command + "'",
         REPLY_TIMEOUT,
         () -> {
-          String[] answer = read(machine).strip().split(" ", -1);
-          return answer.length == 3 && answer[0].equals("done") && answer[1].equals(id)
-              ? PollResult.found(NodeClock.read(answer[2]))
+          String[] answer = read(machine).split(" ", 4);
+          return answer.length == 4 && answer[0].equals("done") && answer[1].equals(id)
+              ? PollResult.found(new Reply(NodeClock.read(answer[2]), answer[3].strip()))
               : PollResult.missing("no answer yet");
         });
   }

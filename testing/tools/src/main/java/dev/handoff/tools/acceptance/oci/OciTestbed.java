@@ -212,6 +212,25 @@ public final class OciTestbed implements Testbed {
     // A run cannot subscribe to its topic. The report asks a person about the alerts.
     found.removeIf(check -> check.area().equals("topic"));
     results.accept(CheckResult.ofDoctor(found));
+    results.accept(denials());
+  }
+
+  /**
+   * Lists each node's SELinux mode and denials. A person judges them, as other software has some
+   * too.
+   */
+  private CheckResult denials() {
+    StringBuilder list = new StringBuilder("read each node's mode and denials");
+    for (NodeSpec node : spec.nodes()) {
+      list.append('\n').append(node.name()).append(": ");
+      try {
+        list.append(messages.output(node.name(), "denials"));
+      } catch (ClusterClientException e) {
+        list.append("not known: ").append(e.getMessage());
+      }
+    }
+    return new CheckResult(
+        AcceptanceCheck.SELINUX, CheckResult.Outcome.FOR_A_PERSON, list.toString());
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** Acceptance runs on Oracle Cloud. */
+/** The Oracle Cloud-specific part of {@code handoff acceptance}. */
 @NullMarked
 package dev.handoff.tools.acceptance.oci;
 

@@ -1,4 +1,7 @@
-/** The table of switchovers. It needs both the simulation and the command's waits and status. */
+/**
+ * Simulates planned switchovers and tabulates the results. This code is outside the simulation
+ * module because it also needs the command line's waiting and status logic.
+ */
 @NullMarked
 package dev.handoff.tools.chaos.switchover;
 

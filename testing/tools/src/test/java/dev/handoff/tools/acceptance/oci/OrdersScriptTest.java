@@ -40,11 +40,7 @@ final class OrdersScriptTest {
   void start() throws IOException {
     storage = LoopbackServer.start(this::handle);
     URI url = URI.create("http://127.0.0.1:" + storage.port() + "/node-a");
-    Path systemctl =
-        Files.writeString(
-            folder.resolve("systemctl"),
-            "#!/bin/sh\necho \"$*\" >>" + folder.resolve("calls") + "\n");
-    assertTrue(systemctl.toFile().setExecutable(true));
+    stub("systemctl", "echo \"$*\" >>" + folder.resolve("calls"));
     Path orders =
         Path.of(System.getProperty("basedir", ""))
             .toAbsolutePath()
@@ -94,5 +90,28 @@ final class OrdersScriptTest {
                 + " IPAddressAllow=link-local",
             "set-property --runtime handoff-beacon IPAddressDeny= IPAddressAllow="),
         Files.readAllLines(folder.resolve("calls")));
+  }
+
+  @Test
+  void listsTheModeAndTheDenialsOfSelinux() throws Exception {
+    stub("getenforce", "echo Enforcing");
+    stub("ausearch", "echo 'avc: denied { read }'; echo 'avc: denied { open }'");
+
+    assertEquals(
+        "Enforcing\navc: denied { read }\navc: denied { open }",
+        messages.output("node-a", "denials"));
+  }
+
+  @Test
+  void anUnreadableAuditLogDoesNotLookLikeAnEmptyOne() throws Exception {
+    stub("getenforce", "echo Enforcing");
+    stub("ausearch", "echo 'cannot open the log' >&2; exit 1");
+
+    assertEquals("Enforcing\ncannot open the log", messages.output("node-a", "denials"));
+  }
+
+  private void stub(String program, String line) throws IOException {
+    Path file = Files.writeString(folder.resolve(program), "#!/bin/sh\n" + line + "\n");
+    assertTrue(file.toFile().setExecutable(true));
   }
 }

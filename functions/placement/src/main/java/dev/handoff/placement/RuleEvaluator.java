@@ -6,14 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates a rule on a node, as Pacemaker's rule engine does. */
-final class RuleTest {
+/** Evaluates a location rule for one node, as Pacemaker's rule engine does. */
+final class RuleEvaluator {
 
   private static final Pattern NUMBER =
       Pattern.compile("\\s*([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d+)?).*", Pattern.DOTALL);
   private static final Pattern DOT = Pattern.compile("\\.");
 
-  private RuleTest() {}
+  private RuleEvaluator() {}
 
   static boolean holds(Rule rule, Candidate node, Instant now) {
     return switch (rule) {
@@ -74,7 +74,7 @@ final class RuleTest {
         : a.compareToIgnoreCase(b);
   }
 
-  /** Digits only, and few enough: the usual case, which needs no pattern. */
+  /** Whether the text is a short string of digits, which needs no regular expression to parse. */
   private static boolean isPlain(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < '0' || text.charAt(i) > '9') {
@@ -84,7 +84,7 @@ final class RuleTest {
     return !text.isEmpty() && text.length() <= 18;
   }
 
-  /** Part by part between the dots, as numbers; what is missing counts as 0. */
+  /** Compares two dotted version numbers part by part. A missing part counts as 0. */
   private static int versions(String a, String b) {
     String[] first = DOT.split(a, -1);
     String[] second = DOT.split(b, -1);

@@ -1,0 +1,197 @@
+package dev.handoff.ui.client;
+
+import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Digest;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.FirstStep;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.ui.client.ClusterClientException.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a spec, waits briefly for the reachable nodes to accept it, and restores the former spec
+ * if they all refuse. For example, a server gets an argument that the allow lists lack. The nodes
+ * serve on, but none would start the server again after a reboot.
+ *
+ * @param replies receives the controller's reply to the apply
+ * @param warnings receives a line for each node that refuses a spec that stays, or does not answer
+ */
+public record CheckedApply(
+    ClusterClient cluster, Time time, Consumer<String> replies, Consumer<String> warnings) {
+
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  private static final String NOT_RESTORED =
+      "The former spec was NOT restored: %s. Services do not fail over to a node that refuses the spec, so apply one that all nodes accept.";
+
+  /** The state to go back to. */
+  private record Former(ClusterRecord record, @Nullable String text) {}
+
+  /**
+   * Runs the command.
+   *
+   * @throws ClusterClientException if the controller does not accept it, or all reachable nodes
+   *     refuse the spec
+   */
+  public void run(OperatorCommand.Apply apply) throws ClusterClientException {
+    Optional<Former> former = former();
+    replies.accept(cluster.operate(apply));
+    String text = apply.text();
+    if (former.isEmpty() || text == null) {
+      return;
+    }
+    List<String> renamed = renamed(former.get().record().spec(), apply.spec());
+    ClusterRecord record;
+    try {
+      record = awaitAnswers(former.get().record(), renamed);
+    } catch (ClusterClientException e) {
+      // The spec is applied, so a failed read must not look like a failed apply.
+      warnings.accept("it is not known whether the nodes accept the spec: " + e.getMessage());
+      return;
+    }
+    List<Warning> refusals = refusals(record);
+    // A renamed service is down by now, and starts only when every node has looked for it. So one
+    // refusal would keep it down, and the owner is not even asked before the backups have accepted.
+    if (!refusals.isEmpty()
+        && (refusals.size() == reachable(record).size() || !renamed.isEmpty())) {
+      String reasons = refusals.stream().map(Warning::describe).collect(Collectors.joining("\n"));
+      throw new ClusterClientException(
+          reasons + "\n" + restore(former.get(), record, text), Kind.REFUSED);
+    }
+    refusals.forEach(refusal -> warnings.accept(refusal.describe()));
+    for (String node : undecided(record, List.of())) {
+      warnings.accept(node + " has not accepted the spec yet; see 'handoff status'");
+    }
+  }
+
+  /** Returns empty for a first spec, and for a cluster that cannot be read. */
+  private Optional<Former> former() {
+    try {
+      ClusterRecord record = cluster.record();
+      return record.isReplacedByApply() || record.deletion() != null
+          ? Optional.empty()
+          : Optional.of(
+              new Former(record, cluster.specText().filter(record::isAppliedFrom).orElse(null)));
+    } catch (ClusterClientException e) {
+      if (!e.isRefused()) {
+        warnings.accept(
+            "the live spec cannot be read, so it is not restored if the nodes refuse the new one");
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the exclusive services that a spec adds, if it also drops some. */
+  private static List<String> renamed(ClusterSpec before, ClusterSpec after) {
+    return FirstStep.added(after, before).isEmpty() ? List.of() : FirstStep.added(before, after);
+  }
+
+  private ClusterRecord awaitAnswers(ClusterRecord former, List<String> renamed)
+      throws ClusterClientException {
+    long startNanos = time.nanos();
+    BeatSpec beat = former.spec().beat();
+    Duration limit = beat.timeout().plus(beat.quietDelay());
+    ClusterRecord record = cluster.record();
+    if (!renamed.isEmpty()) {
+      // The nodes learn of a renamed service only after they have stopped it under its old name.
+      limit =
+          former.spec().groups().stream()
+              .map(GroupSpec::stopTime)
+              .reduce(limit.multipliedBy(2), Duration::plus);
+    }
+    while (record.specNumber() != former.specNumber()
+        && (!undecided(record, refusing(former)).isEmpty() || isUnreported(renamed, record))
+        && time.nanos() - startNanos < limit.toNanos()) {
+      time.pause(POLL);
+      record = cluster.record();
+    }
+    return record;
+  }
+
+  /** Returns whether a node may yet refuse one of these services, since it does not report it. */
+  private boolean isUnreported(List<String> services, ClusterRecord record)
+      throws ClusterClientException {
+    return !services.isEmpty()
+        && refusals(record).isEmpty()
+        && cluster.status().groups().stream()
+            .flatMap(group -> group.services().stream())
+            .filter(
+                each -> services.contains(each.name()) && reachable(record).contains(each.node()))
+            .anyMatch(each -> each.state() == ResourceReport.State.UNKNOWN);
+  }
+
+  /** Returns what has become of the former spec, and what to do next. */
+  private String restore(Former former, ClusterRecord refused, String refusedText) {
+    if (refusing(former.record()).containsAll(refusing(refused))) {
+      return NOT_RESTORED.formatted("the nodes refused it too");
+    }
+    ClusterSpec spec = former.record().appliedSpec().withoutMembers();
+    try {
+      cluster.operate(
+          new OperatorCommand.Apply(
+              spec, former.text(), former.record().agreed(), Digest.of(refusedText)));
+    } catch (ClusterClientException e) {
+      return NOT_RESTORED.formatted(e.getMessage());
+    }
+    try {
+      // A pipeline tries again at once. It must not take the old refusals for those of this spec.
+      awaitAnswers(refused, renamed(refused.spec(), spec));
+    } catch (ClusterClientException e) {
+      warnings.accept(
+          "it is not known whether the nodes follow the former spec: " + e.getMessage());
+    }
+    if (spec.nodes().stream().anyMatch(node -> refused.spec().node(node.name()).isEmpty())
+        || spec.groups().stream().anyMatch(group -> refused.spec().group(group.name()).isEmpty())) {
+      warnings.accept(
+          "the nodes and groups that the refused spec had removed are back without any standby, move or ban; set those again if you need them");
+    }
+    return "This spec cannot take effect, so the former spec was restored. Correct the spec, or change the nodes first with 'handoff enroll'.";
+  }
+
+  private static List<String> reachable(ClusterRecord record) {
+    return record.spec().nodes().stream()
+        .map(NodeSpec::name)
+        .filter(node -> record.node(node).presence() == NodeRecord.Presence.ONLINE)
+        .toList();
+  }
+
+  /**
+   * Returns the reachable nodes that have neither confirmed the whole spec nor refused it.
+   *
+   * @param doubted the nodes whose refusal may still be that of the former spec
+   */
+  private static List<String> undecided(ClusterRecord record, List<String> doubted) {
+    return reachable(record).stream()
+        .filter(node -> record.wanted() != null || record.node(node).formerPlans() != null)
+        .filter(node -> doubted.contains(node) || !refusing(record).contains(node))
+        .toList();
+  }
+
+  private static List<String> refusing(ClusterRecord record) {
+    return refusals(record).stream().flatMap(refusal -> Stream.ofNullable(refusal.node())).toList();
+  }
+
+  private static List<Warning> refusals(ClusterRecord record) {
+    return record.warnings().stream()
+        .map(ActiveWarning::warning)
+        .filter(warning ->
+            warning.kind() == WarningKind.PLAN_REFUSED
+                && reachable(record).contains(warning.node()))
+        .toList();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.handoff.events.json;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.TypeAdapter;
+import com.google.gson.TypeAdapterFactory;
+import com.google.gson.reflect.TypeToken;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonWriter;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link Extensible}. For example, a later version has stored a new kind of warning, and
+ * the operator rolls back. If that made the record unreadable, nothing would fail over.
+ */
+final class ExtensibleTypes implements TypeAdapterFactory {
+
+  @Override
+  public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
+    if (!type.getRawType().isAnnotationPresent(Extensible.class)) {
+      return null;
+    }
+    TypeAdapter<T> known = gson.getDelegateAdapter(this, type);
+    TypeAdapter<JsonElement> trees = gson.getAdapter(JsonElement.class);
+    return new TypeAdapter<T>() {
+      @Override
+      public void write(JsonWriter out, T value) throws IOException {
+        known.write(out, value);
+      }
+
+      @Override
+      public T read(JsonReader in) throws IOException {
+        String path = in.getPath();
+        JsonElement tree = trees.read(in);
+        try {
+          return known.fromJsonTree(tree);
+        } catch (RuntimeException e) {
+          if (e instanceof JsonMismatchException error
+              && error.isOfUnknownName()
+              && tree instanceof JsonObject object) {
+            return unknown(type, object);
+          }
+          throw JsonMismatchException.within(path, e);
+        }
+      }
+    }.nullSafe();
+  }
+
+  @SuppressWarnings("unchecked") // Extensible demands that the method returns a T.
+  private static <T> T unknown(TypeToken<T> type, JsonObject object) {
+    Map<String, String> members = new TreeMap<>();
+    object
+        .asMap()
+        .forEach((name, value) -> {
+          if (value.isJsonPrimitive()) {
+            members.put(name, value.getAsString());
+          }
+        });
+    try {
+      return (T) type.getRawType().getMethod("unknown", Map.class).invoke(null, members);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(type + " has no substitute for an unknown kind", e);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.handoff.controller.port;
+
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Explains a stored record that cannot be parsed: a later version wrote it, or it is damaged. */
+public final class MalformedRecord {
+
+  /**
+   * The part of a record that every version can read. One store keeps the record as it is, and the
+   * other wraps it in an object, under the key {@code record}.
+   */
+  private record Header(@Nullable Wrapped record, @Nullable Observations observations) {
+
+    @Nullable String version() {
+      Observations found = record == null ? observations : record.observations();
+      return found == null ? null : found.controllerVersion();
+    }
+  }
+
+  private record Wrapped(@Nullable Observations observations) {}
+
+  private record Observations(@Nullable String controllerVersion) {}
+
+  private MalformedRecord() {}
+
+  /** Returns the reading of such a record, which says what is wrong and what to do. */
+  public static ClusterStore.Reading reading(
+      String cluster, String json, MalformedMessageException error) {
+    String remedy =
+        laterWriter(json)
+            .map(version ->
+                "version "
+                    + version
+                    + " of Handoff wrote it, so keep the record and roll forward to that version")
+            .orElse("if it is damaged, delete it and apply your spec, which adopts what runs");
+    return new ClusterStore.Reading.Unreadable(
+        "the record of cluster %s: %s; %s".formatted(cluster, error.getMessage(), remedy));
+  }
+
+  private static Optional<String> laterWriter(String json) {
+    String own = MalformedRecord.class.getPackage().getImplementationVersion();
+    try {
+      return Optional.ofNullable(Json.read(json, Header.class).version())
+          .filter(writer -> own == null || Version.parse(writer).compareTo(Version.parse(own)) > 0);
+    } catch (MalformedMessageException | IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.handoff.beacon;
+
+import java.util.function.LongSupplier;
+
+/**
+ * Asks for a full garbage collection when the heap has grown, so that the JVM gives memory back.
+ *
+ * <p>The serial collector of Java 25 grows the heap to its limit before it collects old garbage. A
+ * beacon that holds 10 MB would occupy 64 MB after some days, or after one stall of its store. A
+ * lower limit would leave no room for large answers.
+ *
+ * <p>A full collection pauses all threads, so only growth causes one, and never time alone.
+ */
+final class HeapTrimmer {
+
+  /** The heap that a beacon needs in any case. A collection could not make it smaller. */
+  private static final long USUAL_BYTES = 12 << 20;
+
+  private static final long TOLERATED_GROWTH_BYTES = 4 << 20;
+
+  private final LongSupplier heapBytes;
+  private final Runnable collection;
+  private long neededBytes;
+
+  /**
+   * Creates a trimmer that accepts the heap's present size.
+   *
+   * @param heapBytes returns the size of the heap, including its free space
+   * @param collection runs a full collection, and returns after it
+   */
+  HeapTrimmer(LongSupplier heapBytes, Runnable collection) {
+    this.heapBytes = heapBytes;
+    this.collection = collection;
+    this.neededBytes = Math.max(USUAL_BYTES, heapBytes.getAsLong());
+  }
+
+  void trimIfGrown() {
+    if (heapBytes.getAsLong() > neededBytes + TOLERATED_GROWTH_BYTES) {
+      collection.run();
+      // A large plan may really need this much. With a fixed limit, each call would then pause.
+      neededBytes = heapBytes.getAsLong();
+    }
+  }
+}
