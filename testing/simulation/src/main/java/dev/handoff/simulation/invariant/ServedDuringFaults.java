@@ -47,7 +47,7 @@ final class ServedDuringFaults implements Invariant {
   private final CloudTrouble trouble = new CloudTrouble();
   private final PermittedWaits permitted =
       new PermittedWaits(group -> waits.values().stream().anyMatch(w -> w.group.equals(group)));
-  private final Map<Fact.ServiceChanged, Long> startedNanos = new HashMap<>();
+  private final Map<Fact.ServiceChanged, Long> restartedNanos = new HashMap<>();
   private long evaluatedNanos;
 
   /** When a client last waited under another spec than the first, for which there is no bound. */
@@ -71,7 +71,9 @@ final class ServedDuringFaults implements Invariant {
     switch (fact) {
       case Fact.Received received -> alerts.receive(received.alert());
       case Fact.FunctionBegan _ -> evaluatedNanos = nowNanos;
-      case Fact.ServiceChanged start when start.running() -> startedNanos.put(start, nowNanos);
+      case Fact.ServiceChanged start
+          when start.running() && truth.node(start.node()).mayHaveFailed(start.service()) ->
+          restartedNanos.put(start, nowNanos);
       case Fact.Restored _ -> {
         restoredNanos = nowNanos;
         reappliedNanos = Long.MAX_VALUE;
@@ -149,7 +151,7 @@ final class ServedDuringFaults implements Invariant {
 
   /**
    * Returns whether the client pays the price of {@link BacksOff}. A service has failed on the
-   * spare node, and there or on the client's node it is alive and failing soon after a start.
+   * spare node, and there or on the client's node it is alive and failing soon after a restart.
    */
   private boolean awaitsRestart(
       Fact.Unanswered request, GroupSpec group, String spare, GroundTruth truth, long nowNanos) {
@@ -157,7 +159,7 @@ final class ServedDuringFaults implements Invariant {
       String name = NodeGroundTruth.instance(service);
       for (String node : List.of(spare, request.node() == null ? spare : request.node())) {
         Long startNanos =
-            startedNanos.get(new Fact.ServiceChanged(request.cluster(), node, name, true));
+            restartedNanos.get(new Fact.ServiceChanged(request.cluster(), node, name, true));
         if (startNanos != null
             && nowNanos - startNanos < BacksOff.PAUSE.toNanos()
             && truth.node(node).runs(name)

@@ -137,6 +137,27 @@ class ServedDuringFaultsTest {
     assertFalse(cluster.broken().isEmpty());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 240, true", "false, 240, false", "true, 600, false"})
+  void aBackoffExcusesOnlyTheMinutesAfterARestart(boolean restarted, int seconds, boolean excused) {
+    receive("critical");
+    cluster.truth.node("node-b").markFaulted("httpd");
+    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 2, 2, null, null));
+    Fact start = new Fact.ServiceChanged("shop", "node-a", "httpd", true);
+    cluster.see(start);
+    NodeGroundTruth owner = cluster.truth.node("node-a");
+    owner.runs("httpd", true);
+    owner.markFaulted("httpd");
+    owner.fails("httpd", true);
+    if (restarted) {
+      cluster.see(start);
+    }
+
+    waits(seconds, "node-b");
+
+    assertEquals(excused, cluster.broken().isEmpty(), cluster.broken()::toString);
+  }
+
   @Test
   void aRestoreExcusesUntilTheSpecIsApplied() {
     receive("critical");
