@@ -95,7 +95,7 @@ class RealServersTest extends SingleNodeCase {
         "Type=forking\nGuessMainPID=no\nExecStart=/bin/sh -c 'sleep 999 &'"
       })
   void aDeadUnitIsRestartedAlthoughItsMonitorPasses(String settings) throws Exception {
-    node.write("/run/systemd/system/worker.service", "[Service]\n" + settings + "\n");
+    node.write("/etc/systemd/system/worker.service", "[Service]\n" + settings + "\n");
     node.sh("systemctl daemon-reload");
     Monitor passes = Plans.monitor(new Monitor.Check.Processes("systemd", 1));
     serve(Plans.service("worker", new Kind.Systemd("worker"), passes));
