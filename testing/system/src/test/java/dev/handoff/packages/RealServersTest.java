@@ -125,10 +125,16 @@ class RealServersTest extends SingleNodeCase {
 
   @Test
   void aStartBySocketThatAnUpgradeInterruptsIsNoCrash() throws Exception {
-    String slow = "/run/systemd/system/mariadb.service.d/slow.conf";
+    String slow = "/etc/systemd/system/mariadb.service.d/slow.conf";
     node.sh("systemctl stop mariadb; systemctl start mariadb.socket");
     serve(unit("mariadb"));
-    node.sh("printf '[Service]\\nExecStartPost=/bin/sleep 15\\n' >" + slow);
+    node.write(
+        slow,
+        """
+        [Service]
+        ExecStartPre=/bin/sleep 15
+        ExecStopPost=+/bin/sh -c 'echo $$SERVICE_RESULT >>/run/results'
+        """);
     node.sh("systemctl daemon-reload");
     node.sh("systemd-run -u client sh -c 'while :; do mariadb-admin ping; sleep 0.02; done'");
     try {
@@ -136,6 +142,7 @@ class RealServersTest extends SingleNodeCase {
 
       await(Progress.ACTIVE);
       await(Progress.ACTIVE);
+      assertTrue(node.sh("cat /run/results").contains("signal"), "no start was interrupted");
       assertEquals(0, failures());
     } finally {
       node.sh("systemctl stop client mariadb.socket; rm " + slow + "; systemctl daemon-reload");
