@@ -58,7 +58,7 @@ class RpmOnAMachineTest {
 
   @BeforeAll
   void boots() throws Exception {
-    machine = BootedDebian.boot("rpm-tree", "dnf", "rpm");
+    machine = BootedDebian.boot("dnf-tree", "dnf", "rpm");
     Files.copy(
         ROOT.resolve("cli/commands/src/main/resources/dev/handoff/commands/enroll/node.sh"),
         machine.file("/root/enroll.sh"));
