@@ -2,6 +2,7 @@ package dev.handoff.installation.terraform;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.Host;
@@ -47,8 +48,9 @@ final class RunningWireGuardIT extends OraclePairCase {
     String before = machines.get("lb2").sh(PROCESS_AND_FILES);
 
     install();
-    // The tunnel has kept its source, as the recipe says.
-    assertEquals(ownPublicIp("lb2"), addressThatTheSiteSees());
+    // WireGuard keeps its old source address, unless it happens to retry a handshake.
+    String source = addressThatTheSiteSees();
+    assertTrue(Set.of(ownPublicIp("lb2"), RESERVED).contains(source), source);
     assertEquals(before, machines.get("lb2").sh(PROCESS_AND_FILES));
 
     shell.type("handoff move web lb1");
