@@ -48,7 +48,7 @@ final class UnattendedFailuresTest {
         """
         - fail: {node: b, resource: app, with: 503}
         - fail: {node: a, resource: app, with: 503}
-        - expect: {alert: web, contains: check what they share, within: 90s}
+        - expect: {alert: web, contains: a shared dependency, within: 90s}
         - heal: {node: a, resource: app}
         - heal: {node: b, resource: app}
         - expect: {group: web, state: active, within: 90s}
