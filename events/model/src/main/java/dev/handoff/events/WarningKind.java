@@ -222,6 +222,18 @@ public enum WarningKind {
           .withCommand("explain {group}", "shows why no other node takes it")
           .withTraits(LISTED_IN_STATUS)),
 
+  PROBE_FAILS(
+      WarningDefinition.of(WARNING, "{resource} fails on the owner of {group}")
+          .withCondition(
+              "a [probe](monitors.md#probes) in a group's location rules has passed before, and now fails on the group's owner")
+          .withDelay(ofSeconds(30))
+          .withSubject("{resource} fails on its owner")
+          .withAdvice(
+              "Clients may get no answer. The group stays, because no other node has a higher score. Handoff restarts nothing for a failed probe, so repair what the probe checks.")
+          .withCommand("explain {group}", "shows each node's score")
+          .withStatusCommand()
+          .withTraits(LISTED_IN_STATUS)),
+
   NODES_DIFFER(
       WarningDefinition.of(WARNING, "the nodes differ in {resource}")
           .withCondition(

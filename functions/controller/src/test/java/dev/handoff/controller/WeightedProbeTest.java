@@ -21,16 +21,20 @@ class WeightedProbeTest {
       new Probe.Command("fit", List.of("check"), TIMING, Probe.Command.Result.EXIT_CODE);
 
   private static TestCluster rankedBy(Probe probe) {
+    TestCluster cluster = withRule(probe, 5000);
+    onlyFit(cluster, "node-a");
+    return cluster;
+  }
+
+  private static TestCluster withRule(Probe probe, int score) {
     Rule fit = new Rule.Compare("fit", Rule.Operator.EQ, "1", Rule.Type.NUMBER);
     ClusterSpec spec =
         Specs.twoNodes()
             .limits(Limits.DEFAULT)
             .resources(Specs.EIP)
-            .ruled(fit, Score.of(5000))
+            .ruled(fit, Score.of(score))
             .spec();
-    TestCluster cluster = TestCluster.serving(spec.withProbes(List.of(probe)));
-    onlyFit(cluster, "node-a");
-    return cluster;
+    return TestCluster.serving(spec.withProbes(List.of(probe)));
   }
 
   private static void onlyFit(TestCluster cluster, String fit) {
@@ -58,6 +62,44 @@ class WeightedProbeTest {
       onlyFit(cluster, fit);
       assertEquals(fit, cluster.owner());
     }
+  }
+
+  /** Lets only this node pass for two minutes, and returns the warnings that are raised then. */
+  private static List<String> warningsWhileOnlyFit(TestCluster cluster, String fit) {
+    onlyFit(cluster, fit);
+    cluster.schedule();
+    cluster.schedule();
+    return cluster.record().warnings().stream()
+        .filter(active -> active.raised() != null)
+        .map(active -> active.warning().title())
+        .toList();
+  }
+
+  @Test
+  void aCheckThatFailsOnAllNodesWarns() {
+    assertEquals(
+        List.of("fit fails on the owner of web"), warningsWhileOnlyFit(rankedBy(CHECK), "none"));
+  }
+
+  @Test
+  void theWarningEndsWhenTheGroupIsOnANodeThatPasses() {
+    TestCluster cluster = rankedBy(CHECK);
+    warningsWhileOnlyFit(cluster, "none");
+
+    assertEquals(List.of(), warningsWhileOnlyFit(cluster, "node-b"));
+  }
+
+  @Test
+  void aCheckThatHasNeverPassedDoesNotWarn() {
+    assertEquals(List.of(), warningsWhileOnlyFit(withRule(CHECK, 5000), "none"));
+  }
+
+  @Test
+  void aCommandWhoseFailureTheRuleFavoursDoesNotWarn() {
+    TestCluster cluster = withRule(CHECK, -5000);
+    onlyFit(cluster, "node-b");
+
+    assertEquals(List.of(), warningsWhileOnlyFit(cluster, "none"));
   }
 
   @Test

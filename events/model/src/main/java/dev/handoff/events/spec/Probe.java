@@ -25,13 +25,25 @@ public sealed interface Probe {
    * @param value as published; null: there is none
    */
   default boolean isFailure(@Nullable String value) {
-    boolean passesOrFails =
-        switch (this) {
-          case Ping _, Tcp _, Primary _ -> true;
-          case Command command -> command.result == Command.Result.EXIT_CODE;
-          case Disk _, Load _ -> false;
-        };
-    return passesOrFails && "0".equals(value);
+    return passesOrFails() && "0".equals(value);
+  }
+
+  /**
+   * Returns whether a value says that the probe's check has passed. A probe that measures never
+   * passes in this sense.
+   *
+   * @param value as published; null: there is none
+   */
+  default boolean isPass(@Nullable String value) {
+    return passesOrFails() && value != null && !isFailure(value) && !value.equals(Primary.UNKNOWN);
+  }
+
+  private boolean passesOrFails() {
+    return switch (this) {
+      case Ping _, Tcp _, Primary _ -> true;
+      case Command command -> command.result == Command.Result.EXIT_CODE;
+      case Disk _, Load _ -> false;
+    };
   }
 
   /**

@@ -163,6 +163,11 @@ final class Runbook {
       1. The email says who ran the command. Ask that person whether it was intended.
       2. If it was a mistake, create the cluster again. Handoff adopts the services on the node where they are running:
           handoff apply cluster.yaml
+      # probe-fails
+      1. Log in to the owner and run 'sudo handoff-beacon check'. It shows what the probe checks.
+      2. Repair or start that service. Handoff restarts nothing for a failed probe.
+      3. If the probe passes on another node, you can move the group there:
+          handoff move GROUP NODE
       # check-unavailable
       1. Log in to the node and run 'sudo handoff-beacon check'. It shows why the check cannot run.
       2. If the command is refused, allow it ('handoff manual beacon', under 'Allowed programs') in 'beacon_settings', and deploy the change ('handoff manual beacon', under 'Allowed programs') with 'handoff enroll'.
@@ -205,7 +210,7 @@ final class Runbook {
       # address-contested
       1. Run 'handoff history --kind drift-found' to see where the address was found. The cloud's audit log names the caller.
       2. Look for Pacemaker, keepalived or a cron job on the nodes, and for a pipeline that runs Terraform. Run 'handoff status --all' to check whether a second cluster uses the same address.
-      3. Turn the other tool off. The alert ends half an hour after the last move. For keepalived, follow these steps ('handoff manual from-keepalived', under '4. Switch over'), and then check the address:
+      3. Turn the other tool off. The alert ends half an hour after the last move. For keepalived, follow these steps ('handoff manual from-keepalived', under '5. Switch over'), and then check the address:
           handoff status
       # group-down
       1. Run 'handoff explain GROUP'. It shows what is blocking the group, and the command that unblocks it.

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes a probe's value to the journal when it crosses a threshold in a location rule. Other
- * measurements are not recorded.
+ * measurements are not recorded, except that each node's record notes which probes have passed.
  */
 public final class ProbeChanges {
   /** The record has to stay small. Further changes wait until the outbox has been delivered. */
@@ -40,6 +40,11 @@ public final class ProbeChanges {
     List<AttributeCondition> conditions =
         Stream.concat(rules, elections).flatMap(AttributeCondition::in).toList();
     ClusterRecord next = record;
+    for (LivenessVerdict verdict : verdicts.values()) {
+      if (verdict instanceof LivenessVerdict.Alive(Beat beat, _)) {
+        next = withPassedProbes(next, beat);
+      }
+    }
     for (AttributeCondition condition : conditions) {
       for (LivenessVerdict verdict : verdicts.values()) {
         if (verdict instanceof LivenessVerdict.Alive(Beat beat, _)
@@ -49,6 +54,23 @@ public final class ProbeChanges {
       }
     }
     return next;
+  }
+
+  /** Adds the probes that pass in this beat, and forgets those that have left the spec. */
+  private static ClusterRecord withPassedProbes(ClusterRecord record, Beat beat) {
+    NodeRecord node = record.node(beat.node());
+    List<String> passed =
+        record
+            .spec()
+            .namedProbes()
+            .filter(probe ->
+                node.passedProbes().contains(probe.name())
+                    || probe.isPass(beat.attributes().get(probe.name())))
+            .map(Probe::name)
+            .toList();
+    return passed.equals(node.passedProbes())
+        ? record
+        : record.withNode(beat.node(), node.withPassedProbes(passed));
   }
 
   private static ClusterRecord note(

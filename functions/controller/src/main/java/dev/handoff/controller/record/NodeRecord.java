@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param endedBoots the boots before that of the last beat, newest first, at most {@value
  *     #MAX_ENDED_BOOTS}. An ended boot never returns
  * @param probes the last journaled values of probes, by name
+ * @param passedProbes the names of the spec's probes that have ever passed on the node
  * @param formerPlans null: the node has confirmed the current spec
  * @param selfFenced null: its last beat reports no self-fencing
  * @param fitnessByGroup what this boot has shown for each group, by the name of the group
@@ -42,6 +43,7 @@ public record NodeRecord(
     Map<String, Failures> failures,
     List<String> endedBoots,
     Map<String, String> probes,
+    List<String> passedProbes,
     @Nullable FormerPlans formerPlans,
     @Nullable SelfFenced selfFenced,
     Map<String, Fitness> fitnessByGroup,
@@ -62,6 +64,7 @@ public record NodeRecord(
     failures = SortedCopy.of(failures);
     endedBoots = List.copyOf(endedBoots);
     probes = SortedCopy.of(probes);
+    passedProbes = List.copyOf(passedProbes);
     if (fitnessByGroup.containsValue(Fitness.NONE)) {
       fitnessByGroup = new TreeMap<>(fitnessByGroup);
       fitnessByGroup.values().removeIf(Fitness.NONE::equals);
@@ -75,7 +78,9 @@ public record NodeRecord(
       boolean standby,
       @Nullable LastBeat lastBeat,
       Map<String, Failures> failures) {
-    this(presence, standby, lastBeat, failures, List.of(), Map.of(), null, null, Map.of(), null);
+    this(
+        presence, standby, lastBeat, failures, List.of(), Map.of(), List.of(), null, null, Map.of(),
+        null);
   }
 
   public Failures failures(String resource) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * failure, such a ban says that the node is worse than a healthy one, and not that the group must
  * stop.
  */
-record ProbeBans(ClusterSpec spec, GroupSpec group) {
+public record ProbeBans(ClusterSpec spec, GroupSpec group) {
 
   /**
    * Returns whether one of these rules holds for a node, or may hold. After a restart of its
@@ -53,6 +53,23 @@ record ProbeBans(ClusterSpec spec, GroupSpec group) {
         .map(Probe::name)
         .filter(other.attributes()::containsKey)
         .findFirst();
+  }
+
+  /**
+   * Returns whether a probe fails on the node of this beat, and a rule of the group lowers that
+   * node's score for it. A rule may also favour the nodes on which a command fails.
+   */
+  public boolean countsAgainst(Probe probe, Beat beat) {
+    return probe.isFailure(beat.attributes().get(probe.name()))
+        && spec.constraints().stream()
+            .anyMatch(c ->
+                c instanceof Constraint.ByRule by
+                    && isAboutProbes(by)
+                    && by.score().value() != 0
+                    && AttributeCondition.in(by.rule())
+                        .anyMatch(test -> test.attribute().equals(probe.name()))
+                    && AttributeCondition.holds(by.rule(), beat.attributes())
+                        == (by.score().value() < 0));
   }
 
   private boolean favours(Constraint.ByRule by, Beat one, Beat over) {

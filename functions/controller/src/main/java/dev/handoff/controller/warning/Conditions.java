@@ -18,6 +18,7 @@ import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.selection.ProbeBans;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -94,6 +95,7 @@ public final class Conditions {
       Primaries.of(record, group, verdicts).ifPresent(conditions::ofPrimaries);
       conditions.ofBackups(group);
       conditions.ofCopies(group);
+      conditions.addProbesFailingOnOwner(group, verdicts);
     }
     verdicts.values().stream()
         .flatMap(verdict -> verdict.heard().stream())
@@ -206,6 +208,39 @@ public final class Conditions {
     } else if (measured.size() < Math.min(2, record.spec().nodes().size())) {
       keepIfRaised(warning); // One node of a pair reboots. That does not make them alike.
     }
+  }
+
+  /**
+   * Adds the probes of a group's rules that fail on its owner. A rule only ranks the nodes, so
+   * nothing else would show a check that fails on all of them. A probe counts once it has passed on
+   * any node, because one that normally fails would warn for ever.
+   */
+  private void addProbesFailingOnOwner(GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    String owner = record.group(group.name()).destination();
+    Optional<Beat> measured =
+        Optional.ofNullable(owner)
+            .map(verdicts::get)
+            .flatMap(LivenessVerdict::heard)
+            .filter(beat -> !beat.beacon().measuring());
+    for (Probe probe : record.spec().namedProbes().filter(this::hasPassed).toList()) {
+      var warning =
+          new Warning(
+              WarningKind.PROBE_FAILS,
+              group.name(),
+              probe.name(),
+              null,
+              "its value on " + owner + " is 0");
+      if (measured.isEmpty()) {
+        keepIfRaised(warning); // The loss of the owner, or a restart of its beacon, is no repair.
+      } else if (new ProbeBans(record.spec(), group).countsAgainst(probe, measured.get())) {
+        found.add(warning);
+      }
+    }
+  }
+
+  private boolean hasPassed(Probe probe) {
+    return record.nodes().values().stream()
+        .anyMatch(node -> node.passedProbes().contains(probe.name()));
   }
 
   private void ofCopies(GroupSpec group) {
