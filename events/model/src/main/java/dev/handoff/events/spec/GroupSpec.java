@@ -200,6 +200,32 @@ public record GroupSpec(
         .toList();
   }
 
+  /** Returns the services that every node starts: neither external nor unmanaged. */
+  public List<Service> servicesStartedEverywhere() {
+    return services().stream()
+        .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+        .filter(service -> !(service.kind() instanceof Kind.External))
+        .filter(service -> options(service.name()).managed())
+        .toList();
+  }
+
+  /**
+   * Returns the external services that every node checks, and that are listed after the group's
+   * last address. Such a check may need the addresses, so its failure on a backup does not show
+   * that the node could not serve. A group without an address has none.
+   */
+  public List<Service> externalServicesAfterAddresses() {
+    if (addresses().isEmpty()) {
+      return List.of();
+    }
+    return resources.stream()
+        .skip(resources.indexOf(addresses().getLast()) + 1L)
+        .map(Service.class::cast)
+        .filter(service -> service.kind() instanceof Kind.External)
+        .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+        .toList();
+  }
+
   /** Whether a handover stops more than an address on an interface. */
   public boolean hasExclusiveProgram() {
     return controlledServices().stream()

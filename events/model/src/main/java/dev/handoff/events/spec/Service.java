@@ -45,6 +45,11 @@ public record Service(
     this(name, kind, monitors, startTimeout, stopTimeout, runs, port, List.of());
   }
 
+  /** Returns a copy that runs on other nodes. */
+  public Service withRuns(Runs other) {
+    return new Service(name, kind, monitors, startTimeout, stopTimeout, other, port, backupCheck);
+  }
+
   /** Where a service runs. */
   public enum Runs {
     /** The service runs only on the owner of its group. */

@@ -115,6 +115,17 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
                 : Optional.empty());
   }
 
+  /**
+   * Returns which external service after the addresses is not healthy on the node, as a phrase;
+   * empty: all are. Placement chooses such a node only as a last resort.
+   */
+  public Optional<String> describeFailingExternalService() {
+    return group.externalServicesAfterAddresses().stream()
+        .filter(service -> notReady(service).isPresent())
+        .map(service -> service.name() + " is not healthy there")
+        .findFirst();
+  }
+
   /** Returns a service of which the node does not know yet whether it runs, or could start. */
   Optional<String> uninspected() {
     return group.services().stream()

@@ -86,7 +86,7 @@ final class LastServer {
               + " has to leave its node when the maintenance ends, and STOPS if no other node can run it then");
     }
     return after
-        .unreached(name, to)
+        .whyMayNotAnswer(group, to)
         .filter(_ -> !to.equals(next.group(name).owner()))
         .map(why -> "%s goes to %s, which MAY NOT ANSWER clients: %s".formatted(name, to, why));
   }

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The nodes on which the failed services pass now, unless the owner's are up too.
  *   <li>The owner, so that the group does not go back and forth.
  *   <li>All nodes.
+ *   <li>All nodes, even a backup on which an {@linkplain GroupSpec#externalServicesAfterAddresses
+ *       external service after the addresses} fails now.
  * </ol>
  *
  * <p>The target of a probe may fail too, and then a rule bans all nodes alike. So the owner keeps
@@ -105,10 +107,12 @@ final class LastResort {
         groups.stream()
             .flatMap(group -> {
               ClusterRecord staying = overlooking(record, group, owners(record, group, verdicts));
+              ClusterRecord anywhere = overlooking(record, group, _ -> true);
               return Stream.of(
                   staying,
-                  overlooking(record, group, _ -> true),
-                  sparingOwner(staying, group, verdicts));
+                  anywhere,
+                  sparingOwner(staying, group, verdicts),
+                  withoutChecksOnBackups(anywhere, group));
             });
     List<ClusterRecord> others =
         Stream.concat(passing, failing).filter(other -> !other.equals(record)).toList();
@@ -117,6 +121,27 @@ final class LastResort {
     }
     long running = running(record, verdicts, now);
     return others.stream().filter(other -> running(other, verdicts, now) > running).findFirst();
+  }
+
+  /**
+   * Returns the record in which the external services after a group's addresses count only on its
+   * owner. A new group is left as it is, because its first start adopts the node that serves.
+   */
+  private static ClusterRecord withoutChecksOnBackups(ClusterRecord record, GroupSpec group) {
+    List<Service> checks = group.externalServicesAfterAddresses();
+    if (checks.isEmpty() || record.group(group.name()).isNew()) {
+      return record;
+    }
+    GroupSpec changed =
+        group.with(
+            group.resources().stream()
+                .map(resource ->
+                    resource instanceof Service service && checks.contains(service)
+                        ? service.withRuns(Service.Runs.ACTIVE)
+                        : resource)
+                .toList());
+    return record.withSpec(
+        record.spec().withEachGroup(each -> each.equals(group) ? changed : each));
   }
 
   private static ClusterRecord sparingOwner(

@@ -1,5 +1,6 @@
 package dev.handoff.controller.selection;
 
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -220,6 +221,19 @@ public final class PlacementPreview {
    */
   public Optional<String> unreached(String group, String node) {
     return record.node(node).fitness(group).finding().map(OutsideResult.Finding::describe);
+  }
+
+  /**
+   * Returns why a backup may not answer clients, although placement chooses it if no other node is
+   * left; empty: nothing suggests that.
+   */
+  public Optional<String> whyMayNotAnswer(GroupSpec group, String node) {
+    return unreached(group.name(), node)
+        .or(() ->
+            Optional.ofNullable(verdicts.get(node))
+                .flatMap(LivenessVerdict::heard)
+                .flatMap(
+                    beat -> new Eligibility(record, group, beat).describeFailingExternalService()));
   }
 
   /**

@@ -104,6 +104,7 @@ public final class Group {
       member.recheckWhenBroken(desired.has(Modifier.NEW) && !member.isEverywhere());
     }
     if (!managed) {
+      watchExternalServices(nowNanos, out);
       return;
     }
     for (int i = members.size() - 1; i >= 0; i--) {
@@ -112,6 +113,21 @@ public final class Group {
     }
     for (int i = 0; i < members.size(); i++) {
       startIfPossible(i, nowNanos, out);
+    }
+  }
+
+  /**
+   * Begins to monitor the external services that every node checks. Their start changes nothing on
+   * the machine, and without it an unmanaged group would report them as stopped.
+   */
+  private void watchExternalServices(long nowNanos, Outbox out) {
+    for (ServiceMachine member : members) {
+      if (Health.isExternal(member.spec())
+          && member.isEverywhere()
+          && wanted(member)
+          && member.mayStart(nowNanos)) {
+        member.start(nowNanos, out);
+      }
     }
   }
 
