@@ -45,6 +45,19 @@ public final class SimulatedCluster {
         });
   }
 
+  /** Returns nodes that beat, but have no spec yet. */
+  public static SimulatedCluster beforeTheFirstApply(ClusterSpec spec) {
+    TestCluster cluster = new TestCluster(spec);
+    cluster.actors.values().forEach(TestNode::beat);
+    return new SimulatedCluster(cluster);
+  }
+
+  /** Lets a node report this about a service, whatever its orders are. */
+  public void report(String node, ResourceReport report) {
+    cluster.node(node).reports(report);
+    cluster.node(node).beat();
+  }
+
   private static TestCluster withBackupCheck(
       @Nullable String obstacle, @Nullable String unchecked) {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());

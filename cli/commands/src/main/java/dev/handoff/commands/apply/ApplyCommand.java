@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,7 +43,8 @@ import picocli.CommandLine.Option;
           + " already running. In a script, confirm with --yes.",
       "The command waits a few seconds for the nodes to accept a changed spec. If every"
           + " reachable node rejects the spec, the command restores the previous spec and exits"
-          + " with 1."
+          + " with 1. It also exits with 1 if a node lacks what a new service needs, such as an"
+          + " entry in its allow list. That spec stays, and takes effect when the node is ready."
     },
     footer = {
       "handoff apply cluster.yaml --dry-run --exit-code",
@@ -106,12 +108,11 @@ public final class ApplyCommand extends BaseCommand {
       if (!verb.isConfirmed()) {
         confirm(cluster, spec);
       }
-      new CheckedApply(
-              cluster,
-              new SystemTime(),
-              reply -> printReply(spec, reply),
-              warning -> err().println("warning: " + warning))
+      Consumer<String> warnings = warning -> err().println("warning: " + warning);
+      NewServices newServices = NewServices.find(cluster, spec);
+      new CheckedApply(cluster, new SystemTime(), reply -> printReply(spec, reply), warnings)
           .run(apply);
+      newServices.verify(new SystemTime(), warnings);
       if (!verb.isConfirmed()) {
         new FirstStarts(
                 cluster,

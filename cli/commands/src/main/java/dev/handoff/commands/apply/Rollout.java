@@ -153,6 +153,11 @@ final class Rollout {
     if (!service.isServed() && service.outage() != ServiceStatus.Outage.INTENDED) {
       return Optional.of(service.sentence(group.name()));
     }
+    // After a migration, a node serves before Handoff has adopted the group. Nothing fails over
+    // yet.
+    if (service.isServed() && record.group(group.name()).isNew()) {
+      return Optional.of(group.name() + " is served, but has no owner yet");
+    }
     if (group.state() == GroupState.MOVING || group.state() == GroupState.HELD) {
       return Optional.of("%s is %s: %s".formatted(group.name(), group.state(), group.detail()));
     }

@@ -47,11 +47,14 @@ record Adoption(
             // A lost node may run the rest. Only a handover fences it, so after an adoption that
             // rest would never start.
             .filter(beat -> notRunning(beat).isEmpty() || !hasLostHolder())
-            // A check fails on all nodes, or a service still starts on them, so none is eligible.
+            // If a check fails on all nodes, none is eligible.
             // That is no reason to stop what runs: an owner would keep its group too.
             .filter(beat -> choice.node() == null || runsWhatRunsEverywhere(beat))
             .toList();
     List<String> reasonsToWait = reasonsToWait(able);
+    if (choice.node() == null) {
+      able.forEach(beat -> reasonsToWait.addAll(describeMissingStarts(beat)));
+    }
     if (!reasonsToWait.isEmpty()) {
       Phase waiting = new Phase.Stopped(reasonsToWait);
       return Optional.of(
@@ -101,6 +104,21 @@ record Adoption(
       lines.add("several nodes run it, and the cloud does not show which one has the address");
     }
     return lines;
+  }
+
+  /**
+   * Returns a line for each service that the node has yet to start, and on which something that it
+   * runs may depend. For example, a server that was started outside its unit keeps that unit from
+   * starting. As the owner, the node would then remove an address that works.
+   */
+  private List<String> describeMissingStarts(Beat beat) {
+    if (group.controlledServices().isEmpty()) {
+      return List.of();
+    }
+    return group.servicesStartedEverywhere().stream()
+        .filter(service -> !new Eligibility(record, group, beat).isUp(service))
+        .map(service -> "%s has not started on %s".formatted(service.name(), beat.node()))
+        .toList();
   }
 
   /** Whether a node runs one of the services that only the owner runs, if there are any. */

@@ -1,6 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.change.PendingInspections;
+import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -28,7 +29,8 @@ import java.util.Set;
  * all nodes, and check the services that were already running.
  *
  * <p>The wait lasts at most one beat timeout. It begins when a spec is applied, and again at the
- * cluster's first heartbeat, because nodes are often set up much later.
+ * cluster's first heartbeat, because nodes are often set up much later. Beyond that, the group
+ * waits until each reachable node has inspected the services that Handoff would start.
  */
 final class FirstStart {
 
@@ -114,7 +116,13 @@ final class FirstStart {
     verdicts.forEach((node, verdict) -> {
       Beat beat = verdict.heard().orElse(null);
       boolean outdated = beat != null && mayObeyAFormerRecord(record, group, beat);
-      for (Service service : group.controlledServices()) {
+      List<Service> awaited = new ArrayList<>(group.controlledServices());
+      // A node that cannot inspect a service starts nothing that is listed after it. If the group
+      // began now, its start would time out and take the address from a node that may be serving.
+      if (beat != null && !Eligibility.isForbidden(record, group, node)) {
+        awaited.addAll(group.servicesStartedEverywhere());
+      }
+      for (Service service : awaited) {
         boolean runs = beat != null && beat.neverPassed(service.name()).isPresent();
         if (outdated
             || (!runs && PendingInspections.isDue(record.node(node), verdict, service.name()))) {

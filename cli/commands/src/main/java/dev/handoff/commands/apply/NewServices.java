@@ -1,0 +1,112 @@
+package dev.handoff.commands.apply;
+
+import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.status.BeatSnapshot;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Waits for the nodes' first reports on the services that an apply brings, and says what is missing
+ * on which node. A node learns of a service only from the stored spec, so this follows the apply.
+ *
+ * @param names the services that the cluster has never run
+ */
+record NewServices(ClusterClient cluster, Set<String> names) {
+
+  /** After this time it is left to {@code status} and the alerts to report a problem. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** A problem counts after this many polls in a row, because a node retries an inspection. */
+  private static final int CONFIRMING_POLLS = 4;
+
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  private static final String NEXT_STEP =
+      "The spec is stored, and Handoff goes on by itself once this is fixed. Until then, do not"
+          + " count on a failover.\nCorrect the spec, or repair the nodes; 'sudo handoff-beacon check' on a node shows all that it lacks.";
+
+  /** Returns the new services of a spec. Call this before the spec is applied. */
+  static NewServices find(ClusterClient cluster, ClusterSpec spec) {
+    Set<String> names = new HashSet<>();
+    spec.groups().forEach(group -> group.services().forEach(service -> names.add(service.name())));
+    try {
+      ClusterRecord record = cluster.record();
+      names.removeIf(name -> hasRun(record, name));
+    } catch (ClusterClientException e) {
+      // A refusal means that this is the first spec. After any other error, nothing is known to be
+      // new.
+      names.removeIf(_ -> !e.isRefused());
+    }
+    return new NewServices(cluster, names);
+  }
+
+  private static boolean hasRun(ClusterRecord record, String service) {
+    return !record.isReplacedByApply()
+        && !record.unproven().isAdded(service)
+        && record.spec().groupsOf(service).stream()
+            .map(group -> record.group(group.name()))
+            .anyMatch(group -> !group.isNew() && !group.awaitingInspection().contains(service));
+  }
+
+  /**
+   * Waits until the reachable nodes have reported on the services, for at most 30 seconds.
+   *
+   * @param warnings receives each problem that does not keep the spec from taking effect
+   * @throws ClusterClientException if a first start or an added service cannot go on
+   */
+  void verify(Time time, Consumer<String> warnings) throws ClusterClientException {
+    if (names.isEmpty()) {
+      return;
+    }
+    ServiceFindings found;
+    try {
+      found = awaitReports(time);
+    } catch (ClusterClientException e) {
+      // The spec is applied, so a failed read must not look like a failed apply.
+      warnings.accept(
+          "it is not known whether the nodes can run the new services: " + e.getMessage());
+      return;
+    }
+    found.warnings().forEach(warnings);
+    if (!found.errors().isEmpty()) {
+      throw new ClusterClientException(
+          String.join("\n", found.errors()) + "\n" + NEXT_STEP,
+          ClusterClientException.Kind.REFUSED);
+    }
+    found.awaited().forEach(line -> warnings.accept(line + "; see 'handoff status'"));
+  }
+
+  private ServiceFindings awaitReports(Time time) throws ClusterClientException {
+    long startNanos = time.nanos();
+    int pollsWithProblem = 0;
+    while (true) {
+      ServiceFindings found =
+          new ServiceFindings(cluster.record(), cluster.status(), nodesWithBeacon(), names);
+      boolean hasProblem = !found.errors().isEmpty() || !found.warnings().isEmpty();
+      // An error ends the wait, because other services may not start until it is fixed.
+      boolean isComplete = found.awaited().isEmpty() || !found.errors().isEmpty();
+      pollsWithProblem = hasProblem && isComplete ? pollsWithProblem + 1 : 0;
+      if ((isComplete && !hasProblem)
+          || pollsWithProblem >= CONFIRMING_POLLS
+          || time.nanos() - startNanos >= PATIENCE.toNanos()) {
+        return found;
+      }
+      time.pause(POLL);
+    }
+  }
+
+  /** The spec may be applied before any beacon is installed. */
+  private List<String> nodesWithBeacon() throws ClusterClientException {
+    return cluster.newestBeats().nodes().stream()
+        .filter(node -> node.boot() != null)
+        .map(BeatSnapshot.NodeBeat::node)
+        .toList();
+  }
+}

@@ -1,0 +1,185 @@
+package dev.handoff.commands.apply;
+
+import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import dev.handoff.ui.status.ClusterView;
+import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.ServiceView;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the reachable nodes report about {@link NewServices} at one moment, as lines for an
+ * operator.
+ */
+final class ServiceFindings {
+
+  private final ClusterRecord record;
+  private final ClusterView view;
+  private final Set<String> errors = new LinkedHashSet<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> awaited = new LinkedHashSet<>();
+
+  /**
+   * Sorts the reports.
+   *
+   * @param nodes those that have ever sent a heartbeat
+   * @param services the names of the new services
+   */
+  ServiceFindings(
+      ClusterRecord record, ClusterView view, List<String> nodes, Set<String> services) {
+    this.record = record;
+    this.view = view;
+    for (GroupView shown : view.groups()) {
+      record
+          .spec()
+          .group(shown.name())
+          .ifPresent(group -> {
+            List<ServiceView> reports =
+                shown.services().stream()
+                    .filter(
+                        report -> services.contains(report.name()) && nodes.contains(report.node()))
+                    .filter(report -> !record.node(report.node()).isKnownToBeGone())
+                    .toList();
+            for (Service service : group.services()) {
+              judgeService(
+                  group,
+                  service,
+                  reports.stream().filter(r -> r.name().equals(service.name())).toList());
+            }
+          });
+    }
+  }
+
+  /** Returns what keeps a first start or an added service from going on. */
+  Set<String> errors() {
+    return errors;
+  }
+
+  /** Returns the other problems, such as a backup that cannot start a service. */
+  Set<String> warnings() {
+    return warnings;
+  }
+
+  /** Returns the reports that have yet to come. */
+  Set<String> awaited() {
+    return awaited;
+  }
+
+  private void judgeService(GroupSpec group, Service service, List<ServiceView> reports) {
+    boolean failsEverywhere =
+        reports.stream()
+            .allMatch(report -> isForbidden(group, report) || whyNotStarted(report).isPresent());
+    for (ServiceView report : reports) {
+      Optional<Warning> refusal = findWarning(WarningKind.PLAN_REFUSED, report);
+      if (refusal.isPresent()) {
+        errors.add(refusal.get().describe());
+      } else if (report.state() == State.UNKNOWN
+          || record.node(report.node()).formerPlans() != null) {
+        judgeUnknown(group, service, report);
+      } else if (!isForbidden(group, report)) {
+        whyNotStarted(report)
+            .filter(_ -> isStartedByHandoff(group, service))
+            .ifPresentOrElse(
+                why -> addFailedStart(group, service, report.node(), why, failsEverywhere),
+                () -> awaitStart(group, service, report));
+      }
+    }
+  }
+
+  private void judgeUnknown(GroupSpec group, Service service, ServiceView report) {
+    if (report.detail() == null || record.node(report.node()).formerPlans() != null) {
+      awaited.add("%s has not reported on %s yet".formatted(report.node(), service.name()));
+      return;
+    }
+    // Without this warning, the node has made the check, and the new definition has failed it.
+    boolean cannotCheck = findWarning(WarningKind.CHECK_UNAVAILABLE, report).isPresent();
+    boolean blocks =
+        isStartedByHandoff(group, service)
+            && (cannotCheck || record.unproven().isAdded(service.name()))
+            && (service.runs() == Service.Runs.ACTIVE || !isForbidden(group, report));
+    String verb = cannotCheck ? "cannot be checked" : "has not passed";
+    (blocks ? errors : warnings)
+        .add("%s %s on %s: %s".formatted(service.name(), verb, report.node(), report.detail()));
+  }
+
+  private void addFailedStart(
+      GroupSpec group, Service service, String node, String why, boolean failsEverywhere) {
+    String problem =
+        "%s cannot start on %s: %s%s"
+            .formatted(service.name(), node, why, adviceOnBinding(group, service));
+    if (failsEverywhere || record.unproven().isAdded(service.name())) {
+      errors.add(problem);
+    } else {
+      warnings.add("%s cannot fail over to %s, because %s".formatted(group.name(), node, problem));
+    }
+  }
+
+  /** Returns both remedies for a server that needs an address which only the owner has, or "". */
+  private static String adviceOnBinding(GroupSpec group, Service service) {
+    return group
+        .sharedAddress()
+        .filter(_ -> service.runs() == Service.Runs.EVERYWHERE)
+        .map(address ->
+            """
+
+              If %1$s binds to %2$s, it cannot start on a node that lacks this address. Do one of these:
+              - Let it listen on all addresses, or bind to an absent one (in HAProxy, add 'transparent' to 'bind'). Then run 'handoff cleanup %3$s'.
+              - Delete 'runs: everywhere' from %1$s, so that it runs only on the owner, and apply again.\
+            """
+                .formatted(service.name(), address, group.name()))
+        .orElse("");
+  }
+
+  /**
+   * Notes a start whose result is still needed. The first start of a whole group is left to {@code
+   * --wait}.
+   */
+  private void awaitStart(GroupSpec group, Service service, ServiceView report) {
+    boolean startsThere =
+        service.runs() == Service.Runs.EVERYWHERE
+            || (record.unproven().isAdded(service.name())
+                && report.node().equals(record.group(group.name()).owner()));
+    boolean isDue =
+        report.state() == State.STOPPED && group.requires(service.name()) && !record.maintenance();
+    if (startsThere && (isDue || report.state() == State.STARTING)) {
+      String detail = report.detail() == null ? "" : " (" + report.detail() + ")";
+      awaited.add("%s is not up on %s yet%s".formatted(service.name(), report.node(), detail));
+    }
+  }
+
+  private Optional<String> whyNotStarted(ServiceView report) {
+    boolean hasFailed = report.state() != State.RUNNING && report.failCount() > 0;
+    return findWarning(WarningKind.CANNOT_START, report)
+        .map(Warning::detail)
+        .or(() ->
+            hasFailed
+                ? Optional.of(Objects.requireNonNullElse(report.lastDetail(), "no reason given"))
+                : Optional.empty());
+  }
+
+  /** Returns the warning of this kind about a report's service, or about its whole node. */
+  private Optional<Warning> findWarning(WarningKind kind, ServiceView report) {
+    return view.warnings().stream()
+        .filter(warning -> warning.kind() == kind && report.node().equals(warning.node()))
+        .filter(warning -> warning.resource() == null || report.name().equals(warning.resource()))
+        .findFirst();
+  }
+
+  private boolean isForbidden(GroupSpec group, ServiceView report) {
+    return Eligibility.isForbidden(record, group, report.node());
+  }
+
+  private static boolean isStartedByHandoff(GroupSpec group, Service service) {
+    return !(service.kind() instanceof Kind.External) && group.options(service.name()).managed();
+  }
+}

@@ -1,0 +1,160 @@
+package dev.handoff.commands.apply;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.dashboard.SimulatedClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The first spec meets a pair in which node-a has the address, and both nodes should run a proxy.
+ */
+final class NewServicesTest {
+
+  private static final String SPEC =
+      """
+      cluster: shop
+      nodes: {node-a: {instance: i-1, interface: eni-1}, node-b: {instance: i-2, interface: eni-2}}
+      groups:
+        web:
+          resources:
+            proxy: {type: systemd, unit: proxy, runs: everywhere}
+            ip: {type: private-ip, address: 10.0.0.50, prefix: 24}
+      """;
+
+  private static final String FORBIDDEN = "beacon.yaml does not allow it";
+  private static final ResourceReport UNINSPECTED =
+      new ResourceReport("proxy", State.UNKNOWN, 0, FORBIDDEN);
+  private static final ResourceReport NOT_STARTED =
+      new ResourceReport("proxy", State.FAILED, ResourceReport.FATAL, "cannot bind");
+
+  private final SimulatedCluster cluster = SimulatedCluster.beforeTheFirstApply(read(SPEC));
+  private final SimulatedClient client = new SimulatedClient(cluster);
+  private final List<String> warnings = new ArrayList<>();
+
+  @Test
+  void nodesThatRunEverythingNeedNoWord() throws Exception {
+    applyFirst(SPEC);
+
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  void aNodeThatCannotInspectAServiceIsNamed() {
+    cluster.report("node-b", UNINSPECTED);
+
+    var error = assertThrows(ClusterClientException.class, () -> applyFirst(SPEC));
+
+    assertEquals(1, error.getExitCode());
+    assertEquals("proxy cannot be checked on node-b: " + FORBIDDEN, firstLine(error));
+  }
+
+  @Test
+  void theFirstStartWaitsUntilThatNodeIsRepaired() throws Exception {
+    cluster.report("node-b", UNINSPECTED);
+    assertThrows(ClusterClientException.class, () -> applyFirst(SPEC));
+    cluster.passAMinute();
+    assertTrue(client.record().group("web").isNew());
+
+    cluster.report("node-b", new ResourceReport("proxy", State.RUNNING, 0, null));
+    cluster.passAMinute();
+
+    assertEquals("node-a", client.record().group("web").owner());
+  }
+
+  @Test
+  void aNodeThatMayNeverHaveTheGroupDoesNotDelayIt() throws Exception {
+    cluster.report("node-b", UNINSPECTED);
+
+    applyFirst(
+        SPEC + "constraints: [{type: location, group: web, node: node-b, score: -INFINITY}]");
+
+    assertEquals("node-a", client.record().group("web").owner());
+  }
+
+  @Test
+  void aBackupThatCannotStartTheProxyGetsBothRemediesAndTheOwnerServes() throws Exception {
+    cluster.report("node-b", NOT_STARTED);
+
+    applyFirst(SPEC);
+
+    assertEquals("node-a", client.record().group("web").owner());
+    for (String part :
+        List.of(
+            "web cannot fail over", "cannot bind", "'transparent'", "Delete 'runs: everywhere'")) {
+      assertTrue(warnings.getFirst().contains(part), warnings::toString);
+    }
+  }
+
+  @Test
+  void aProxyThatStartsNowhereLeavesTheAddressAlone() throws Exception {
+    cluster.report("node-a", NOT_STARTED);
+    cluster.report("node-b", NOT_STARTED);
+
+    var error = assertThrows(ClusterClientException.class, () -> applyFirst(SPEC));
+
+    assertEquals("proxy cannot start on node-a: cannot bind", firstLine(error));
+    assertTrue(client.record().group("web").isNew());
+  }
+
+  @Test
+  void anAddedServiceThatANodeForbidsFailsEachApply() throws Exception {
+    applyFirst(SPEC);
+    cluster.report("node-b", new ResourceReport("app", State.STOPPED, 0, null, null, FORBIDDEN));
+    cluster.report("node-a", new ResourceReport("app", State.STOPPED, 0, null));
+    String next = SPEC + "      app: {type: process, command: [/usr/bin/app]}\n";
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      var error = assertThrows(ClusterClientException.class, () -> applyNext(next));
+      assertEquals("app cannot start on node-b: " + FORBIDDEN, firstLine(error));
+    }
+  }
+
+  @Test
+  void aServiceThatHasRunDoesNotFailALaterApply() throws Exception {
+    applyFirst(SPEC);
+    cluster.report("node-b", UNINSPECTED);
+
+    applyNext(SPEC + "limits: {max-moves: 9}");
+
+    assertEquals(List.of(), warnings);
+  }
+
+  private void applyFirst(String yaml) throws ClusterClientException {
+    cluster.report("node-a", new ResourceReport("ip", State.RUNNING, 0, null));
+    apply(yaml, new NewServices(client, Set.of("proxy", "ip")));
+  }
+
+  private void applyNext(String yaml) throws ClusterClientException {
+    apply(yaml, NewServices.find(client, read(yaml)));
+  }
+
+  private void apply(String yaml, NewServices services) throws ClusterClientException {
+    client.operate(new OperatorCommand.Apply(read(yaml)));
+    cluster.confirmDrops();
+    cluster.passAMinute();
+    services.verify(cluster.ports().time(), warnings::add);
+  }
+
+  private static String firstLine(Exception error) {
+    return String.valueOf(error.getMessage()).lines().findFirst().orElseThrow();
+  }
+
+  private static ClusterSpec read(String yaml) {
+    SpecResult read = SpecReader.read("cluster.yaml", yaml);
+    return assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
+  }
+}
