@@ -46,6 +46,21 @@ public enum Excerpt {
   UNINSTALL_WITH_TERRAFORM("guides/uninstall.md", "### On AWS", steps()),
   UNINSTALL_WITH_SAM("guides/uninstall.md", "### With SAM", steps()),
 
+  KEEPALIVED_CONVERT("guides/from-keepalived.md", "## 1. Convert and try", stepsWithInstructions()),
+  KEEPALIVED_ALLOW_LIST(
+      "guides/from-keepalived.md", "## 3. Prepare the nodes", block("yaml", "allow:")),
+  KEEPALIVED_CHECK("guides/from-keepalived.md", "## 4. Check the nodes", stepsWithInstructions()),
+  KEEPALIVED_SWITCH_OVER("guides/from-keepalived.md", "## 5. Switch over", stepsWithInstructions()),
+  KEEPALIVED_ROLL_BACK(
+      "guides/from-keepalived.md", "## Roll back to keepalived", stepsWithInstructions()),
+  PACEMAKER_CONVERT("guides/from-pacemaker.md", "## 1. Convert and try", stepsWithInstructions()),
+  PACEMAKER_ALLOW_LIST(
+      "guides/from-pacemaker.md", "## 3. Prepare the nodes", block("yaml", "allow:")),
+  PACEMAKER_CHECK("guides/from-pacemaker.md", "## 4. Check the nodes", stepsWithInstructions()),
+  PACEMAKER_SWITCH_OVER("guides/from-pacemaker.md", "## 5. Switch over", stepsWithInstructions()),
+  PACEMAKER_ROLL_BACK(
+      "guides/from-pacemaker.md", "## Roll back to Pacemaker", stepsWithInstructions()),
+
   ANSIBLE_PLAY("guides/ansible.md", "# Set nodes up with Ansible", block("yaml ansible")),
   GITHUB_WORKFLOW("guides/pipeline.md", "## A GitHub workflow", block("yaml github")),
   VERIFY_A_RELEASE("../SECURITY.md", "## Verify what you install", block("sh")),
@@ -162,6 +177,19 @@ public enum Excerpt {
   private static Reader steps() {
     return section ->
         blocks(section, "    ", "sh").stream().flatMap(String::lines).map(String::strip).toList();
+  }
+
+  /**
+   * Reads the first line of each numbered step, which says where it runs, and then its commands.
+   */
+  private static Reader stepsWithInstructions() {
+    return section -> {
+      List<String> commands = steps().read(section);
+      return section.stream()
+          .map(String::strip)
+          .filter(line -> line.matches("\\d+\\. .*") || commands.contains(line))
+          .toList();
+    };
   }
 
   /** Reads a code block's commands from a comment to the next empty line. */

@@ -111,8 +111,8 @@ class PagedEntryTest {
   @Test
   void aLinkInAStepKeepsItsPageAndItsSection() {
     assertEquals(
-        List.of("1. Then go on ('handoff manual from-keepalived', under '4. Switch over')."),
-        plainSteps("1. Then [go on](from-keepalived.md#4-switch-over).").toList());
+        List.of("1. Then go on ('handoff manual from-keepalived', under '5. Switch over')."),
+        plainSteps("1. Then [go on](from-keepalived.md#5-switch-over).").toList());
   }
 
   @Test
