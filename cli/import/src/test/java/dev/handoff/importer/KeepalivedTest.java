@@ -166,6 +166,14 @@ final class KeepalivedTest {
     assertEquals(!isFollowed, imported.spec().contains("type: external"), imported::spec);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"address: 10.0.0.6", "# fill in: >: a failover does not run"})
+  void aRedirectedScriptIsScannedAndItsOutputFileIsMarked(String part) throws IOException {
+    String conf = CONF.replace("notify /etc/n.sh", "notify_master \"/etc/n.sh >/etc/out\"");
+
+    Samples.assertSpecContains((Imported) read(conf, "ip addr add 10.0.0.6/32"), part);
+  }
+
   @Test
   void theTablesOfALoopAreLeftToFillIn() {
     Imported imported = KeepalivedSamples.imported("nat-routes");

@@ -103,13 +103,18 @@ final class ShellScan {
       if (isCommand(words)) {
         add(new ShellCommand(file, number, unwrapped(words, scope), writes), scope);
       } else if (writes) {
-        commands.add(new ShellCommand(file, number, List.of(">"), true));
+        addRedirection(file, number);
       }
     }
     if (parsed.unreadableFrom() > 0) {
       int number = firstLine + parsed.unreadableFrom() - 1;
       commands.add(new ShellCommand(file, number, List.of(ShellCommand.UNREADABLE), false));
     }
+  }
+
+  /** Records that a whole block or script writes its output to a file. */
+  private void addRedirection(String file, int line) {
+    commands.add(new ShellCommand(file, line, List.of(">"), true));
   }
 
   /** Notes the functions, and the variables whose value depends on where the script has got to. */
@@ -204,9 +209,13 @@ final class ShellScan {
     boolean sources = words.size() > 1 && words.getFirst().matches("source|\\.");
     boolean shell = words.size() > 1 && command.program().matches("(ba|da)?sh");
     List<String> call = sources || shell ? words.subList(1, words.size()) : words;
-    boolean mayOpen = opened < MAX_SCRIPTS && !command.writesFile();
+    boolean mayOpen = opened < MAX_SCRIPTS;
     Source script = mayOpen ? script(call.getFirst(), command.file(), sources || shell) : null;
-    if (mayOpen && shell && call.size() == 2 && call.getFirst().equals("-c")) {
+    boolean inline = mayOpen && shell && call.size() == 2 && call.getFirst().equals("-c");
+    if (command.writesFile() && (inline || script != null)) {
+      addRedirection(command.file(), command.line());
+    }
+    if (inline) {
       opened++;
       scan(command.file(), command.line(), call.getLast(), Scope.of(List.of()));
     } else if (script != null) {
