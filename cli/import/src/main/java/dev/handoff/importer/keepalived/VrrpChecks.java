@@ -35,11 +35,6 @@ final class VrrpChecks {
   private static final Pattern PROCESS =
       Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0 -x|pidof|pgrep -x) (\\w[\\w.-]*)");
 
-  /** A request for one of the paths at which Patroni answers 200 only on the primary. */
-  private static final Pattern ASKS_FOR_PRIMARY =
-      Pattern.compile(
-          ".*https?://(127\\.0\\.0\\.1|localhost)(:\\d+)?/(primary|master|leader|read-write)\\b(?![-/]).*");
-
   private static final String SHELLS = "(ba|da|k|z)?sh";
 
   /** What a check looks at. */
@@ -55,7 +50,7 @@ final class VrrpChecks {
    * A check.
    *
    * @param weight the priority change; 0 if a failure is a fault
-   * @param command the same check as a command, for a probe
+   * @param words the same check as a command, with the commands of its scripts
    * @param fall how many failures in a row count
    * @param recovery how long a failure keeps the group away
    */
@@ -63,7 +58,7 @@ final class VrrpChecks {
       Directive at,
       int weight,
       Subject subject,
-      List<String> command,
+      CheckWords words,
       Duration interval,
       Duration timeout,
       int fall,
@@ -80,13 +75,17 @@ final class VrrpChecks {
       return at.word(1);
     }
 
+    List<String> command() {
+      return words.commandLine();
+    }
+
     String monitorYaml() {
       String check =
           switch (subject) {
             case Subject.Processes(String name, int atLeast) ->
                 "process: {name: %s%s}"
                     .formatted(Quoting.yaml(name), atLeast > 1 ? ", at-least: " + atLeast : "");
-            case Subject.Program(List<String> words) -> "command: " + yaml(words);
+            case Subject.Program(List<String> line) -> "command: " + yaml(line);
           };
       return "{%s, interval: %s, timeout: %s%s}"
           .formatted(check, Durations.format(interval), Durations.format(timeout), retry());
@@ -106,7 +105,7 @@ final class VrrpChecks {
           fall == 1 ? Duration.ZERO : seconds((fall - 0.5) * interval.toMillis() / 1000);
       return List.of(
           Field.of("type", "command"),
-          Field.of("command", yaml(command)),
+          Field.of("command", yaml(command())),
           Field.of("result", "exit-code"),
           Field.of("interval", Durations.format(interval)),
           Field.of("timeout", Durations.format(timeout)),
@@ -115,6 +114,7 @@ final class VrrpChecks {
   }
 
   private final Remarks remarks;
+  private final Source.Finder finder;
   private final CheckEffects effects;
   private final Map<String, List<Field>> probes = new LinkedHashMap<>();
   private final List<String> locations = new ArrayList<>();
@@ -128,6 +128,7 @@ final class VrrpChecks {
   VrrpChecks(Remarks remarks, Source.Finder finder) {
     this.effects = new CheckEffects(remarks, finder);
     this.remarks = remarks;
+    this.finder = finder;
   }
 
   /** Reads the checks of an instance or a sync group. A fixed priority ignores weighted scripts. */
@@ -233,7 +234,7 @@ final class VrrpChecks {
         process.matches()
             ? new Subject.Processes(process.group(1), quorum)
             : new Subject.Program(command),
-        command,
+        new CheckWords(command, script ? new ShellScan(block, text, finder).commands() : List.of()),
         seconds(interval),
         seconds(timeout),
         Math.clamp((long) block.number("fall", 1), 1, Monitor.Retry.MAX_FALL),
@@ -272,14 +273,11 @@ final class VrrpChecks {
     });
   }
 
-  /** Returns whether the command line of a weighted check contains such an address. */
+  /** Returns whether a weighted check contains such an address. */
   boolean mention(Predicate<String> address) {
     return checks.values().stream()
         .filter(check -> check.weight() != 0)
-        .flatMap(check -> check.command().stream())
-        .flatMap(word -> Stream.of(word.split("[^0-9.]+", -1), word.split("[^0-9a-fA-F:]+", -1)))
-        .flatMap(Stream::of)
-        .anyMatch(address);
+        .anyMatch(check -> check.words().namesAddress(address));
   }
 
   /**
@@ -356,27 +354,34 @@ final class VrrpChecks {
 
   /** Takes the checks that name a unit which runs only on the owner: they become its monitors. */
   List<Field> monitorsOf(String unit) {
-    Predicate<Tracked> names =
-        check -> check.command().contains(unit) || check.command().contains(unit + ".service");
+    Predicate<Tracked> names = check -> check.words().namesUnit(unit);
     List<String> monitors =
         checks.values().stream().filter(names).map(Tracked::monitorYaml).toList();
-    checks.values().stream()
-        .filter(names)
-        .forEach(check ->
-            remarks.add(
-                Kind.CHANGED,
-                check.at(),
-                check.name(),
-                "it monitors " + unit + ", which is restarted when it fails"));
+    checks.values().stream().filter(names).forEach(check -> reportMonitor(check, unit));
     checks.values().removeIf(names);
     return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
+  }
+
+  private void reportMonitor(Tracked check, String unit) {
+    remarks.add(
+        Kind.CHANGED,
+        check.at(),
+        check.name(),
+        "it monitors " + unit + ", which is restarted when it fails");
+    if (check.weight() == 0 && check.words().scanned().size() > 1) {
+      remarks.add(
+          Kind.REVIEW,
+          check.at(),
+          check.name(),
+          "it runs only on the owner now, because it looks for %s. If it also tests whether a backup may take over, move that test into a vrrp_script of its own and import again"
+              .formatted(unit));
+    }
   }
 
   /** Takes a check that asks whether its node is a database's primary: the group follows it. */
   List<Field> follows() {
     for (Tracked check : checks.values()) {
-      if (check.weight() == 0
-          && ASKS_FOR_PRIMARY.matcher(String.join(" ", check.command())).matches()) {
+      if (check.weight() == 0 && check.words().asksForPrimary()) {
         checks.remove(check.name());
         remarks.add(
             Kind.CHANGED,

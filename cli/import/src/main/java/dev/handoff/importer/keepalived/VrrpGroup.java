@@ -164,7 +164,8 @@ final class VrrpGroup {
     BiConsumer<String, List<Field>> add =
         (id, fields) -> resources.put(names.allocate(id, 0), fields);
     remarks.in(first.instance().file());
-    // A fault takes the address down, so such a check comes before it. A lower priority does not.
+    // A check before the addresses bars even the last node, as keepalived's FAULT state does.
+    // A weight never did, so a weighted check comes after them.
     checks.services(false).forEach(add);
     addresses
         .resources()
