@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.importer.draft.ImportResult.Imported;
+import dev.handoff.testing.Golden;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,11 +37,12 @@ final class SampleTest {
 
   @ParameterizedTest
   @MethodSource("dev.handoff.importer.Samples#systems")
-  void reportsEverythingNotCopiedUnchanged(String system) {
+  void reportsEverythingNotCopiedUnchanged(String system) throws IOException {
     Imported imported = Samples.imported(Samples.text(system + "/cib.xml"));
 
-    assertEquals(Samples.text(system + "/cluster.yaml"), imported.spec());
-    assertEquals(
-        Samples.text(system + "/remarks.txt"), String.join("\n", imported.remarks()) + "\n");
+    Golden golden = Golden.ofProperty("handoff.golden", SampleTest.class);
+    Path folder = Path.of("src/test/resources/dev/handoff/importer", system);
+    golden.check(folder.resolve("cluster.yaml"), imported.spec().lines().toList());
+    golden.check(folder.resolve("remarks.txt"), imported.remarks());
   }
 }

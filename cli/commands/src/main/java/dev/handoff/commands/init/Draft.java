@@ -4,12 +4,8 @@ import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
-import dev.handoff.events.spec.Monitor;
-import dev.handoff.events.spec.Probe;
-import dev.handoff.events.spec.Service;
+import dev.handoff.importer.draft.AllowEntries;
 import dev.handoff.ui.InvalidInputException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,32 +44,8 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
    * left out, because only a node knows where it is.
    */
   static List<List<String>> commandsOf(ClusterSpec spec) {
-    List<List<String>> lines = new ArrayList<>();
-    List<Monitor.Check> checks = new ArrayList<>();
-    for (Service service : spec.groups().stream().flatMap(g -> g.services().stream()).toList()) {
-      if (service.kind() instanceof Kind.Command hook) {
-        lines.addAll(List.of(hook.start(), hook.stop(), hook.monitor()));
-      } else if (service.kind() instanceof Kind.Supervised process) {
-        lines.add(process.command());
-      }
-      lines.add(service.backupCheck());
-      service.monitors().forEach(monitor -> checks.add(monitor.check()));
-    }
-    for (Probe probe : spec.probes()) {
-      if (probe instanceof Probe.Primary primary) {
-        checks.add(primary.check());
-      } else if (probe instanceof Probe.Command command) {
-        lines.add(command.command());
-      }
-    }
-    for (Monitor.Check check : checks) {
-      if (check instanceof Monitor.Check.Command(List<String> command)) {
-        lines.add(command);
-      }
-    }
-    return lines.stream()
-        .filter(line -> !line.isEmpty() && line.getFirst().startsWith("/"))
-        .distinct()
+    return AllowEntries.listCommands(spec).stream()
+        .filter(line -> line.getFirst().startsWith("/"))
         .toList();
   }
 

@@ -2,7 +2,6 @@ package dev.handoff.commands.init;
 
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.importer.Importer;
 import dev.handoff.importer.draft.ImportResult;
@@ -56,11 +55,6 @@ final class ImportedSpec {
     if (!options.cluster.isEmpty()) {
       lines.replaceAll(
           line -> line.startsWith("cluster:") ? "cluster: " + Draft.scalar(options.cluster) : line);
-    }
-    if (spec.groups().stream()
-        .flatMap(group -> group.services().stream())
-        .anyMatch(service -> service.kind() instanceof Kind.Ocf)) {
-      notes.add("The spec runs resource agents. Allow them in beacon_settings.");
     }
     List<List<String>> commands = Draft.commandsOf(spec);
     if (!commands.isEmpty()) {

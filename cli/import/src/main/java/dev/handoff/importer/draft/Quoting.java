@@ -19,10 +19,11 @@ public final class Quoting {
 
   /** Shortens a value to one line. Redacts secrets. */
   public static String redacted(String name, String value) {
-    if (SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches()) {
-      return "(not shown)";
-    }
-    return shortened(value);
+    return isSecret(name) ? "(not shown)" : shortened(value);
+  }
+
+  static boolean isSecret(String name) {
+    return SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 
   /** Returns the first 80 characters of a value, on one line. */

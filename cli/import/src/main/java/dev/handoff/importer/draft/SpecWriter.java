@@ -2,6 +2,7 @@ package dev.handoff.importer.draft;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.events.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ public final class SpecWriter {
   private final List<Remark> remarks;
   private final List<String> lines = new ArrayList<>();
   private final List<String> placeholders = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
 
   /** Losses by the path of their parent key. The top level has the empty path. */
   private final Map<String, Set<String>> losses = new HashMap<>();
@@ -106,7 +108,10 @@ public final class SpecWriter {
     String spec = String.join("\n", lines) + "\n";
     List<String> problems =
         switch (SpecReader.read(name, spec)) {
-          case SpecResult.Valid _ -> List.of();
+          case SpecResult.Valid valid -> {
+            addNotes(valid.spec());
+            yield List.of();
+          }
           case SpecResult.Invalid invalid ->
               invalid.problems().stream().map(Object::toString).toList();
         };
@@ -114,6 +119,15 @@ public final class SpecWriter {
     remarks.stream().filter(Remark::isLoss).map(Remark::displayName).forEach(names::add);
     names.addAll(placeholders);
     remarks.stream().map(Remark::displayName).forEach(names::add);
+    names.addAll(notes);
     return new ImportResult.Imported(spec, List.copyOf(names), problems, losses.isEmpty());
+  }
+
+  private void addNotes(ClusterSpec spec) {
+    AllowEntries.describeEntries(spec).ifPresent(text -> addNote("allowed programs", text));
+  }
+
+  private void addNote(String what, String text) {
+    notes.add(new Remark(Remark.Kind.NOTE, name, 0, what, text, "").displayName());
   }
 }

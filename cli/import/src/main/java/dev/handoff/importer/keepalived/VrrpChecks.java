@@ -1,6 +1,5 @@
 package dev.handoff.importer.keepalived;
 
-import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.text.Durations;
 import dev.handoff.importer.draft.Field;
@@ -185,7 +184,7 @@ final class VrrpChecks {
     }
   }
 
-  /** Says what the nodes must allow for a check's command. */
+  /** Reports that a check's command runs as root. */
   private void reportProgram(Tracked check) {
     String program = check.command().getFirst();
     if (ShellCommand.program(program).matches(SHELLS)) {
@@ -200,10 +199,7 @@ final class VrrpChecks {
           Kind.NOTE,
           check.at(),
           check.name(),
-          "the beacon runs it as root once beacon.yaml allows the line "
-              + check.command().stream().map(Json::write).toList()
-              + (program.startsWith("/") ? "" : ", with the program's absolute path")
-              + "; it must report by its exit code, not by stopping keepalived");
+          "the beacon runs it as root; it must report by its exit code, not by stopping keepalived");
     }
   }
 

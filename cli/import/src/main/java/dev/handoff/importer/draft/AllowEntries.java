@@ -1,0 +1,101 @@
+package dev.handoff.importer.draft;
+
+import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the entries that a generated spec needs under {@code allow} in beacon.yaml. */
+public final class AllowEntries {
+  private static final String PLACEHOLDER = "FILL-IN";
+
+  private AllowEntries() {}
+
+  /** Returns each command line that a spec runs. */
+  public static List<List<String>> listCommands(ClusterSpec spec) {
+    List<List<String>> lines = new ArrayList<>();
+    List<Monitor.Check> checks = new ArrayList<>();
+    for (Service service : spec.groups().stream().flatMap(g -> g.services().stream()).toList()) {
+      if (service.kind() instanceof Kind.Command hook) {
+        lines.addAll(List.of(hook.start(), hook.stop(), hook.monitor()));
+      } else if (service.kind() instanceof Kind.Supervised process) {
+        lines.add(process.command());
+      }
+      lines.add(service.backupCheck());
+      service.monitors().forEach(monitor -> checks.add(monitor.check()));
+    }
+    for (Probe probe : spec.probes()) {
+      if (probe instanceof Probe.Primary primary) {
+        checks.add(primary.check());
+      } else if (probe instanceof Probe.Command command) {
+        lines.add(command.command());
+      }
+    }
+    for (Monitor.Check check : checks) {
+      if (check instanceof Monitor.Check.Command(List<String> command)) {
+        lines.add(command);
+      }
+    }
+    return lines.stream().filter(line -> !line.isEmpty()).distinct().toList();
+  }
+
+  /** Returns an instruction that ends with the key as one line of YAML; empty if none is needed. */
+  static Optional<String> describeEntries(ClusterSpec spec) {
+    List<Kind.Ocf> agents =
+        spec.groups().stream()
+            .flatMap(group -> group.services().stream())
+            .map(Service::kind)
+            .filter(Kind.Ocf.class::isInstance)
+            .map(Kind.Ocf.class::cast)
+            .toList();
+    List<String> keys = new ArrayList<>();
+    addKey(keys, "commands", listCommands(spec).stream().map(AllowEntries::formatCommand));
+    addKey(keys, "agents", agents.stream().map(ocf -> Json.write(Kind.Ocf.name(ocf.agent()))));
+    addKey(
+        keys,
+        "parameters",
+        agents.stream()
+            .flatMap(ocf -> ocf.parameters().entrySet().stream())
+            .map(AllowEntries::formatParameter));
+    if (keys.isEmpty()) {
+      return Optional.empty();
+    }
+    String yaml = "allow: {" + String.join(", ", keys) + "}";
+    String hint =
+        yaml.contains(PLACEHOLDER)
+            ? " (replace FILL-IN with the program's directory or the secret value)"
+            : "";
+    return Optional.of(
+        "before 'handoff apply', each node needs this in beacon.yaml, or in beacon_settings if you use 'handoff enroll'%s: %s"
+            .formatted(hint, yaml));
+  }
+
+  private static void addKey(List<String> keys, String key, Stream<String> entries) {
+    List<String> distinct = entries.distinct().toList();
+    if (!distinct.isEmpty()) {
+      keys.add(key + ": " + distinct);
+    }
+  }
+
+  /** An entry needs an absolute path, and only the node knows where a program is installed. */
+  private static String formatCommand(List<String> line) {
+    String program = line.getFirst();
+    String path = program.startsWith("/") ? program : "/" + PLACEHOLDER + "/" + program;
+    return Stream.concat(Stream.of(path), line.stream().skip(1))
+        .map(Json::write)
+        .toList()
+        .toString();
+  }
+
+  private static String formatParameter(Map.Entry<String, String> parameter) {
+    String name = parameter.getKey();
+    return Json.write(name + "=" + (Quoting.isSecret(name) ? PLACEHOLDER : parameter.getValue()));
+  }
+}
