@@ -16,7 +16,7 @@ groups:
         unit: haproxy
         runs: everywhere
         monitor: {haproxy: {}, interval: 1s}
-        stop-timeout: 2s
+        stop-timeout: 500ms
         migration-threshold: 1
   right:
     resources:

@@ -25,7 +25,7 @@ groups:
         # Sends 'show info' to the stats socket to detect a hang. Dead backends, TLS and reaching maxconn do not affect this check.
         monitor: {haproxy: {}, interval: 1s}
         # A server that hangs is killed after this time.
-        stop-timeout: 2s
+        stop-timeout: 500ms
         # Run the service on all nodes. By default, it is stopped on the backup.
         runs: everywhere
         # Fail over on the first failure. The service is restarted, and can take over again after being healthy for a minute.

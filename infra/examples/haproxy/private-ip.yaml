@@ -13,7 +13,7 @@ groups:
         type: systemd
         unit: haproxy
         monitor: {haproxy: {}, interval: 1s}
-        stop-timeout: 2s
+        stop-timeout: 500ms
         # HAProxy must be able to start without the address. See 'bind' in
         # web.cfg.
         runs: everywhere

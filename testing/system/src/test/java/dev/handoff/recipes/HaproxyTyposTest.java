@@ -41,7 +41,7 @@ final class HaproxyTyposTest extends RecipeCase {
           unit: haproxy          | unit: haproxi
           {haproxy: {},          | {haproxy: {socket: /run/haproxy/admin.soc},
           interval: 1s           | interval: 1m
-          stop-timeout: 2s       | stop-timeout: 2m
+          stop-timeout: 500ms    | stop-timeout: 500s
           runs: everywhere       | runs: everywere
           migration-threshold: 1 | migration-threshold: 11
           {tcp: 80}              | {tcp: 800}

@@ -4,6 +4,7 @@ import dev.handoff.config.Formats;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
+import dev.handoff.importer.draft.KnownServer;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
@@ -74,7 +75,6 @@ outside-check: {tcp: PORT}
           "--elected-by needs a --service of Redis, Valkey, PostgreSQL, MariaDB or MySQL");
     }
     String routes = kind.equals(publicKind()) ? routes(tunnel) : "";
-    // A proxy that binds a private IP cannot start on a node that does not have it.
     Services services =
         nat
             ? new Services(
@@ -82,7 +82,7 @@ outside-check: {tcp: PORT}
                 "",
                 "",
                 List.of())
-            : services(units, !kind.equals("private-ip"));
+            : services(units);
     // Without a private IP, only the link shows the nodes each other's address.
     boolean checked = !services.port().isEmpty() && (linked || kind.equals("private-ip"));
     String text =
@@ -113,8 +113,22 @@ outside-check: {tcp: PORT}
     if (address.hasPrivateIp() && !tunnel && options.port.endsWith("/udp")) {
       notes.add(UDP_REPLIES);
     }
+    if (address.hasPrivateIp()) {
+      units.stream()
+          .filter(unit -> KnownServer.of(unit).runsEverywhere())
+          .map(NewSpec::describeBind)
+          .forEach(notes::add);
+    }
     notes.addAll(services.notes());
     return Draft.of(text, notes, true);
+  }
+
+  private static String describeBind(String unit) {
+    return "%s also runs on the backup. If it binds to the floating IP, it cannot start there, and the cluster cannot fail over. In that case, %s. Or run it only on the owner: remove 'runs' and 'migration-threshold' from cluster.yaml, and allow a 'stop-timeout' of at least %s."
+        .formatted(
+            unit,
+            KnownServer.of(unit).describeBindRemedy(),
+            KnownServer.MIN_EXCLUSIVE_STOP_TIMEOUT);
   }
 
   private String nameOfDirectory() {
@@ -335,8 +349,7 @@ outside-check: {tcp: PORT}
     return units;
   }
 
-  private Services services(List<String> units, boolean mayRunEverywhere)
-      throws InvalidInputException, IOException {
+  private Services services(List<String> units) throws InvalidInputException, IOException {
     Optional<Database> database = Database.among(units);
     Optional<Database.Election> election =
         database.isEmpty()
@@ -369,7 +382,7 @@ outside-check: {tcp: PORT}
       String keys =
           Tunnel.isUnit(unit)
               ? Tunnel.yaml(unit, String.join(",", options.tunnelChecks), prompter)
-              : server.yaml(checked, mayRunEverywhere);
+              : server.yaml(checked);
       yaml.append(
               "%s:\n  type: systemd\n  unit: %s\n"
                   .formatted(Draft.scalar(name), Draft.scalar(unit)))

@@ -15,7 +15,6 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.StatusRange;
@@ -151,28 +150,12 @@ final class InitCommandTest {
   }
 
   @Test
-  void haproxyGetsTheGroupOfItsRecipe() throws Exception {
-    init(
-        "--node a,b --address elastic-ip --ip eipalloc-0ccc --service haproxy --port 80 --cloud aws --cluster web");
-
-    String recipe = Files.readString(Path.of("../../infra/examples/haproxy/cluster.yaml"));
-    var measured = ((SpecResult.Valid) SpecReader.read("cluster.yaml", recipe)).spec();
-    assertEquals(measured.groups(), spec().groups());
-  }
-
-  @Test
-  void aNatGatewayGetsBothAddressesAndTheHookOfTheTestedSample() throws Exception {
+  void aNatGatewayGetsBothAddresses() throws Exception {
     init("--node a,b --address nat-gateway --cloud aws");
 
-    String sample = Files.readString(Path.of("../../infra/examples/nat/cluster.yaml"));
-    var tested =
-        ((SpecResult.Valid) SpecReader.read("nat.yaml", sample)).spec().groups().getFirst();
-    var written = spec().groups().getFirst();
     assertEquals(
         List.of("eipalloc-FILL-IN-address", "0.0.0.0/0"),
         spec().addresses().map(Address::displayName).toList());
-    assertEquals(tested.services(), written.services());
-    assertEquals(tested.options("flows"), written.options("flows"));
   }
 
   @Test
@@ -258,10 +241,10 @@ final class InitCommandTest {
   @ParameterizedTest
   @CsvSource({
     "haproxy, elastic-ip, EVERYWHERE",
-    "haproxy, private-ip --ip 10.0.0.5/24, ACTIVE",
+    "haproxy, private-ip --ip 10.0.0.5/24, EVERYWHERE",
     "postgresql --elected-by none, elastic-ip, ACTIVE"
   })
-  void onlyAProxyThatNeedsNoMovingIpRunsEverywhere(String unit, String address, Service.Runs runs)
+  void aProxyRunsEverywhereAndADatabaseDoesNot(String unit, String address, Service.Runs runs)
       throws Exception {
     init("--cloud aws --node a,b --service " + unit + " --address " + address);
 
@@ -392,16 +375,12 @@ final class InitCommandTest {
   }
 
   @Test
-  void redisGetsTheCheckAndTheAllowListOfItsRecipe() throws Exception {
+  void redisGetsTheAllowListOfItsRecipe() throws Exception {
     terminal = Optional.of(new BufferedReader(new StringReader("\nsentinel\n")));
 
     init(
         "--sam --cluster writer --email none --node a,b --address private-ip --ip 10.0.1.50/24 --service redis-server");
 
-    Path recipe = Path.of("../../infra/examples/redis");
-    assertEquals(
-        ((SpecResult.Valid) SpecReader.read(recipe.resolve("cluster.yaml"))).spec().probes(),
-        spec().probes());
     assertFalse(spec().groups().getFirst().hasExclusiveProgram());
     assertTrue(
         Files.readString(folder.resolve("beacon_settings.yaml"))
@@ -436,23 +415,13 @@ final class InitCommandTest {
             .contains("commands = [\n  [\"" + program + "\""));
   }
 
-  @ParameterizedTest
-  @CsvSource({"wireguard, wg-quick@wg0, 51820", "strongswan, strongswan, 4500"})
-  void aVpnGatewayGetsTheGroupOfItsRecipe(String recipe, String unit, int port) throws Exception {
-    init(
-        "--cloud aws --node a,b --address elastic-ip --route 192.168.50.0/24 --tunnel-check 192.168.50.1:443,192.168.50.2:443 --service %s --port %d"
-            .formatted(unit, port));
+  @Test
+  void aVpnGatewayMovesItsRouteWithItsAddress() throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --route 192.168.50.0/24 --service ipsec");
 
-    Path file = Path.of("../../infra/examples", recipe, "cluster.yaml");
-    Service tested =
-        ((SpecResult.Valid) SpecReader.read(file)).spec().groups().getFirst().services().getLast();
-    GroupSpec written = spec().groups().getFirst();
     assertEquals(
         List.of("eipalloc-FILL-IN-address", "192.168.50.0/24"),
         spec().addresses().map(Address::displayName).toList());
-    assertEquals(tested.monitors(), written.services().getLast().monitors());
-    assertEquals(tested.stopTimeout(), written.services().getLast().stopTimeout());
-    assertNull(written.outside());
   }
 
   @Test
@@ -565,12 +534,20 @@ final class InitCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"elastic-ip, 1", "private-ip --ip 10.0.0.5/24, 3"})
-  void onlyAProxyOnAllNodesMovesAtItsFirstFailure(String address, int threshold) throws Exception {
-    init(AWS + "--address " + address);
+  @CsvSource({
+    "haproxy, aws --address private-ip --ip 10.0.0.5/24, transparent, true",
+    "haproxy, oci --address public-ip --private-ip 10.0.0.5/24, transparent, true",
+    "nginx, aws --address private-ip --ip 10.0.0.5/24, all addresses, true",
+    "unbound, aws --address private-ip --ip 10.0.0.5/24, ip-freebind, true",
+    "postfix, aws --address private-ip --ip 10.0.0.5/24, inet_interfaces, true",
+    "haproxy, aws --address elastic-ip, '', false",
+    "apache2, aws --address private-ip --ip 10.0.0.5/24, '', false"
+  })
+  void bothRemediesArePrintedIfABackupMayBindToTheFloatingIp(
+      String unit, String options, String remedy, boolean expected) throws Exception {
+    init("--node a,b --service " + unit + " --cloud " + options);
 
-    Meta meta = spec().groups().getFirst().options("haproxy").meta();
-    assertEquals(threshold, meta.migrationThreshold().value());
+    assertEquals(expected, printed().matches(".*" + remedy + ".*remove 'runs'.*"), out::toString);
   }
 
   @ParameterizedTest

@@ -1,14 +1,18 @@
-package dev.handoff.commands.init;
+package dev.handoff.importer.draft;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The servers that {@code init} recognises by their unit, and how it has each one checked. */
-enum KnownServer {
+/**
+ * The servers that {@code init} and {@code import} recognise by their unit, with the settings for
+ * each. {@code SpecsMatchInitTest} keeps the recipes and the README in line with them.
+ */
+public enum KnownServer {
   HAPROXY(
       List.of("haproxy"),
       "",
-      "2s",
+      "500ms",
       """
       # Sends 'show info' to the stats socket to detect a hang. Dead backends, TLS and reaching maxconn do not affect this check.
       monitor: {haproxy: {}, interval: 1s}
@@ -51,7 +55,7 @@ enum KnownServer {
       "",
       """
       # Postfix must greet, so a hang fails the check. So does a full process limit. It needs a port without implicit TLS.
-      monitor: {tcp: {server: PORT, expect: '^220'}, interval: 5s}
+      monitor: {tcp: {server: PORT, expect: '^220'}, interval: 2s}
       """),
   MYSQL(
       List.of("mariadb", "mysql", "mysqld"),
@@ -62,6 +66,9 @@ enum KnownServer {
       monitor: {tcp: {server: PORT, expect: '^...\\x00'}, interval: 5s}
       """),
   OTHER(List.of(), "", "", KnownServer.CONNECT);
+
+  /** The shortest stop timeout for a server that runs only on the owner. */
+  public static final String MIN_EXCLUSIVE_STOP_TIMEOUT = "2s";
 
   private static final String CONNECT =
       """
@@ -97,7 +104,7 @@ enum KnownServer {
   }
 
   /** Returns the server of a unit, whose name may end with {@code .service}. */
-  static KnownServer of(String unit) {
+  public static KnownServer of(String unit) {
     String name = unit.replaceFirst("\\.service$", "");
     return Stream.of(values())
         .filter(server -> server.units.contains(name))
@@ -105,26 +112,48 @@ enum KnownServer {
         .orElse(OTHER);
   }
 
-  /** Returns whether the server keeps no state of its own, and so can run on all nodes at once. */
-  boolean isStateless() {
+  /** Returns whether the nodes share no state of the server, so that all can run it at once. */
+  public boolean runsEverywhere() {
     return switch (this) {
-      case HAPROXY, NGINX, UNBOUND, OTHER_PROXY -> true;
+      case HAPROXY, NGINX, UNBOUND, OTHER_PROXY, POSTFIX -> true;
       // Apache often runs the application itself, with its sessions and uploads.
-      case APACHE, POSTFIX, MYSQL, OTHER -> false;
+      case APACHE, MYSQL, OTHER -> false;
     };
   }
 
+  /** Returns how to let the server start on a node that does not have the floating IP. */
+  public String describeBindRemedy() {
+    return switch (this) {
+      case HAPROXY -> "add 'transparent' to that 'bind' line";
+      case UNBOUND -> "set 'ip-freebind: yes'";
+      case POSTFIX -> "set 'inet_interfaces = all'";
+      case NGINX, OTHER_PROXY, APACHE, MYSQL, OTHER -> "let it listen on all addresses";
+    };
+  }
+
+  /**
+   * Returns the value of {@code stop-timeout}; empty to keep the default.
+   *
+   * @param everywhere whether the service runs on all nodes. If it does not, a stop that outlasts
+   *     both the timeout and the kill blocks the failover, so a busy node needs more time
+   */
+  public Optional<String> stopTimeout(boolean everywhere) {
+    return Optional.of(this == HAPROXY && !everywhere ? MIN_EXCLUSIVE_STOP_TIMEOUT : stopTimeout)
+        .filter(timeout -> !timeout.isEmpty());
+  }
+
   /** Returns whether the server's check only opens a connection, and expects no answer. */
-  boolean isOnlyConnectedTo() {
+  public boolean isOnlyConnectedTo() {
     return monitor.equals(CONNECT);
   }
 
-  boolean needsPort() {
+  /** Returns whether the server's check connects to a port. */
+  public boolean needsPort() {
     return monitor.contains("PORT");
   }
 
   /** Returns the port that is checked unless the user names one; empty: none. */
-  String usualPort() {
+  public String usualPort() {
     return usualPort;
   }
 
@@ -133,7 +162,7 @@ enum KnownServer {
    *
    * @param port empty if it is not known
    */
-  String yaml(String port, boolean mayRunEverywhere) {
+  public String yaml(String port) {
     String check = needsPort() && port.isEmpty() ? UNCHECKED : monitor.replace("PORT", port);
     String stop =
         !stopTimeout.isEmpty()
@@ -142,7 +171,7 @@ enum KnownServer {
             : "";
     String runs =
         "# Run the service on all nodes. By default, it is stopped on the backup.\n"
-            + (mayRunEverywhere && isStateless()
+            + (runsEverywhere()
                 ? """
                 runs: everywhere
                 # Fail over on the first failure. The service is restarted, and can take over again after being healthy for a minute.
