@@ -277,7 +277,7 @@ final class ImporterTest {
 
     assertEquals(
         List.of(
-            "spec:36:7: private-ip 'b' is the same address as 'a'; use each address once per cluster"),
+            "spec:39:7: private-ip 'b' is the same address as 'a'; use each address once per cluster"),
         imported.problems());
   }
 

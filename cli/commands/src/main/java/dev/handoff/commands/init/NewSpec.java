@@ -5,6 +5,7 @@ import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
 import dev.handoff.importer.draft.KnownServer;
+import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
@@ -21,12 +22,6 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
   private static final String NONE = "none";
   private static final String NO_ROUTE =
       "--route-table applies only to --route, and to --address route or nat-gateway";
-  private static final String LINK =
-      """
-
-      # The beacons also hear each other. They detect a lost node sooner and write fewer heartbeats.
-      link: {}
-      """;
   private static final String OUTSIDE =
 """
 # The other nodes test this port as clients. Failures count after the first success.
@@ -57,7 +52,7 @@ outside-check: {tcp: PORT}
             text -> text.isEmpty() ? preset : Prompter.require(text, Formats.CLUSTER_NAME));
     String nodes = nodes();
     long count = nodes.lines().skip(1).filter(line -> !line.startsWith("   ")).count();
-    boolean linked = count <= LinkSpec.MAX_NODES;
+    LinkDraft link = new LinkDraft(count);
     String kind = kind();
     boolean nat = kind.equals(NatGateway.KIND);
     if (nat && (count != 2 || !options.services.isEmpty() || !options.port.isEmpty())) {
@@ -84,7 +79,7 @@ outside-check: {tcp: PORT}
                 List.of())
             : services(units);
     // Without a private IP, only the link shows the nodes each other's address.
-    boolean checked = !services.port().isEmpty() && (linked || kind.equals("private-ip"));
+    boolean checked = !services.port().isEmpty() && (link.isEnabled() || kind.equals("private-ip"));
     String text =
         """
         # Check changes with 'handoff validate cluster.yaml'.
@@ -104,9 +99,9 @@ outside-check: {tcp: PORT}
                 (address.yaml() + (tunnel && address.hasPrivateIp() ? SOURCE : "")).indent(8),
                 (routes + services.yaml()).indent(6)
                     + (checked ? OUTSIDE.replace("PORT", services.port()).indent(4) : ""),
-                linked ? LINK : "",
+                link.yaml(),
                 services.follows().indent(4));
-    List<String> notes = new ArrayList<>(linked ? List.of(FIREWALL) : List.of());
+    List<String> notes = new ArrayList<>(link.isEnabled() ? List.of(FIREWALL) : List.of());
     if (address.hasPrivateIp() && tunnel && cloud == CloudName.aws) {
       notes.add(SOURCE_ON_AWS);
     }

@@ -1,5 +1,8 @@
 package dev.handoff.importer.draft;
 
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -110,6 +113,33 @@ public enum KnownServer {
         .filter(server -> server.units.contains(name))
         .findFirst()
         .orElse(OTHER);
+  }
+
+  /**
+   * Returns advice for a service that only checks whether a known server's unit or process runs.
+   */
+  static Optional<String> suggestCheck(Service service) {
+    String name = service.kind() instanceof Kind.Systemd(String unit) ? unit : "";
+    for (Monitor each : service.monitors()) {
+      if (each.check() instanceof Monitor.Check.Processes processes) {
+        name = processes.name();
+      } else if (!(each.check() instanceof Monitor.Check.Own)) {
+        return Optional.empty();
+      }
+    }
+    KnownServer server = of(name);
+    if (server.isOnlyConnectedTo()) {
+      return Optional.empty();
+    }
+    String check = server.monitor.lines().toList().getLast().replace("PORT", server.usualPort);
+    String stop =
+        server
+            .stopTimeout(service.runs() == Service.Runs.EVERYWHERE)
+            .filter(_ -> service.kind() instanceof Kind.Systemd)
+            .map(timeout -> " and 'stop-timeout: " + timeout + "'")
+            .orElse("");
+    return Optional.of(
+        "a hang of %s goes unnoticed; to handle one, use '%s'%s".formatted(name, check, stop));
   }
 
   /** Returns whether the nodes share no state of the server, so that all can run it at once. */

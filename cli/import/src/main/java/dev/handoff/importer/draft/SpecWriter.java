@@ -3,6 +3,8 @@ package dev.handoff.importer.draft;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -72,6 +74,12 @@ public final class SpecWriter {
     fields.forEach(field -> field(0, "", field));
   }
 
+  /** Writes the peer link, and notes what it needs. */
+  public void link(LinkDraft link) {
+    lines.addAll(link.yaml().lines().toList());
+    addNote("the peer link", link.describeFailover());
+  }
+
   /** Writes a mapping, unless it is empty. */
   public void section(String key, Map<String, List<Field>> byName) {
     if (!byName.isEmpty()) {
@@ -124,6 +132,11 @@ public final class SpecWriter {
   }
 
   private void addNotes(ClusterSpec spec) {
+    for (GroupSpec group : spec.groups()) {
+      for (Service service : group.services()) {
+        KnownServer.suggestCheck(service).ifPresent(text -> addNote(service.name(), text));
+      }
+    }
     AllowEntries.describeEntries(spec).ifPresent(text -> addNote("allowed programs", text));
   }
 

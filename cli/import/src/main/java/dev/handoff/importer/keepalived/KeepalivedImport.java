@@ -5,6 +5,7 @@ import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.ImportedPrograms;
+import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.importer.draft.NodeInterface;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remark.Kind;
@@ -107,6 +108,12 @@ public final class KeepalivedImport {
         .max(Duration::compareTo)
         .map(delay -> Field.of("failback-delay", Durations.format(delay)))
         .ifPresent(delay -> text.head(List.of(Field.of("limits", List.of(delay)))));
+    Duration pause =
+        routers.values().stream()
+            .map(VrrpGroup::toleratedPause)
+            .max(Duration::compareTo)
+            .orElseThrow();
+    text.link(new LinkDraft(nodes.size(), pause));
     text.section("nodes", machines);
     text.section("groups", groups);
     text.constraints(locations);

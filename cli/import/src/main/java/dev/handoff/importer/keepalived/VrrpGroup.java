@@ -4,6 +4,8 @@ import dev.handoff.events.spec.Kind.Systemd;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.ImportedPrograms;
+import dev.handoff.importer.draft.KnownServer;
+import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.importer.draft.NodeInterface;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remark.Kind;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** One group of the spec: a VRRP instance, or the instances of a sync group, on all nodes. */
 final class VrrpGroup {
@@ -31,6 +32,7 @@ final class VrrpGroup {
   private final Map<String, Role> roles = new LinkedHashMap<>();
 
   private long preemptDelaySeconds;
+  private double advertSeconds;
 
   private record Role(Directive instance, int priority, boolean master, boolean preempts) {}
 
@@ -49,6 +51,16 @@ final class VrrpGroup {
   /** Returns the longest {@code preempt_delay} of the group's instances; zero: none has one. */
   Duration preemptDelay() {
     return Duration.ofSeconds(preemptDelaySeconds);
+  }
+
+  /**
+   * Returns how long the owner may be silent. A user who has raised {@code advert_int} above its
+   * default of 1 s keeps VRRP's tolerance of three adverts.
+   */
+  Duration toleratedPause() {
+    return advertSeconds > 1
+        ? Duration.ofMillis(10 * Math.round(advertSeconds * 100)).multipliedBy(3)
+        : LinkDraft.DEFAULT_PAUSE;
   }
 
   VrrpChecks checks() {
@@ -99,14 +111,17 @@ final class VrrpGroup {
           instance.word(1),
           "its group has the priority and the preemption of " + known.instance().word(1));
     }
-    instance
-        .take("advert_int")
-        .forEach(line ->
-            remarks.add(
-                Kind.CHANGED,
-                line,
-                "advert_int",
-                "a node is lost after 8 s without a heartbeat; 'beat' changes that"));
+    for (Directive line : instance.take("advert_int")) {
+      if (line.word(1).matches("[0-9]{0,3}\\.[0-9]+|[0-9]{1,3}")) {
+        advertSeconds = Math.max(advertSeconds, Double.parseDouble(line.word(1)));
+      } else {
+        remarks.add(
+            Kind.CHANGED,
+            line,
+            "advert_int",
+            "it is not a number of seconds, so the default applies");
+      }
+    }
   }
 
   /**
@@ -206,19 +221,22 @@ final class VrrpGroup {
   private Map<String, List<Field>> services(NotifyScripts.Units units) {
     Map<String, List<Field>> services = new LinkedHashMap<>();
     for (String unit : units.everywhere()) {
-      services.put(unit, systemd(unit, List.of(Field.of("runs", "everywhere"))));
+      services.put(unit, convertUnit(unit, true));
     }
     for (String unit : units.onOwner()) {
-      services.put(unit, systemd(unit, checks.monitorsOf(unit)));
+      services.put(unit, convertUnit(unit, false));
     }
     return services;
   }
 
-  private static List<Field> systemd(String unit, List<Field> more) {
-    return Stream.concat(
-            Stream.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))),
-            more.stream())
-        .toList();
+  private List<Field> convertUnit(String unit, boolean everywhere) {
+    List<Field> fields =
+        new ArrayList<>(List.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))));
+    fields.addAll(everywhere ? List.of(Field.of("runs", "everywhere")) : checks.monitorsOf(unit));
+    KnownServer.of(unit)
+        .stopTimeout(everywhere)
+        .ifPresent(timeout -> fields.add(Field.of("stop-timeout", timeout)));
+    return fields;
   }
 
   /**

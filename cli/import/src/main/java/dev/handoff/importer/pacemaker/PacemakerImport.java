@@ -2,6 +2,7 @@ package dev.handoff.importer.pacemaker;
 
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.importer.draft.Remark;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.draft.SpecWriter;
@@ -64,6 +65,7 @@ public final class PacemakerImport {
     Dependencies.mark(needs, layout, conversion, groups);
     SpecWriter text = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
     text.head(head);
+    text.link(new LinkDraft(nodes.size()));
     text.section("nodes", nodes);
     text.section("groups", groups.byName());
     text.constraints(constraints.lines());

@@ -10,6 +10,9 @@ defaults:
   failure-timeout: 0s
   when-all-fail: stop
 
+# The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
+link: {}
+
 nodes:
   srv-lb01:
     instance: i-FILL-IN-srv-lb01            # fill in: the machine of srv-lb01

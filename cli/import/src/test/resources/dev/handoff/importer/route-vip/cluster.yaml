@@ -10,6 +10,9 @@ defaults:
   failure-timeout: 0s
   when-all-fail: stop
 
+# The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
+link: {}
+
 nodes:
   ip-10-0-0-192:
     instance: i-FILL-IN-ip-10-0-0-192       # fill in: the machine of ip-10-0-0-192

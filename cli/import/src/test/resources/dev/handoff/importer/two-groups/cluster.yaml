@@ -16,6 +16,9 @@ defaults:
   failure-timeout: 0s
   when-all-fail: stop
 
+# The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
+link: {}
+
 nodes:
   a.example.com:
     instance: i-FILL-IN-a.example.com       # fill in: the machine of a.example.com

@@ -10,6 +10,9 @@ defaults:
   failure-timeout: 0s
   when-all-fail: stop
 
+# The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
+link: {}
+
 nodes:
   node1:
     instance: i-FILL-IN-node1               # fill in: the machine of node1

@@ -11,6 +11,9 @@ defaults:
   failure-timeout: 0s
   when-all-fail: stop
 
+# The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
+link: {}
+
 nodes:
   haproxy1:
     instance: i-FILL-IN-haproxy1            # fill in: the machine of haproxy1

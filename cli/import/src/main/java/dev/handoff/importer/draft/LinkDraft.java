@@ -1,0 +1,57 @@
+package dev.handoff.importer.draft;
+
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
+
+/**
+ * The peer link of a spec that {@code init} or {@code import} writes.
+ *
+ * @param nodes the number of nodes
+ * @param pause how long a node may be silent before its groups fail over
+ */
+public record LinkDraft(long nodes, Duration pause) {
+
+  /** A node is lost after two link timeouts. */
+  public static final Duration DEFAULT_PAUSE = LinkSpec.DEFAULT.timeout().multipliedBy(2);
+
+  /** Creates a link with the default timeout. */
+  public LinkDraft(long nodes) {
+    this(nodes, DEFAULT_PAUSE);
+  }
+
+  /** Returns whether the cluster is small enough for a link. */
+  public boolean isEnabled() {
+    return nodes <= LinkSpec.MAX_NODES;
+  }
+
+  /** Returns the lines for the top level of the spec. */
+  public String yaml() {
+    String timeout =
+        pause.equals(DEFAULT_PAUSE) ? "" : "timeout: " + Durations.format(pause.dividedBy(2));
+    String link =
+        """
+
+        # The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
+        link: {%s}
+        """
+            .formatted(timeout);
+    return (isEnabled() ? link : "")
+        + (raisesBeatTimeout() ? "beat: {timeout: %s}\n".formatted(Durations.format(pause)) : "");
+  }
+
+  /** Returns which pause causes a failover, and which port must be open. */
+  String describeFailover() {
+    String withoutLink = Durations.format(raisesBeatTimeout() ? pause : BeatSpec.DEFAULT.timeout());
+    return isEnabled()
+        ? "open UDP port %d between the nodes, in their security groups and host firewalls. A node that dies or pauses for %s then causes a failover; to tolerate more, raise 'link.timeout'. While the port is closed, it takes %s"
+            .formatted(LinkSpec.DEFAULT.port(), Durations.format(pause), withoutLink)
+        : "it is off, because it connects at most %d nodes. A node that dies or pauses for %s causes a failover; to tolerate more, raise 'beat.timeout'"
+            .formatted(LinkSpec.MAX_NODES, withoutLink);
+  }
+
+  private boolean raisesBeatTimeout() {
+    return pause.compareTo(BeatSpec.DEFAULT.timeout()) > 0;
+  }
+}
