@@ -3,9 +3,11 @@ package dev.handoff.recipes;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.testbed.Host;
 import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,25 +33,36 @@ final class KeepalivedTool implements FailoverTool {
   @Override
   public void install() throws Exception {
     for (VirtualMachine node : bed.nodes()) {
-      for (String file : List.of("keepalived.conf", "check", "take")) {
-        String text = Resources.read("keepalived/" + file);
-        for (var value : valuesFor(node).entrySet()) {
-          text = text.replace("@" + value.getKey() + "@", value.getValue().toString());
-        }
-        node.write("/etc/keepalived/" + file, text);
+      String target = bed.account().interfaceOf(node.host());
+      for (var file : renderFiles(spec, node.host(), bed.peerOf(node).host(), target).entrySet()) {
+        node.write("/etc/keepalived/" + file.getKey(), bed.account().withIds(file.getValue()));
       }
       node.sh("chmod +x /etc/keepalived/check /etc/keepalived/take");
     }
   }
 
-  private Map<String, Object> valuesFor(VirtualMachine node) {
+  /** Returns the text of each file in a node's {@code /etc/keepalived}, by its name. */
+  static Map<String, String> renderFiles(ClusterSpec spec, Host self, Host peer, String interfaceId)
+      throws IOException {
+    Map<String, String> files = new HashMap<>();
+    for (String file : List.of("keepalived.conf", "check", "take")) {
+      String text = Resources.read("keepalived/" + file);
+      for (var value : valuesFor(spec, self, peer, interfaceId).entrySet()) {
+        text = text.replace("@" + value.getKey() + "@", value.getValue().toString());
+      }
+      files.put(file, text);
+    }
+    return files;
+  }
+
+  private static Map<String, Object> valuesFor(
+      ClusterSpec spec, Host self, Host peer, String interfaceId) {
     Monitor monitor = spec.groups().getFirst().services().getFirst().monitors().getFirst();
     Address address = spec.addresses().findFirst().orElseThrow();
     String call =
         address instanceof Address.PrivateIp ip
             ? "AssignPrivateIpAddresses&AllowReassignment=true&PrivateIpAddress.1=" + ip.address()
             : "AssociateAddress&AllowReassociation=true&AllocationId=eipalloc-0ccc";
-    String target = "&NetworkInterfaceId=" + bed.account().interfaceOf(node.host());
     return Map.of(
         "INTERVAL",
         monitor.interval().toSeconds(),
@@ -58,13 +71,13 @@ final class KeepalivedTool implements FailoverTool {
         "FALL",
         monitor.retry() == null ? 1 : monitor.retry().fall(),
         "SELF",
-        node.host().primary(),
+        self.primary(),
         "PEER",
-        bed.nodes().get(1 - bed.nodes().indexOf(node)).host().primary(),
+        peer.primary(),
         "ADDRESS",
         address instanceof Address.PrivateIp ip ? ip.address() + "/24" : UNUSED_ADDRESS,
         "CALL",
-        "Action=" + bed.account().withIds(call) + target,
+        "Action=" + call + "&NetworkInterfaceId=" + interfaceId,
         "EC2",
         TestBed.EC2);
   }

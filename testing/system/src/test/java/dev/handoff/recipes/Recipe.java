@@ -21,6 +21,32 @@ enum Recipe {
 
   HAPROXY_PRIVATE_IP("haproxy/private-ip.yaml", "haproxy", Host.CLIENTS, "10.0.1.50"),
 
+  /**
+   * Not in the manual: the nodes of the private IP's recipe, with the spec of {@link ImportedPair}.
+   */
+  HAPROXY_IMPORTED("haproxy/private-ip.yaml", "haproxy", Host.CLIENTS, "10.0.1.50") {
+    @Override
+    List<Event> events() {
+      return List.of(Event.POWER_LOSS);
+    }
+
+    /** The nodes keep their packages. keepalived does not start without its configuration. */
+    @Override
+    String packagesOfTheBed() {
+      return KeepalivedTool.PACKAGES;
+    }
+
+    @Override
+    Map<String, String> prepare(TestBed bed, RecipeFiles files)
+        throws IOException, InterruptedException {
+      for (VirtualMachine node : bed.nodes()) {
+        node.write("/etc/keepalived/check", Resources.read("keepalived/check"));
+        node.sh("chmod 755 /etc/keepalived/check");
+      }
+      return Map.of();
+    }
+  },
+
   HAPROXY_ACTIVE_ACTIVE(
       "haproxy-active-active/cluster.yaml", "haproxy", Host.INTERNET, AwsAccount.ELASTIC_IP) {
     @Override
@@ -209,6 +235,15 @@ enum Recipe {
   /** Returns the addresses that the clients ask. Events strike the node behind the first. */
   List<String> servers() {
     return List.of(server);
+  }
+
+  /** Returns the recipe that keepalived runs for comparison, if there is one. */
+  Optional<Recipe> keepalivedCounterpart() {
+    return switch (this) {
+      case HAPROXY -> Optional.of(HAPROXY);
+      case HAPROXY_PRIVATE_IP, HAPROXY_IMPORTED -> Optional.of(HAPROXY_PRIVATE_IP);
+      default -> Optional.empty();
+    };
   }
 
   /** Returns whether connections only pass through the node, so that they can survive a move. */

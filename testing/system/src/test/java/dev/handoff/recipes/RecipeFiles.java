@@ -58,6 +58,9 @@ record RecipeFiles(Recipe recipe, Build build, String suite) {
   }
 
   String specText() throws IOException {
+    if (recipe == Recipe.HAPROXY_IMPORTED) {
+      return ImportedPair.of(build).spec();
+    }
     String text = Files.readString(specFile());
     return suite.equals(DEBIAN_12) ? text.replace("unit: postfix\n", "unit: postfix@-\n") : text;
   }
@@ -70,6 +73,9 @@ record RecipeFiles(Recipe recipe, Build build, String suite) {
   }
 
   String beaconSettings() throws IOException {
+    if (recipe == Recipe.HAPROXY_IMPORTED) {
+      return ImportedPair.of(build).beaconSettings();
+    }
     return Files.exists(file("allow.yaml")) ? read("allow.yaml") : "";
   }
 

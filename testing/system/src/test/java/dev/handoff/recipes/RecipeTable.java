@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,15 +36,12 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields
 public final class RecipeTable implements Callable<Integer> {
 
-  @Parameters(paramLabel = "RECIPE", description = "${COMPLETION-CANDIDATES}. Default: all.")
-  private List<Recipe> recipes = List.of(Recipe.values());
-
-  @Option(
-      names = "--events",
-      split = ",",
-      paramLabel = "EVENT",
-      description = "${COMPLETION-CANDIDATES}. Default: those of each recipe.")
-  private List<Event> events = List.of(Event.values());
+  @Parameters(
+      paramLabel = "RECIPE[:EVENT,...]",
+      description =
+          "For example haproxy, or nginx:crash,move. An unknown name shows the choices. Default: all recipes with all their events.")
+  private List<Selection> selections =
+      Stream.of(Recipe.values()).map(recipe -> new Selection(recipe, recipe.events())).toList();
 
   @Option(names = "--rounds", description = "The table shows medians. Default: ${DEFAULT-VALUE}.")
   private int rounds = 1;
@@ -89,7 +88,7 @@ public final class RecipeTable implements Callable<Integer> {
   public static void main(String[] arguments) {
     int code = 2;
     try {
-      code = new CommandLine(new RecipeTable()).execute(arguments);
+      code = createCommandLine().execute(arguments);
     } catch (AssertionError e) {
       System.err.println("The test bed has failed: " + e.getMessage());
     }
@@ -97,21 +96,24 @@ public final class RecipeTable implements Callable<Integer> {
     System.exit(code);
   }
 
+  static CommandLine createCommandLine() {
+    return new CommandLine(new RecipeTable()).registerConverter(Selection.class, Selection::parse);
+  }
+
   @Override
   public Integer call() throws Exception {
     List<Row> rows = new ArrayList<>();
-    for (Recipe recipe : recipes) {
-      rows.addAll(play(recipe));
-    }
     PrintWriter out = command.commandLine().getOut();
     out.println(Row.HEADING);
-    rows.forEach(row -> out.println(row.markdown()));
-    out.flush();
-    if (chart != null) {
-      Files.writeString(
-          chart,
-          GapChart.of(
-              rows.stream().filter(row -> row.recipe() == Recipe.HAPROXY).toList(), delays()));
+    // Write each result at once, so that a later failure of the test bed does not lose it.
+    for (Selection selection : selections) {
+      List<Row> played = play(selection);
+      played.forEach(row -> out.println(row.markdown()));
+      out.flush();
+      if (chart != null && selection.recipe() == Recipe.HAPROXY) {
+        Files.writeString(chart, GapChart.of(played, delays()));
+      }
+      rows.addAll(played);
     }
     return rows.stream().allMatch(Row::isRight) ? 0 : 1;
   }
@@ -120,9 +122,9 @@ public final class RecipeTable implements Callable<Integer> {
     return new Delays(Duration.ofMillis(answer), Duration.ofMillis(packets));
   }
 
-  private List<Row> play(Recipe recipe) throws Exception {
-    List<Row> rows =
-        recipe.events().stream().filter(events::contains).map(e -> new Row(recipe, e)).toList();
+  private List<Row> play(Selection selection) throws Exception {
+    Recipe recipe = selection.recipe();
+    List<Row> rows = selection.events().stream().map(e -> new Row(recipe, e)).toList();
     Map<Row.Column, Trial> trials = new LinkedHashMap<>();
     RecipeFiles files = new RecipeFiles(recipe, Build.OWN, suite);
     try {
@@ -133,8 +135,11 @@ public final class RecipeTable implements Callable<Integer> {
             Trial.withHandoff(
                 new RecipeFiles(recipe, new Build(other), suite), Start.FROM_SNAPSHOT));
       }
-      if (!withoutKeepalived && (recipe == Recipe.HAPROXY || recipe == Recipe.HAPROXY_PRIVATE_IP)) {
-        trials.put(Row.Column.KEEPALIVED, Trial.withKeepalived(files));
+      Optional<Recipe> counterpart = recipe.keepalivedCounterpart();
+      if (!withoutKeepalived && counterpart.isPresent()) {
+        trials.put(
+            Row.Column.KEEPALIVED,
+            Trial.withKeepalived(new RecipeFiles(counterpart.get(), Build.OWN, suite)));
       }
       trials.values().forEach(trial -> trial.setDelays(delays()));
       trials.values().forEach(trial -> trial.setCrowd(crowd));

@@ -17,7 +17,7 @@ public record Build(Path checkout) {
   public static final Build OWN = new Build(Path.of("../..").toAbsolutePath().normalize());
 
   /** Unpacks the tarball into a new folder. */
-  void unpack(Path folder) throws IOException {
+  public void unpack(Path folder) throws IOException {
     Path tarball = only(checkout.resolve("infra/release/target/release"), "handoff-*-linux-*.gz");
     Files.createDirectory(folder);
     Program.of("tar", "--extract", "--strip-components=1", "--file", tarball.toString())
