@@ -1,6 +1,7 @@
 package dev.handoff.importer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.spec.Resource;
 import dev.handoff.importer.draft.ImportResult.Imported;
@@ -59,16 +60,17 @@ final class TrackedScriptTest {
   })
   void aScriptThatLooksForTheOwnersUnitBecomesItsMonitor(String script, boolean isMonitor)
       throws IOException {
-    String spec = importScript(script, 0, OWNER_RUNS_APP).spec();
+    String spec = importScript(script, -20, OWNER_RUNS_APP).spec();
 
     assertEquals(isMonitor, spec.contains("monitor: [{command: [/etc/alive.sh]"), spec);
   }
 
   @Test
-  void anUnweightedScriptThatNoLongerBarsANodeIsMarked() throws IOException {
+  void anUnweightedScriptThatDoesMoreStillBarsANodeAndIsMarked() throws IOException {
     Imported imported = importScript("pidof app && is-primary", 0, OWNER_RUNS_APP);
 
-    Samples.assertSpecContains(imported, "# fill in: alive: it runs only on the owner now");
+    Samples.assertSpecContains(imported, "# fill in: alive: it looks for app");
+    assertTrue(Samples.spec(imported).groups().getFirst().isExternal("alive"));
   }
 
   @ParameterizedTest

@@ -38,8 +38,11 @@ record CheckWords(List<String> commandLine, List<ShellCommand> scanned) {
             .filter(command -> command.words().getFirst().matches(FINDS_SERVICES))
             .flatMap(command -> command.words().stream())
             .map(ShellCommand::program);
-    return Stream.concat(commandLine.stream(), sought)
-        .anyMatch(List.of(unit, unit + ".service")::contains);
+    return hasUnitAsArgument(unit) || sought.anyMatch(List.of(unit, unit + ".service")::contains);
+  }
+
+  boolean hasUnitAsArgument(String unit) {
+    return commandLine.contains(unit) || commandLine.contains(unit + ".service");
   }
 
   /** Returns whether the check asks if its node is the primary, and requests no other URL. */

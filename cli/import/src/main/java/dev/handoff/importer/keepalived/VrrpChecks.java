@@ -277,7 +277,8 @@ final class VrrpChecks {
   }
 
   /**
-   * Turns the weighted checks into probes, unless there is only one and it always moves the group.
+   * Turns the weighted checks into probes, unless one is the group's only check and always moves
+   * it. Beside an unweighted check, its failure has to count for less than a fault.
    *
    * @param gap the difference between the two highest priorities
    * @param mayBan whether the group preempts, and its checks can pass on a backup
@@ -288,9 +289,12 @@ final class VrrpChecks {
       String name = check.name();
       String what = name + ": weight " + check.weight();
       int score = Math.abs(check.weight());
-      if (weighted.size() == 1 && mayBan && score > gap) {
+      if (weighted.size() == 1 && checks.size() == 1 && mayBan && score > gap) {
         remarks.add(
-            Kind.CHANGED, check.at(), what, "a node where the check fails cannot have the group");
+            Kind.CHANGED,
+            check.at(),
+            what,
+            "a node where the check fails gets the group only if no other node is left");
         return;
       }
       if (check.subject() instanceof Subject.Processes) {
@@ -350,28 +354,29 @@ final class VrrpChecks {
 
   /** Takes the checks that name a unit which runs only on the owner: they become its monitors. */
   List<Field> monitorsOf(String unit) {
-    Predicate<Tracked> names = check -> check.words().namesUnit(unit);
-    List<String> monitors =
-        checks.values().stream().filter(names).map(Tracked::monitorYaml).toList();
-    checks.values().stream().filter(names).forEach(check -> reportMonitor(check, unit));
-    checks.values().removeIf(names);
-    return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
-  }
-
-  private void reportMonitor(Tracked check, String unit) {
-    remarks.add(
-        Kind.CHANGED,
-        check.at(),
-        check.name(),
-        "it monitors " + unit + ", which is restarted when it fails");
-    if (check.weight() == 0 && check.words().scanned().size() > 1) {
+    List<String> monitors = new ArrayList<>();
+    for (Tracked check : checks.values().stream().filter(c -> c.words().namesUnit(unit)).toList()) {
+      // Such a script may also test whether a backup can take over, so it keeps barring a node.
+      if (check.weight() == 0
+          && check.words().scanned().size() > 1
+          && !check.words().hasUnitAsArgument(unit)) {
+        remarks.add(
+            Kind.REVIEW,
+            check.at(),
+            check.name(),
+            "it looks for %s, which is stopped on a backup. If it fails there, no node can take over: move that test into a vrrp_script of its own and import again"
+                .formatted(unit));
+        continue;
+      }
       remarks.add(
-          Kind.REVIEW,
+          Kind.CHANGED,
           check.at(),
           check.name(),
-          "it runs only on the owner now, because it looks for %s. If it also tests whether a backup may take over, move that test into a vrrp_script of its own and import again"
-              .formatted(unit));
+          "it monitors " + unit + ", which is restarted when it fails");
+      monitors.add(check.monitorYaml());
+      checks.remove(check.name());
     }
+    return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
   }
 
   /** Takes a check that asks whether its node is a database's primary: the group follows it. */
