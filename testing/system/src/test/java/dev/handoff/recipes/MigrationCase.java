@@ -36,13 +36,13 @@ abstract class MigrationCase {
       cat >>/etc/haproxy/haproxy.cfg <<END
       frontend web
         bind :80
+        no log
         http-request return status 200 content-type text/plain string $(cat /etc/hostname)
       END
       """;
 
-  /** The guides ask the reader to look at the output of these, and not at their exit code. */
-  private static final List<String> REPORTS =
-      List.of("sudo handoff-beacon check", "handoff status");
+  /** These commands may exit with 1. The guides ask the reader to judge by their output. */
+  private static final String REPORTS = "sudo handoff-beacon check|handoff (status|import .*)";
 
   TestBed bed;
 
@@ -106,7 +106,7 @@ abstract class MigrationCase {
 
   private String check(String machine, String command, Program.Result result) throws Exception {
     System.out.printf("%s$ %s%n%s", machine, command, result.output());
-    if (result.code() != 0 && !REPORTS.contains(command)) {
+    if (result.code() > (command.matches(REPORTS) ? 1 : 0)) {
       throw new AssertionError(command + ": " + result.output() + bed.diagnosis());
     }
     return result.output();

@@ -134,7 +134,7 @@ final class ServiceFindings {
 
               If %1$s binds to %2$s, it cannot start on a node that lacks this address. Do one of these:
               - Let it listen on all addresses, or bind to an absent one (in HAProxy, add 'transparent' to 'bind'). Then run 'handoff cleanup %3$s'.
-              - Delete 'runs: everywhere' from %1$s, so that it runs only on the owner, and apply again.\
+              - Run it only on the owner: list it after the address, remove 'runs' and 'migration-threshold', allow a 'stop-timeout' of at least 2s, and apply again.\
             """
                 .formatted(service.name(), address, group.name()))
         .orElse("");

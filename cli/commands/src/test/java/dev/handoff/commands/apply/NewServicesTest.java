@@ -93,8 +93,7 @@ final class NewServicesTest {
 
     assertEquals("node-a", client.record().group("web").owner());
     for (String part :
-        List.of(
-            "web cannot fail over", "cannot bind", "'transparent'", "Delete 'runs: everywhere'")) {
+        List.of("web cannot fail over", "cannot bind", "'transparent'", "remove 'runs'")) {
       assertTrue(warnings.getFirst().contains(part), warnings::toString);
     }
   }
