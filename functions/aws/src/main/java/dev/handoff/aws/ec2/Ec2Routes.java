@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
@@ -62,34 +61,12 @@ final class Ec2Routes implements RouteKind {
   }
 
   private static NextHop nextHop(ClusterSpec spec, Route route, RouteTable table) {
-    Optional<String> target = target(route, table);
-    return target.isEmpty()
+    RouteTarget target = RouteTarget.find(table, route.destination()).orElse(null);
+    return target == null
         ? new NextHop.Missing()
-        : AddressKind.nodeAt(spec, target.get())
+        : AddressKind.nodeAt(spec, target.id())
             .<NextHop>map(NextHop.ToNode::new)
-            .orElseGet(() -> new NextHop.Other(target.get()));
-  }
-
-  /** Returns the id of the interface or other target; empty if the table lacks this destination. */
-  private static Optional<String> target(Route route, RouteTable table) {
-    return table.routes().stream()
-        .filter(entry ->
-            route.destination().equalsIgnoreCase(entry.destinationCidrBlock())
-                || route.destination().equalsIgnoreCase(entry.destinationIpv6CidrBlock())
-                || route.destination().equals(entry.destinationPrefixListId()))
-        .findFirst()
-        .map(entry ->
-            Stream.of(
-                    entry.networkInterfaceId(),
-                    entry.instanceId(),
-                    entry.gatewayId(),
-                    entry.natGatewayId(),
-                    entry.transitGatewayId(),
-                    entry.vpcPeeringConnectionId(),
-                    entry.egressOnlyInternetGatewayId())
-                .filter(id -> id != null && !id.isEmpty())
-                .findFirst()
-                .orElse("an unknown target"));
+            .orElseGet(() -> new NextHop.Other(target.id()));
   }
 
   @Override
@@ -146,7 +123,11 @@ final class Ec2Routes implements RouteKind {
           ? create(entry, to, current)
           : replaced;
     }
-    Optional<String> target = target(route, table);
+    // EC2 cannot replace a propagated entry, so create a static one, which takes priority.
+    Optional<String> target =
+        RouteTarget.find(table, route.destination())
+            .filter(found -> !found.isPropagated())
+            .map(RouteTarget::id);
     if (target.isPresent()) {
       return target.get().equals(to) ? new ChangeResult.Done() : replace(entry, to, current);
     }
