@@ -38,6 +38,7 @@ final class InitOnAwsTest {
   private static String allocation = "";
   private static String nodeIp = "";
   private static String foreignIp = "";
+  private static String foreignAllocation = "";
   private static String table = "";
 
   @TempDir private Path folder = Path.of("");
@@ -52,7 +53,9 @@ final class InitOnAwsTest {
       String replaced = String.valueOf(account.launch("lb1").instance());
       account.ec2.terminateInstances(r -> r.instanceIds(replaced));
       account.launch("twin");
-      foreignIp = account.elasticIp(account.launch("twin")).publicIp();
+      var foreign = account.elasticIp(account.launch("twin"));
+      foreignIp = foreign.publicIp();
+      foreignAllocation = foreign.allocationId();
       var own = account.elasticIp(nodes.getLast());
       allocation = own.allocationId();
       nodeIp = own.publicIp();
@@ -79,10 +82,9 @@ final class InitOnAwsTest {
   }
 
   @Test
-  void warnsBeforeAnElasticIpIsTakenOrReplaced() {
+  void warnsBeforeAnElasticIpIsReplaced() {
     InitRun run = init(PAIR + "--address elastic-ip --ip " + foreignIp);
 
-    run.assertPrints("which is not a node");
     run.assertPrints("A node also has " + nodeIp + " (" + allocation + ")");
   }
 
@@ -229,7 +231,7 @@ final class InitOnAwsTest {
 
     assertEquals(
         nodes.getLast().networkInterface(), run.spec().nodes().getLast().networkInterface());
-    run.assertPrints(foreignIp + " (" + run.address().displayName() + ")");
+    assertEquals(foreignAllocation, run.address().displayName());
     assertFalse(run.output().matches("(?si).*fill.in.*"), run::output);
   }
 

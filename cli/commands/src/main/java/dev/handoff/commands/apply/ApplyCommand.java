@@ -38,7 +38,8 @@ import picocli.CommandLine.Option;
       "Create or update a cluster from its spec.",
       "The controller stores the spec (cluster.yaml), and then starts, stops and moves"
           + " resources to match it.",
-      "The command asks for confirmation if the change would interrupt a running group. It"
+      "The command asks for confirmation if the change would interrupt a running group, or"
+          + " take a newly added address or route from a target outside the cluster. It"
           + " also asks if adding a group would stop a copy of that group's service that is"
           + " already running. In a script, confirm with --yes.",
       "The command waits a few seconds for the nodes to accept a changed spec. If every"

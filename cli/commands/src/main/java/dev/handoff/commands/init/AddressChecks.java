@@ -36,15 +36,11 @@ record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nod
             () -> new InvalidInputException(ip + " is no IPv4 address of the nodes' subnet"));
   }
 
-  /** Warns about public IPs that are in use elsewhere, or in the way. */
+  /** Returns a warning for each other public IP of a node that may be in the way. */
   List<String> publicIps(List<String> chosen, List<CloudResource> all, boolean usesPrimaryIp) {
     List<String> warnings = new ArrayList<>();
     for (CloudResource ip : all) {
-      if (chosen.contains(ip.id()) && !ip.attachedTo().isEmpty() && !isOnANode(ip)) {
-        warnings.add(
-            "%s is in use by %s, which is not a node. 'handoff apply' tries to take it from there."
-                .formatted(ip.describe(), ip.attachedTo()));
-      } else if (!chosen.contains(ip.id()) && isOnANode(ip) && usesPrimaryIp) {
+      if (!chosen.contains(ip.id()) && isOnANode(ip) && usesPrimaryIp) {
         warnings.add(
             "A node also has %s. If that is on its primary private IP, %s."
                 .formatted(

@@ -7,6 +7,7 @@ import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.ec2.Ec2Addresses;
 import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.aws.ec2.Ec2Pools;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.commands.network.Ec2Network;
 import dev.handoff.controller.port.Addresses;
@@ -14,9 +15,12 @@ import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.PoolSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -125,6 +129,24 @@ public final class AwsInstallation implements Installation {
       candidates.addAll(ec2().idsTagged(deployment.tables()));
     }
     return new Preflight(network, deployment.tables(), candidates);
+  }
+
+  /** Returns the instances of a pool, even if they are not enrolled; none if EC2 cannot be read. */
+  List<NodeSpec> listMembers(PoolSpec pool) {
+    return ec2()
+        .instancesOfGroup(pool.autoScalingGroup(), Attempts.UNTIL_TIMEOUT)
+        .found()
+        .values()
+        .stream()
+        .flatMap(instance ->
+            instance.networkInterfaces().stream()
+                .filter(Ec2Pools::isPrimary)
+                .map(eni ->
+                    pool.member(
+                        instance.instanceId(),
+                        eni.networkInterfaceId(),
+                        instance.placement().availabilityZone())))
+        .toList();
   }
 
   /** Creates a Lambda client that retries only throttled calls. The caller must close it. */

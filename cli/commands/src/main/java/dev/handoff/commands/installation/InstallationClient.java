@@ -5,6 +5,7 @@ import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.operation.AddedAddresses;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.CloudUnavailableException;
@@ -18,7 +19,9 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.json.MalformedMessageException;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
@@ -123,15 +126,39 @@ public final class InstallationClient implements ClusterClient {
     ClusterSpec spec = withTopic(given);
     TakenNodes.refuse(installation, spec);
     return switch (installation.store().read(named == null ? spec.cluster() : named)) {
-      case Reading.Found found -> ApplyPreview.of(evidence(found.record()), spec);
+      case Reading.Found found ->
+          ApplyPreview.of(evidence(found.record()), spec)
+              .withTakenAddresses(
+                  locateAddedAddresses(
+                      found.record().isDestroyed() ? null : found.record().appliedSpec(), spec));
       case Reading.Absent _ ->
           ApplyPreview.ofFirst(
-              spec,
-              installation.addresses().locate(spec, spec.addresses().toList()),
-              installation.time().now());
+                  spec,
+                  installation.addresses().locate(spec, spec.addresses().toList()),
+                  installation.time().now())
+              .withTakenAddresses(locateAddedAddresses(null, spec));
       case Reading.Unreadable unreadable ->
           throw new ClusterClientException(unreadable.detail(), false);
     };
+  }
+
+  /**
+   * Returns where the addresses that a spec adds point now. Nodes that it replaces, and members of
+   * its pools that have yet to join, count as part of the cluster.
+   */
+  private List<Located> locateAddedAddresses(@Nullable ClusterSpec live, ClusterSpec spec) {
+    List<Address> added = AddedAddresses.between(live, spec);
+    if (added.isEmpty()) {
+      return List.of();
+    }
+    List<NodeSpec> nodes = new ArrayList<>(spec.nodes());
+    if (live != null) {
+      nodes.addAll(live.nodes());
+    }
+    if (installation instanceof AwsInstallation aws) {
+      spec.pools().forEach(pool -> nodes.addAll(aws.listMembers(pool)));
+    }
+    return installation.addresses().locate(spec.withNodes(nodes), added);
   }
 
   /** A spec that names no topic gets the installation's. */

@@ -55,7 +55,8 @@ public final class OperatorVerbs {
         names = "--yes",
         description =
             "Do not ask for confirmation. This allows the change to interrupt running"
-                + " groups, and to stop a new group's service on all nodes but one.")
+                + " groups, to take addresses from outside the cluster,"
+                + " and to stop a new group's service on all nodes but one.")
     private boolean yes;
 
     private String text = "";

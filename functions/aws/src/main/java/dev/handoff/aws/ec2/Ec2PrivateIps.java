@@ -66,6 +66,9 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
       case Holders.Known(List<String> at, _) when at.isEmpty() -> new Place.Nowhere();
       case Holders.Known(List<String> at, _) when at.size() == 1 ->
           AddressKind.at(spec, at.getFirst());
+      case Holders.Known(List<String> at, _)
+          when AddressKind.nodeAt(spec, at.getFirst()).isEmpty() ->
+          Place.Elsewhere.at(String.join(" and ", at));
       case Holders.Known(List<String> at, _) ->
           new Place.Elsewhere("at " + String.join(" and ", at));
     };

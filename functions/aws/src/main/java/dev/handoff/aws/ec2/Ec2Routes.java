@@ -66,7 +66,7 @@ final class Ec2Routes implements RouteKind {
         ? new NextHop.Missing()
         : AddressKind.nodeAt(spec, target.id())
             .<NextHop>map(NextHop.ToNode::new)
-            .orElseGet(() -> new NextHop.Other(target.id()));
+            .orElseGet(() -> new NextHop.Other(target.id(), target.isBlackhole()));
   }
 
   @Override

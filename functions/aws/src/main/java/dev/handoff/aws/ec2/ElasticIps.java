@@ -52,7 +52,7 @@ final class ElasticIps implements AddressKind<ElasticIp> {
     if (isUnset(shown.networkInterfaceId())) {
       return isUnset(shown.instanceId())
           ? new Place.Nowhere()
-          : new Place.Elsewhere("at " + shown.instanceId());
+          : Place.Elsewhere.at(shown.instanceId());
     }
     Place place = AddressKind.at(spec, shown.networkInterfaceId());
     String bound = shown.privateIpAddress();

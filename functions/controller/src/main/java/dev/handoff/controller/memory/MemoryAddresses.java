@@ -47,9 +47,14 @@ public class MemoryAddresses implements Addresses {
         && first.equals(route.otherwise())) {
       return new Place.AtFallback(first);
     }
+    String outside =
+        found.stream()
+            .filter(target -> !target.isEmpty() && spec.node(target).isEmpty())
+            .findFirst()
+            .orElse(null);
     return found.size() == 1 && spec.node(first).isPresent()
         ? new Place.AtNode(first)
-        : new Place.Elsewhere("at " + String.join(" and ", found));
+        : new Place.Elsewhere("at " + String.join(" and ", found), outside);
   }
 
   @Override

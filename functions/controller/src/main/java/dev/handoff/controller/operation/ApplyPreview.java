@@ -6,9 +6,11 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param refusal why the spec would be refused; null: it would be accepted
  * @param changes the differences to the present spec, one line each
  * @param effects what would be stopped, started or moved, one line each
- * @param interrupts whether anything that an owner runs now would be stopped or moved
+ * @param interrupts whether anything that an owner runs now would be stopped or moved, or an
+ *     address would be taken from outside the cluster
  */
 public record ApplyPreview(
     @Nullable String refusal, List<String> changes, List<String> effects, boolean interrupts) {
@@ -102,6 +105,29 @@ public record ApplyPreview(
                 group.name()
                     + " starts on the best node; a node that already serves it is adopted untouched")
         + others;
+  }
+
+  /**
+   * Returns a copy that names each address that would be taken from outside the cluster.
+   *
+   * @param added where the {@link AddedAddresses} point now
+   */
+  public ApplyPreview withTakenAddresses(List<Located> added) {
+    List<String> lines = new ArrayList<>(effects);
+    boolean takes = false;
+    for (Located found : added) {
+      String name =
+          found.address() instanceof Address.Route route
+              ? found.name() + " in " + String.join(", ", route.tables())
+              : found.name();
+      if (found.place() instanceof Place.Elsewhere(_, String target) && target != null) {
+        lines.add("%s is TAKEN from %s, which is outside the cluster".formatted(name, target));
+        takes = true;
+      } else if (found.place() instanceof Place.Unreadable(String detail)) {
+        lines.add("it is not known whether %s is in use: %s".formatted(name, detail));
+      }
+    }
+    return new ApplyPreview(refusal, changes, lines, interrupts || takes);
   }
 
   private static ApplyPreview refused(String why) {

@@ -123,8 +123,21 @@ public interface Addresses {
 
     /**
      * The address points outside this cluster, or to several targets (a route in several tables).
+     *
+     * @param outsideTarget what gets its traffic outside the cluster; null: nothing does, as with a
+     *     blackhole route
      */
-    record Elsewhere(String detail) implements Place {}
+    record Elsewhere(String detail, @Nullable String outsideTarget) implements Place {
+      /** Creates the place of an address that nothing outside the cluster uses. */
+      public Elsewhere(String detail) {
+        this(detail, null);
+      }
+
+      /** Returns the place of an address that is assigned to a target outside the cluster. */
+      public static Elsewhere at(String outsideTarget) {
+        return new Elsewhere("at " + outsideTarget, outsideTarget);
+      }
+    }
 
     /** The address is attached to nothing. */
     record Nowhere() implements Place {}

@@ -2,6 +2,7 @@ package dev.handoff.controller.port;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Located;
@@ -105,6 +106,16 @@ public abstract class AddressesContract {
     }
 
     bringTo("n2");
+  }
+
+  @Test
+  void aTargetOutsideTheClusterIsNamed() {
+    all().forEach(this::pointElsewhere);
+    for (Located located : locate()) {
+      assertNotNull(
+          assertInstanceOf(Place.Elsewhere.class, located.place()).outsideTarget(),
+          located::toString);
+    }
   }
 
   @Test

@@ -89,6 +89,6 @@ public interface AddressKind<A extends Address> {
         ? new Place.Nowhere()
         : nodeAt(spec, networkInterface)
             .<Place>map(Place.AtNode::new)
-            .orElseGet(() -> new Place.Elsewhere("at " + networkInterface));
+            .orElseGet(() -> Place.Elsewhere.at(networkInterface));
   }
 }

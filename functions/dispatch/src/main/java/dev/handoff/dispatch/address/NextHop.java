@@ -12,8 +12,12 @@ public sealed interface NextHop {
   /** A node of the cluster. */
   record ToNode(String node) implements NextHop {}
 
-  /** Anything else, such as a gateway, by its id. */
-  record Other(String target) implements NextHop {}
+  /**
+   * Anything else, such as a gateway, by its id.
+   *
+   * @param isBlackhole whether the cloud shows that no traffic reaches the target
+   */
+  record Other(String target, boolean isBlackhole) implements NextHop {}
 
   /** The table has no entry for the route's destination. */
   record Missing() implements NextHop {}
@@ -32,20 +36,26 @@ public sealed interface NextHop {
       return new Place.AtNode(node);
     }
     if (distinct.size() == 1
-        && distinct.getFirst() instanceof Other(String target)
+        && distinct.getFirst() instanceof Other(String target, _)
         && target.equals(route.otherwise())) {
       return new Place.AtFallback(target);
     }
+    String outside =
+        distinct.stream()
+            .filter(hop -> hop instanceof Other other && !other.isBlackhole())
+            .map(NextHop::describe)
+            .collect(Collectors.joining(" and "));
     return new Place.Elsewhere(
         hops.entrySet().stream()
             .map(hop -> hop.getKey() + " to " + describe(hop.getValue()))
-            .collect(Collectors.joining(", ")));
+            .collect(Collectors.joining(", ")),
+        outside.isEmpty() ? null : outside);
   }
 
   private static String describe(NextHop hop) {
     return switch (hop) {
       case ToNode(String node) -> node;
-      case Other(String target) -> target;
+      case Other(String target, _) -> target;
       case Missing() -> "nothing";
     };
   }

@@ -68,18 +68,18 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
     }
     String target = rule.get().getNetworkEntityId();
     if (!target.startsWith(PRIVATE_IP)) {
-      return new OciResult.Done<>(new NextHop.Other(target));
+      return new OciResult.Done<>(new NextHop.Other(target, false));
     }
     OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
     if (ip instanceof OciResult.Refused<IpObject> refused && refused.isHidden()) {
-      // A rule outlives its target and becomes a blackhole route.
-      return new OciResult.Done<>(new NextHop.Other(target + NotFoundOrForbidden.HINT));
+      // Oracle answers alike for a deleted target and for a working one that we may not see.
+      return new OciResult.Done<>(new NextHop.Other(target + NotFoundOrForbidden.HINT, false));
     }
     return ip.then(at ->
         new OciResult.Done<>(
             AddressKind.nodeAt(spec, at.vnic())
                 .<NextHop>map(NextHop.ToNode::new)
-                .orElseGet(() -> new NextHop.Other(target))));
+                .orElseGet(() -> new NextHop.Other(target, at.vnic() == null))));
   }
 
   @Override

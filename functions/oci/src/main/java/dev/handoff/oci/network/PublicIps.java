@@ -87,12 +87,12 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   private Place arrived(ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
     String at = ip.getAssignedEntityId();
     if (at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
-      return new Place.Elsewhere(PublicIpStep.describe(ip));
+      return new Place.Elsewhere(PublicIpStep.describe(ip), at);
     }
     return switch (holder(at, scope)) {
       case OciResult.Done<IpObject>(IpObject holder) -> bound(spec, address, holder);
       case OciResult.Refused<IpObject> refused when refused.isHidden() ->
-          new Place.Elsewhere("at " + at + NotFoundOrForbidden.HINT);
+          new Place.Elsewhere("at " + at + NotFoundOrForbidden.HINT, at);
       case OciResult.Failed<IpObject> failed -> new Place.Unreadable(failed.detail());
     };
   }

@@ -97,9 +97,14 @@ public final class AddressBook {
         && first.equals(route.otherwise())) {
       return new Place.AtFallback(first);
     }
+    String outside =
+        found.stream()
+            .filter(target -> !target.isEmpty() && nodeAt(spec, target) == null)
+            .findFirst()
+            .orElse(null);
     String node = found.size() == 1 ? nodeAt(spec, first) : null;
     return node == null
-        ? new Place.Elsewhere("at " + String.join(" and ", found))
+        ? new Place.Elsewhere("at " + String.join(" and ", found), outside)
         : new Place.AtNode(node);
   }
 

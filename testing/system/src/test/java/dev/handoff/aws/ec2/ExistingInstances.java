@@ -86,6 +86,11 @@ public final class ExistingInstances implements AutoCloseable {
     return named(ec2.createRouteTable(r -> r.vpcId(vpc)).routeTable().routeTableId(), name);
   }
 
+  /** Returns the ID of a new NAT gateway. */
+  public String createNatGateway() {
+    return ec2.createNatGateway(r -> r.subnetId(subnet)).natGateway().natGatewayId();
+  }
+
   /** Gives a node an Elastic IP. */
   public AllocateAddressResponse elasticIp(NodeSpec node) {
     AllocateAddressResponse ip = ec2.allocateAddress(r -> r.domain(DomainType.VPC));

@@ -1,6 +1,8 @@
 package dev.handoff.aws.ec2;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.controller.port.Addresses;
@@ -20,6 +22,7 @@ import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.DescribeRouteTablesResponse;
 import software.amazon.awssdk.services.ec2.model.Route;
 import software.amazon.awssdk.services.ec2.model.RouteOrigin;
+import software.amazon.awssdk.services.ec2.model.RouteState;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 
 /** Tests kinds of route entries that moto lacks. They are fakes, added to its route tables. */
@@ -66,6 +69,18 @@ final class RouteEntriesTest {
     fakeEntries.add(PROPAGATED);
 
     assertEquals(new Place.AtNode("n1"), locateRoute());
+  }
+
+  @Test
+  void aBlackholeRouteIsNotInUseOutsideTheCluster() {
+    fakeEntries.add(
+        Route.builder()
+            .destinationCidrBlock(SITE)
+            .natGatewayId("nat-deleted")
+            .state(RouteState.BLACKHOLE)
+            .build());
+
+    assertNull(assertInstanceOf(Place.Elsewhere.class, locateRoute()).outsideTarget());
   }
 
   private Moved moveRouteTo(String node) {

@@ -1,0 +1,56 @@
+package dev.handoff.controller.operation;
+
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the addresses that a spec puts under the cluster's control for the first time. */
+public final class AddedAddresses {
+  private AddedAddresses() {}
+
+  /** What identifies an address in the cloud, whatever its name and group in a spec. */
+  private record Identity(String address, List<String> tables) {
+    static Identity of(Address address) {
+      return new Identity(
+          address.displayName(),
+          address instanceof Address.Route route ? route.tables() : List.of());
+    }
+  }
+
+  /**
+   * Returns the addresses that only the next spec manages, split into the parts that can have
+   * different targets. For example, a route appears once for each added table.
+   *
+   * @param live null: the cluster is new
+   */
+  public static List<Address> between(@Nullable ClusterSpec live, ClusterSpec next) {
+    List<Identity> known =
+        live == null ? List.of() : listManagedParts(live).map(Identity::of).toList();
+    return listManagedParts(next).filter(part -> !known.contains(Identity.of(part))).toList();
+  }
+
+  private static Stream<Address> listManagedParts(ClusterSpec spec) {
+    return spec.groups().stream()
+        .flatMap(group ->
+            group.addresses().stream().filter(address -> group.options(address.name()).managed()))
+        .flatMap(AddedAddresses::splitAddress);
+  }
+
+  private static Stream<Address> splitAddress(Address address) {
+    return switch (address) {
+      case Address.Route route ->
+          route.tables().stream()
+              .map(table ->
+                  new Address.Route(
+                      route.name(),
+                      route.destination(),
+                      List.of(table),
+                      route.loopback(),
+                      route.otherwise()));
+      case Address.PublicIp ip -> Stream.concat(Stream.of(ip), ip.carrier().stream());
+      case Address.ElasticIp _, Address.PrivateIp _ -> Stream.of(address);
+    };
+  }
+}
