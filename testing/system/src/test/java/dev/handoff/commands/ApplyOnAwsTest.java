@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.ec2.model.Filter;
 
 /**
@@ -135,6 +137,28 @@ final class ApplyOnAwsTest {
         r -> r.routeTableId(table).destinationCidrBlock(DEFAULT_ROUTE).networkInterfaceId(member));
 
     assertApplyExits(ExitCode.DONE, pools, groupWithRoute(""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--yes", "--dry-run"})
+  void refusesTheDefaultRouteThatANodesOwnPublicIpNeeds(String option) throws IOException {
+    account.makeSubnetPublic(table);
+    account.elasticIp(node);
+
+    assertApplyExits(ExitCode.BAD_INPUT, nodes, groupWithRoute(""), option);
+
+    assertPrinted(table + " would cut node oak off");
+  }
+
+  @Test
+  void refusesTheDefaultRouteThatTheElasticIpOfAPoolNeeds() throws IOException {
+    account.makeSubnetPublic(table);
+    String free = account.ec2.allocateAddress(r -> r.domain("vpc")).allocationId();
+
+    assertApplyExits(
+        ExitCode.BAD_INPUT, createPool(), groupWithRoute("") + groupWithElasticIp(free), "--yes");
+
+    assertPrinted(table + " would cut node i-");
   }
 
   /** Returns the spec's line for a new pool. It is named after the table, which is unique. */

@@ -193,6 +193,20 @@ final class InitOnAwsTest {
   }
 
   @Test
+  void refusesANatInTheRouteTableOfItsOwnSubnet() {
+    try (ExistingInstances account = new ExistingInstances(Region.EU_NORTH_1)) {
+      account.launch("nat1");
+      account.launch("nat2");
+      String own = account.routeTable("public");
+      account.makeSubnetPublic(own);
+      String free = account.ec2.allocateAddress(r -> r.domain("vpc")).allocationId();
+
+      init("--cloud aws --node nat1,nat2 --address nat-gateway --route-table public --ip " + free)
+          .assertFails(ExitCode.BAD_INPUT, own + " would cut node nat1 off");
+    }
+  }
+
+  @Test
   void asksAgainAfterAWrongAnswer() {
     InitRun run =
         init(

@@ -167,13 +167,20 @@ final class AccountLookup implements IdLookup {
         publicIps.add(ip.id());
       }
     }
-    // The user has yet to apply the spec, and may correct it or the cloud until then.
     CloudNetwork network = account.network(spec);
-    new Preflight(network, null, List.of())
-        .findings(spec).stream()
-            .filter(finding -> finding.weight() == NetworkFinding.Severity.FAIL)
-            .forEach(finding ->
-                warnings.add("In cluster.yaml, " + finding.what() + "; " + finding.remedy()));
+    Preflight preflight = new Preflight(network, null, List.of());
+    List<String> faults =
+        preflight.findUnusableAddresses(spec).stream()
+            .map(fault -> fault.what() + "; " + fault.remedy())
+            .toList();
+    if (!faults.isEmpty()) {
+      throw new InvalidInputException(String.join("\n", faults) + "\nnothing was written");
+    }
+    // The user has yet to apply the spec, and may correct it or the cloud until then.
+    preflight.findings(spec).stream()
+        .filter(finding -> finding.weight() == NetworkFinding.Severity.FAIL)
+        .forEach(finding ->
+            warnings.add("In cluster.yaml, " + finding.what() + "; " + finding.remedy()));
     refuseOtherInstallations(Stream.concat(publicIps.stream(), movedTables(spec).stream()));
     if (!publicIps.isEmpty()) {
       boolean carried =

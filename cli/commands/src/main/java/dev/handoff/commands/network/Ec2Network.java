@@ -11,7 +11,9 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.PoolSpec;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +29,8 @@ import software.amazon.awssdk.services.ec2.model.HttpTokensState;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.NetworkInterfacePrivateIpAddress;
+import software.amazon.awssdk.services.ec2.model.NetworkInterfaceType;
+import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.Subnet;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
@@ -70,8 +74,16 @@ public final class Ec2Network {
     Map<String, NetworkInterface> interfaces =
         named(interfaceIds, ids -> ec2.interfaces(ids, Attempts.ONE));
     interfaces.forEach((id, eni) -> tagged(id, eni.tagSet()));
+    Map<String, String> outsideHolders = new HashMap<>();
     named(allocations, ids -> ec2.elasticIps(ids, Attempts.ONE))
-        .forEach((id, ip) -> tagged(id, ip.tags()));
+        .forEach((id, ip) -> {
+          tagged(id, ip.tags());
+          String holder = ip.networkInterfaceId();
+          if (holder != null && !holder.isEmpty() && !interfaceIds.contains(holder)) {
+            outsideHolders.put(id, holder);
+          }
+        });
+    Map<String, String> heldByServices = findHeldByServices(outsideHolders);
     named(tables, ids -> ec2.routeTables(ids, Attempts.ONE))
         .forEach((id, table) -> tagged(id, table.tags()));
     Map<String, Instance> instances =
@@ -103,8 +115,98 @@ public final class Ec2Network {
       own.addAll(
           new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances)).findings(ec2));
     }
+    Map<String, String> publicTables = findPublicTables(spec, interfaces, instances);
     return new CloudNetwork(
-        nics, missing, primaryIps, installations, own, store, exposed(spec, instances));
+        nics,
+        missing,
+        primaryIps,
+        installations,
+        heldByServices,
+        publicTables,
+        own,
+        store,
+        exposed(spec, instances));
+  }
+
+  /**
+   * Returns the {@link CloudNetwork#heldByServices}.
+   *
+   * @param holders the ID of an interface, by the ID of the Elastic IP that it has
+   */
+  private Map<String, String> findHeldByServices(Map<String, String> holders) {
+    Listing<NetworkInterface> shown =
+        list(() -> ec2.interfaces(List.copyOf(holders.values()), Attempts.ONE));
+    Map<String, String> held = new HashMap<>();
+    holders.forEach((allocation, id) -> {
+      NetworkInterface holder = shown.get(id);
+      // Users can associate Elastic IPs with Lambda's interfaces, so such a move may work.
+      if (holder != null
+          && Boolean.TRUE.equals(holder.requesterManaged())
+          && holder.interfaceType() != NetworkInterfaceType.LAMBDA) {
+        held.put(allocation, "%s (%s)".formatted(id, holder.interfaceTypeAsString()));
+      }
+    });
+    return held;
+  }
+
+  /** A subnet in which a node has a public IP, or will get an Elastic IP. */
+  private record PublicSubnet(String node, String vpc, String id) {}
+
+  /** Returns the {@link CloudNetwork#publicTables}, if the spec moves any default route. */
+  private Map<String, String> findPublicTables(
+      ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
+    if (Preflight.defaultRouteTables(spec).isEmpty()) {
+      return Map.of();
+    }
+    List<PublicSubnet> subnets = findPublicSubnets(spec, interfaces, instances);
+    List<String> vpcs = subnets.stream().map(PublicSubnet::vpc).toList();
+    Collection<RouteTable> tables =
+        list(() -> ec2.routeTablesOf(vpcs, Attempts.ONE)).found().values();
+    Map<String, String> found = new HashMap<>();
+    for (PublicSubnet subnet : subnets) {
+      List<RouteTable> ofVpc =
+          tables.stream().filter(table -> table.vpcId().equals(subnet.vpc())).toList();
+      StorePaths.tableOf(subnet.id(), ofVpc)
+          .filter(Ec2Network::defaultsToInternetGateway)
+          .ifPresent(table -> found.putIfAbsent(table.routeTableId(), subnet.node()));
+    }
+    return found;
+  }
+
+  private List<PublicSubnet> findPublicSubnets(
+      ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
+    boolean movesElasticIp = spec.addresses().anyMatch(Address.ElasticIp.class::isInstance);
+    List<PublicSubnet> subnets = new ArrayList<>();
+    for (NodeSpec node : spec.nodes()) {
+      Optional.ofNullable(node.networkInterface())
+          .map(interfaces::get)
+          .filter(eni ->
+              movesElasticIp || (eni.association() != null && eni.association().publicIp() != null))
+          .ifPresent(
+              eni -> subnets.add(new PublicSubnet(node.name(), eni.vpcId(), eni.subnetId())));
+      // The spec may name a second interface, while the public IP is on the first.
+      Optional.ofNullable(node.instance())
+          .map(instances::get)
+          .filter(instance -> instance.publicIpAddress() != null)
+          .ifPresent(instance ->
+              subnets.add(new PublicSubnet(node.name(), instance.vpcId(), instance.subnetId())));
+    }
+    for (PoolSpec pool : spec.pools()) {
+      list(() -> ec2.instancesOfGroup(pool.autoScalingGroup(), Attempts.ONE))
+          .found()
+          .forEach((id, member) -> {
+            if (member.subnetId() != null && (movesElasticIp || member.publicIpAddress() != null)) {
+              subnets.add(new PublicSubnet(id, member.vpcId(), member.subnetId()));
+            }
+          });
+    }
+    return subnets;
+  }
+
+  private static boolean defaultsToInternetGateway(RouteTable table) {
+    return table.routes().stream()
+        .filter(route -> Preflight.DEFAULT_ROUTE.equals(route.destinationCidrBlock()))
+        .anyMatch(StorePaths::isToInternetGateway);
   }
 
   private static List<NetworkFinding> exposed(ClusterSpec spec, Map<String, Instance> instances) {

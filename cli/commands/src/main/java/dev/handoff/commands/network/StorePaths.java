@@ -4,6 +4,7 @@ import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
 import dev.handoff.dispatch.address.AddressKind.Attempts;
 import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -26,8 +27,6 @@ import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
  * arrive today do not show that: an owner may reach the store only through its Elastic IP.
  */
 public record StorePaths(ClusterSpec spec, String region) {
-
-  private static final String DEFAULT_ROUTE = "0.0.0.0/0";
 
   static final NetworkFinding UNREADABLE =
       NetworkFinding.warn(
@@ -112,19 +111,11 @@ public record StorePaths(ClusterSpec spec, String region) {
   private boolean hasStableDefaultRoute(RouteTable table, Instance instance) {
     // An internet gateway serves only instances with a public IP. Other targets, such as a NAT
     // gateway, need none.
-    return !failoverMovesDefaultRoute(table)
+    return !Preflight.defaultRouteTables(spec).contains(table.routeTableId())
         && table.routes().stream()
-            .filter(route -> DEFAULT_ROUTE.equals(route.destinationCidrBlock()))
+            .filter(route -> Preflight.DEFAULT_ROUTE.equals(route.destinationCidrBlock()))
             .filter(route -> route.state() != RouteState.BLACKHOLE)
             .anyMatch(route -> !isToInternetGateway(route) || keepsItsPublicIp(instance));
-  }
-
-  private boolean failoverMovesDefaultRoute(RouteTable table) {
-    return spec.addresses()
-        .anyMatch(address ->
-            address instanceof Address.Route route
-                && route.destination().equals(DEFAULT_ROUTE)
-                && route.tables().contains(table.routeTableId()));
   }
 
   static boolean isToInternetGateway(Route route) {

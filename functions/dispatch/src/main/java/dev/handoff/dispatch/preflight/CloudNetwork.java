@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  *     subnet, with the ID of that interface
  * @param installations the value of the tag {@code handoff}, empty if there is none, by the ID of
  *     each resource that needs that tag
+ * @param heldByServices what holds a public IP that a service of the cloud does not give up, by the
+ *     ID of that IP
+ * @param publicTables the route tables whose default route to an internet gateway carries a node's
+ *     own or floating public IP, each with the name of such a node
  * @param own what only this cloud's rules find about the addresses, and what could not be read
  * @param store the nodes that may lose their way to the store
  * @param exposed the nodes whose credentials are easier to steal than they need be
@@ -24,6 +28,8 @@ public record CloudNetwork(
     Set<String> missing,
     Map<String, String> primaryIps,
     Map<String, String> installations,
+    Map<String, String> heldByServices,
+    Map<String, String> publicTables,
     List<NetworkFinding> own,
     List<NetworkFinding> store,
     List<NetworkFinding> exposed) {
@@ -33,6 +39,8 @@ public record CloudNetwork(
     missing = Set.copyOf(missing);
     primaryIps = Map.copyOf(primaryIps);
     installations = Map.copyOf(installations);
+    heldByServices = Map.copyOf(heldByServices);
+    publicTables = Map.copyOf(publicTables);
     own = List.copyOf(own);
     store = List.copyOf(store);
     exposed = List.copyOf(exposed);

@@ -30,6 +30,19 @@ import org.jspecify.annotations.Nullable;
 public record Preflight(
     CloudNetwork network, @Nullable String installation, Collection<String> known) {
 
+  /** The destination of a default route. */
+  public static final String DEFAULT_ROUTE = "0.0.0.0/0";
+
+  /** Returns the route tables in which a spec moves the default route. */
+  public static List<String> defaultRouteTables(ClusterSpec spec) {
+    return spec.addresses()
+        .flatMap(address ->
+            address instanceof Address.Route route && route.destination().equals(DEFAULT_ROUTE)
+                ? route.tables().stream()
+                : Stream.empty())
+        .toList();
+  }
+
   /** Returns the IDs that a spec names, each with what it stands for, in the spec's order. */
   public static Map<String, String> ids(ClusterSpec spec) {
     Map<String, String> ids = new LinkedHashMap<>();
@@ -79,7 +92,37 @@ public record Preflight(
     for (String ip : privateIps(spec)) {
       ofPrivateIp(ip, nodes).or(() -> ofForeignPrimaryIp(ip)).ifPresent(found::add);
     }
+    found.addAll(findUnusableAddresses(spec));
     found.addAll(network.own());
+    return found;
+  }
+
+  /** Returns those of the {@link #findings} that call for another public IP or route table. */
+  public List<NetworkFinding> findUnusableAddresses(ClusterSpec spec) {
+    List<NetworkFinding> found = new ArrayList<>();
+    ids(spec)
+        .forEach((id, label) -> {
+          String holder = network.heldByServices().get(id);
+          if (holder != null) {
+            found.add(
+                NetworkFinding.certain(
+                    id,
+                    "%s (%s) cannot move: it belongs to %s, which the cloud manages"
+                        .formatted(id, label, holder),
+                    "choose a free public IP, because a managed NAT gateway or load balancer keeps its address"));
+          }
+        });
+    for (String table : defaultRouteTables(spec)) {
+      String node = network.publicTables().get(table);
+      if (node != null) {
+        found.add(
+            NetworkFinding.certain(
+                table,
+                "moving %s in %s would cut node %s off the internet: a public IP on it needs that route to the internet gateway"
+                    .formatted(DEFAULT_ROUTE, table, node),
+                "name only the route tables of the clients' private subnets"));
+      }
+    }
     return found;
   }
 

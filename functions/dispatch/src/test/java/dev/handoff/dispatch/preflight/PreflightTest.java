@@ -54,7 +54,16 @@ class PreflightTest {
 
   private Preflight preflight() {
     var network =
-        new CloudNetwork(interfaces, missing, primaryIps, tags, List.of(), List.of(), List.of());
+        new CloudNetwork(
+            interfaces,
+            missing,
+            primaryIps,
+            tags,
+            Map.of(),
+            Map.of("rtb-1", "n1"),
+            List.of(),
+            List.of(),
+            List.of());
     return new Preflight(network, "prod", List.of("eni-2", "eipalloc-7"));
   }
 
@@ -164,6 +173,14 @@ class PreflightTest {
     missing.add("eipalloc-1");
 
     assertEquals(preflight().findings(spec(EIP, ROUTE)), preflight().knownFaults(spec(EIP)));
+    assertEquals(List.of(), preflight().knownFaults(spec(ROUTE)));
+  }
+
+  @Test
+  void anotherRouteInThePublicTableDoesNotExcuseMovingItsDefaultRoute() {
+    String harmful = "default: {type: route, destination: 0.0.0.0/0, tables: [rtb-1]}";
+
+    assertEquals("rtb-1", only("would cut node n1 off", harmful).culprit());
     assertEquals(List.of(), preflight().knownFaults(spec(ROUTE)));
   }
 }

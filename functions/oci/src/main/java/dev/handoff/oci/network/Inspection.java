@@ -43,6 +43,7 @@ public final class Inspection {
   private final Map<String, NetworkFinding> hidden = new ConcurrentHashMap<>();
 
   private final Map<String, String> primaryIps = new ConcurrentHashMap<>();
+  private final Map<String, String> heldByServices = new ConcurrentHashMap<>();
 
   private Inspection(VirtualNetwork network, OciTimeouts limits, Time time) {
     this.network = network;
@@ -54,11 +55,12 @@ public final class Inspection {
   /** Reads the network of a spec, and changes nothing. */
   public static CloudNetwork read(
       VirtualNetwork network, OciTimeouts limits, Time time, ClusterSpec spec) {
-    List<NetworkFinding> store = new ServiceRoutes(network, limits, time).ofNodes(spec);
-    return new Inspection(network, limits, time).read(spec, store);
+    return new Inspection(network, limits, time)
+        .read(spec, new ServiceRoutes(network, limits, time));
   }
 
-  private CloudNetwork read(ClusterSpec spec, List<NetworkFinding> store) {
+  private CloudNetwork read(ClusterSpec spec, ServiceRoutes routes) {
+    List<NetworkFinding> store = routes.ofNodes(spec);
     List<Address> addresses = spec.addresses().toList();
     List<NetworkFinding> own = new ArrayList<>();
     Map<String, Vnic> seen = new TreeMap<>();
@@ -83,7 +85,16 @@ public final class Inspection {
       own.addAll(new TreeMap<>(hidden).values());
     }
     Set<String> missing = seen.isEmpty() ? Set.of() : hidden.keySet();
-    return new CloudNetwork(interfaces, missing, primaryIps, Map.of(), own, store, List.of());
+    return new CloudNetwork(
+        interfaces,
+        missing,
+        primaryIps,
+        Map.of(),
+        heldByServices,
+        routes.findPublicTables(spec, seen),
+        own,
+        store,
+        List.of());
   }
 
   private Nic nic(Vnic vnic, boolean withBlocks) {
@@ -198,7 +209,9 @@ public final class Inspection {
       case OciResult.Failed<PublicIp> failed ->
           notShown(address.id(), address.displayName(), failed).forEach(findings::add);
       case OciResult.Done<PublicIp>(PublicIp ip) -> {
-        if (PublicIpStep.toward(null, ip) instanceof PublicIpStep.Never(String why)) {
+        if (ip.getAssignedEntityType() == PublicIp.AssignedEntityType.NatGateway) {
+          heldByServices.put(address.id(), "the NAT gateway " + ip.getAssignedEntityId());
+        } else if (PublicIpStep.toward(null, ip) instanceof PublicIpStep.Never(String why)) {
           findings.add(
               NetworkFinding.certain(address.id(), why, "use a reserved public IP of the pool"));
         }

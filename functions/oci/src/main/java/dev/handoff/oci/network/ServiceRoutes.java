@@ -8,7 +8,9 @@ import com.oracle.bmc.core.model.Vnic;
 import com.oracle.bmc.core.requests.GetPublicIpRequest;
 import com.oracle.bmc.core.requests.GetSubnetRequest;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -16,7 +18,9 @@ import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.RetryPolicy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -28,8 +32,6 @@ import java.util.Optional;
  *     Oracle Services</a>
  */
 public final class ServiceRoutes {
-
-  private static final String DEFAULT_ROUTE = "0.0.0.0/0";
 
   /** Ends the label for all services. The only other label covers just Object Storage. */
   private static final String ALL_SERVICES = "-services-in-oracle-services-network";
@@ -104,6 +106,42 @@ public final class ServiceRoutes {
                     }));
   }
 
+  /**
+   * Returns the {@link CloudNetwork#publicTables} among those in which a spec moves the default
+   * route. A table that cannot be read is left out.
+   *
+   * @param nodes their VNICs, by the name of the node
+   */
+  Map<String, String> findPublicTables(ClusterSpec spec, Map<String, Vnic> nodes) {
+    List<String> moved = Preflight.defaultRouteTables(spec);
+    if (moved.isEmpty()) {
+      return Map.of();
+    }
+    boolean movesPublicIp = spec.addresses().anyMatch(Address.PublicIp.class::isInstance);
+    Map<String, String> found = new HashMap<>();
+    nodes.forEach((node, vnic) -> {
+      if ((movesPublicIp || vnic.getPublicIp() != null)
+          && tableOf(vnic) instanceof OciResult.Done<String>(String table)
+          && moved.contains(table)
+          && defaultsToInternetGateway(table)) {
+        found.putIfAbsent(table, node);
+      }
+    });
+    return found;
+  }
+
+  private boolean defaultsToInternetGateway(String table) {
+    return tables.rules(table, retries.reading())
+            instanceof OciResult.Done<List<RouteRule>>(var rules)
+        && RouteRules.rule(rules, Preflight.DEFAULT_ROUTE)
+            .filter(ServiceRoutes::isToInternetGateway)
+            .isPresent();
+  }
+
+  private static boolean isToInternetGateway(RouteRule rule) {
+    return rule.getNetworkEntityId().startsWith("ocid1.internetgateway.");
+  }
+
   private OciResult<String> tableOf(Vnic vnic) {
     return vnic.getRouteTableId() != null
         ? new OciResult.Done<>(vnic.getRouteTableId())
@@ -112,12 +150,7 @@ public final class ServiceRoutes {
 
   private OciResult<Way> way(ClusterSpec spec, String table) {
     // A default route that Handoff moves leads to one of the nodes, or to nothing.
-    boolean moved =
-        spec.addresses()
-            .anyMatch(address ->
-                address instanceof Address.Route route
-                    && route.destination().equals(DEFAULT_ROUTE)
-                    && route.tables().contains(table));
+    boolean moved = Preflight.defaultRouteTables(spec).contains(table);
     return tables
         .rules(table, retries.reading())
         .then(rules -> new OciResult.Done<>(way(rules, moved)));
@@ -131,11 +164,8 @@ public final class ServiceRoutes {
       if (destination.endsWith(ALL_SERVICES)) {
         return Way.PRIVATE;
       }
-      if (destination.equals(DEFAULT_ROUTE) && !defaultIsMoved) {
-        way =
-            rule.getNetworkEntityId().startsWith("ocid1.internetgateway.")
-                ? Way.PUBLIC
-                : Way.PRIVATE;
+      if (destination.equals(Preflight.DEFAULT_ROUTE) && !defaultIsMoved) {
+        way = isToInternetGateway(rule) ? Way.PUBLIC : Way.PRIVATE;
       }
     }
     return way;

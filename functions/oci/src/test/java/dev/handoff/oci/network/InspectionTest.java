@@ -175,4 +175,35 @@ class InspectionTest extends OciFaults {
 
     assertTrue(findings(fixture.spec).stream().allMatch(each -> each.culprit() == null));
   }
+
+  @Test
+  void thePublicIpOfANatGatewayIsCertainlyWrong() {
+    fixture.vcn.assignPublicIpToNatGateway(fixture.bare, "ocid1.natgateway.oc1.local.1");
+
+    NetworkFinding finding = only(Severity.FAIL, of(fixture.bareIp()));
+
+    assertEquals(fixture.bare, finding.culprit());
+    assertTrue(finding.what().contains("the NAT gateway ocid1.natgateway."), finding.what());
+  }
+
+  @Test
+  void theDefaultRouteThatANodesPublicIpNeedsIsCertainlyWrong() {
+    fixture.vcn.makePublic(fixture.subnet);
+    fixture.vcn.ephemeralPublicIp("198.51.100.11", fixture.vcn.primaryIp(fixture.n2));
+
+    NetworkFinding finding = only(Severity.FAIL, of(defaultRouteOfTheNodes()));
+
+    assertEquals(fixture.vcn.tableOf(fixture.subnet), finding.culprit());
+  }
+
+  @Test
+  void theDefaultRouteOfNodesWithoutAPublicIpMayMove() {
+    fixture.vcn.makePublic(fixture.subnet);
+
+    assertEquals(List.of(), of(defaultRouteOfTheNodes()));
+  }
+
+  private Address defaultRouteOfTheNodes() {
+    return Samples.route("default", "0.0.0.0/0", List.of(fixture.vcn.tableOf(fixture.subnet)));
+  }
 }

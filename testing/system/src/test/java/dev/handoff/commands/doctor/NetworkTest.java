@@ -7,6 +7,7 @@ import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.ec2.Ec2Timeouts;
+import dev.handoff.aws.ec2.EditedResponses;
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.commands.doctor.Check.Outcome;
@@ -26,12 +27,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.DescribeNetworkInterfacesResponse;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
 /** Runs the network checks against an AWS API server. */
@@ -161,6 +165,35 @@ final class NetworkTest {
           faults,
           checks.stream().filter(check -> check.found().matches(fault)).count(),
           checks::toString);
+    }
+  }
+
+  /** moto shows no interface as requester-managed, so that flag and the type are fakes. */
+  @ParameterizedTest
+  @CsvSource({"true, nat_gateway, true", "true, lambda, false", "false, interface, false"})
+  void anElasticIpThatAServiceKeepsIsCertainlyWrong(boolean managed, String type, boolean refused) {
+    world.ec2.associateAddress(
+        r -> r.allocationId(world.allocation).networkInterfaceId(world.foreign));
+    UnaryOperator<NetworkInterface> fake =
+        eni -> eni.toBuilder().requesterManaged(managed).interfaceType(type).build();
+    try (Ec2Client edited =
+        EditedResponses.createClient(
+            AwsServer.require(),
+            DescribeNetworkInterfacesResponse.class,
+            response ->
+                response.toBuilder()
+                    .networkInterfaces(response.networkInterfaces().stream().map(fake).toList())
+                    .build())) {
+      var network =
+          Ec2Network.read(
+              new Ec2Calls(edited, Ec2Timeouts.DEFAULT, new SystemTime()), "us-east-1", spec);
+
+      var findings = new Preflight(network, null, List.of()).findings(spec);
+
+      assertEquals(
+          refused,
+          findings.stream().anyMatch(each -> world.allocation.equals(each.culprit())),
+          findings::toString);
     }
   }
 
