@@ -753,6 +753,14 @@ Resources:
             Action: ["lambda:InvokeFunction"]
             Resource:
               - !Sub "arn:${AWS::Partition}:lambda:${AWS::Region}:${AWS::AccountId}:function:${Name}:live"
+          - Sid: SeeStopProtection
+            Effect: Allow
+            Action: ["ec2:DescribeInstanceAttribute"]
+            Resource:
+              - !Sub "arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*"
+            Condition:
+              StringEquals: {"aws:ResourceTag/handoff": !Ref Name}
+              "Null": {"aws:ResourceTag/aws:autoscaling:groupName": "true"}
 
   # ------------------------------------------------------------------ the peer link
 

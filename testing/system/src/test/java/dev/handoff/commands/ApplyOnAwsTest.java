@@ -161,6 +161,25 @@ final class ApplyOnAwsTest {
     assertPrinted(table + " would cut node i-");
   }
 
+  @Test
+  void warnsOfStopProtectionIfTheSpecFences() throws IOException {
+    account.ec2.modifyInstanceAttribute(
+        r -> r.instanceId(node.instance()).disableApiStop(on -> on.value(true)));
+
+    assertApplyExits(ExitCode.DONE, "fence: stop\n" + nodes, groupWithRoute(""));
+
+    assertPrinted("warning: " + node.instance() + " (node oak) has stop protection");
+  }
+
+  @Test
+  void appliesWithAWarningIfStopProtectionCannotBeRead() throws IOException {
+    ec2.always("DescribeInstanceAttribute", AwsFaults.Fault.FORBID);
+
+    assertApplyExits(ExitCode.DONE, "fence: stop\n" + nodes, groupWithRoute(""));
+
+    assertPrinted("warning: cannot read the nodes' stop protection");
+  }
+
   /** Returns the spec's line for a new pool. It is named after the table, which is unique. */
   private String createPool() {
     account.pool(table);

@@ -213,8 +213,13 @@ class PolicyTest {
 
   private static final Expected OPERATOR_MAY =
       new Expected(
-          List.of(),
+          List.of(ours("ec2:DescribeInstanceAttribute", INSTANCE)),
           List.of(
+              Request.of("ec2:DescribeInstanceAttribute", INSTANCE),
+              Request.tagged("ec2:DescribeInstanceAttribute", INSTANCE, "handoff", "another"),
+              ofAGroup("ec2:DescribeInstanceAttribute", INSTANCE, "handoff"),
+              ours("ec2:DescribeInstanceAttribute", AWS.formatted("ec2") + "fleet/x"),
+              ours("ec2:ModifyInstanceAttribute", INSTANCE),
               Request.of("lambda:InvokeFunction", FUNCTION),
               Request.of("lambda:InvokeFunction", FUNCTION + "-of-others:live"),
               Request.of("lambda:UpdateAlias", FUNCTION + ":live"),

@@ -90,6 +90,7 @@ public final class Ec2Network {
         named(ids(spec, NodeSpec::instance), ids -> ec2.instances(ids, Attempts.ONE));
     if (spec.fence() != Fencing.NONE) {
       instances.forEach((id, instance) -> tagged(id, instance.tags()));
+      checkStopProtection(spec, instances.keySet());
     }
 
     List<String> ips = Preflight.privateIps(spec).stream().filter(ip -> !ip.contains(":")).toList();
@@ -209,6 +210,30 @@ public final class Ec2Network {
         .anyMatch(StorePaths::isToInternetGateway);
   }
 
+  /**
+   * Adds a fault for each node that fencing could not stop. Members of pools are terminated
+   * instead.
+   */
+  private void checkStopProtection(ClusterSpec spec, Set<String> existing) {
+    List<String> declared =
+        ids(spec.withoutMembers(), NodeSpec::instance).stream().filter(existing::contains).toList();
+    Listing<String> protectedIds =
+        list(
+            () -> ec2.stopProtectedInstances(declared, Attempts.ONE),
+            "the nodes' stop protection",
+            "ec2:DescribeInstanceAttribute on their instances");
+    for (NodeSpec node : spec.nodes()) {
+      String id = protectedIds.get(node.instance());
+      if (id != null) {
+        own.add(
+            NetworkFinding.fail(
+                "%s (node %s) has stop protection, so fencing cannot stop it and a failover from it would be blocked"
+                    .formatted(id, node.name()),
+                "aws ec2 modify-instance-attribute --no-disable-api-stop --instance-id " + id));
+      }
+    }
+  }
+
   private static List<NetworkFinding> exposed(ClusterSpec spec, Map<String, Instance> instances) {
     return spec.nodes().stream()
         .filter(node ->
@@ -239,6 +264,10 @@ public final class Ec2Network {
   }
 
   private <T> Listing<T> list(Supplier<Listing<T>> call) {
+    return list(call, "the spec's resources", "ec2:Describe…");
+  }
+
+  private <T> Listing<T> list(Supplier<Listing<T>> call, String subject, String permission) {
     if (silent) {
       return new Listing.Unreadable<>("", "EC2 does not answer");
     }
@@ -247,8 +276,8 @@ public final class Ec2Network {
       silent = code.isEmpty();
       own.add(
           NetworkFinding.warn(
-              "cannot read the spec's resources from EC2: " + detail,
-              silent ? "run 'handoff doctor' later" : "to have it checked, ask for ec2:Describe…"));
+              "cannot read " + subject + " from EC2: " + detail,
+              silent ? "run 'handoff doctor' later" : "to have it checked, ask for " + permission));
     }
     return listing;
   }

@@ -20,10 +20,12 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.Address;
+import software.amazon.awssdk.services.ec2.model.AttributeBooleanValue;
 import software.amazon.awssdk.services.ec2.model.DescribeInstancesRequest;
 import software.amazon.awssdk.services.ec2.model.Ec2Request;
 import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Instance;
+import software.amazon.awssdk.services.ec2.model.InstanceAttributeName;
 import software.amazon.awssdk.services.ec2.model.InstanceTypeInfo;
 import software.amazon.awssdk.services.ec2.model.NatGateway;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
@@ -203,6 +205,25 @@ public final class Ec2Calls {
                 .stream(),
         InstanceTypeInfo::instanceTypeAsString,
         attempts);
+  }
+
+  /** Returns the ids of those instances that have stop protection. It takes a call for each. */
+  public Listing<String> stopProtectedInstances(List<String> ids, Attempts attempts) {
+    return list(
+        "DescribeInstanceAttribute",
+        ids,
+        some -> some.stream().filter(this::hasStopProtection),
+        Function.identity(),
+        attempts);
+  }
+
+  private boolean hasStopProtection(String instance) {
+    AttributeBooleanValue protection =
+        ec2()
+            .describeInstanceAttribute(
+                r -> r.instanceId(instance).attribute(InstanceAttributeName.DISABLE_API_STOP))
+            .disableApiStop();
+    return protection != null && Boolean.TRUE.equals(protection.value());
   }
 
   /** Lists subnets by their ids. */

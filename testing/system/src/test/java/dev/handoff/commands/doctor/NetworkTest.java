@@ -25,6 +25,7 @@ import dev.handoff.testing.Tool;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -194,6 +195,26 @@ final class NetworkTest {
           refused,
           findings.stream().anyMatch(each -> world.allocation.equals(each.culprit())),
           findings::toString);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NONE, 0", "STOP, 1", "TERMINATE, 1"})
+  void stopProtectionFailsIfTheNodeMayBeFenced(Fencing fence, int faults) {
+    try (Ec2Fixture launched = Ec2Fixture.withInstances(AwsServer.require())) {
+      spec = launched.spec.withFence(fence);
+      launched.ec2.modifyInstanceAttribute(r ->
+          r.instanceId(spec.nodes().getFirst().instance()).disableApiStop(on -> on.value(true)));
+
+      List<Check> checks = checks();
+
+      assertEquals(
+          Collections.nCopies(faults, Outcome.FAIL),
+          checks.stream()
+              .filter(check -> check.found().contains("stop protection"))
+              .map(Check::outcome)
+              .toList(),
+          checks::toString);
     }
   }
 
