@@ -73,6 +73,9 @@ public enum Excerpt {
   HAPROXY_BACKUP_CHECK("recipes/haproxy.md", Excerpt.HAPROXY_OPTIONS, block("text")),
   HAPROXY_DIGEST_SCRIPT("recipes/haproxy.md", Excerpt.HAPROXY_OPTIONS, block("sh")),
   HAPROXY_DIGEST_PROBE("recipes/haproxy.md", Excerpt.HAPROXY_OPTIONS, block("yaml")),
+  NAT_MIGRATION_ROUTE("recipes/nat.md", "### Prepare the nodes and the spec", block("yaml")),
+  NAT_MIGRATION("recipes/nat.md", "### Move the traffic", steps()),
+  NAT_WAY_BACK("recipes/nat.md", "### Go back to the managed gateway", steps()),
   NAT_BESIDE_UFW("recipes/nat.md", "## Another firewall on the node", paragraph("# ufw")),
   NAT_BESIDE_DOCKER("recipes/nat.md", "## Another firewall on the node", paragraph("# Docker")),
   NAT_BESIDE_FIREWALLD(

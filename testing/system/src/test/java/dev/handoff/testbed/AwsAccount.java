@@ -91,6 +91,22 @@ public final class AwsAccount implements AutoCloseable {
     return ec2.allocateAddress(r -> r.domain("vpc").address(address)).allocationId();
   }
 
+  /**
+   * Creates {@code nat-0bbb} with {@code eipalloc-0ddd}, as the default route of {@code rtb-0aaa}.
+   */
+  void createNatGateway() {
+    String subnet = instances.values().iterator().next().subnetId();
+    String gateway =
+        ec2.createNatGateway(r -> r.subnetId(subnet).allocationId(withIds("eipalloc-0ddd")))
+            .natGateway()
+            .natGatewayId();
+    idByPlaceholder.put("nat-0bbb", gateway);
+    ec2.createRoute(r ->
+        r.routeTableId(withIds("rtb-0aaa"))
+            .destinationCidrBlock("0.0.0.0/0")
+            .natGatewayId(gateway));
+  }
+
   /** Replaces the placeholders in a text by this account's IDs. */
   public String withIds(String text) {
     for (var id : idByPlaceholder.entrySet()) {

@@ -53,6 +53,7 @@ public final class AwsApi implements AutoCloseable {
   private final Set<String> untagged = ConcurrentHashMap.newKeySet();
   private final List<Change> accepted = new CopyOnWriteArrayList<>();
   private volatile Delays delays = Delays.USUAL;
+  private volatile Duration elasticIpLag = Duration.ZERO;
   private volatile Instant lastChange = Instant.EPOCH;
   private volatile boolean isEc2Down;
 
@@ -78,6 +79,11 @@ public final class AwsApi implements AutoCloseable {
 
   public void setDelays(Delays delays) {
     this.delays = delays;
+  }
+
+  /** Makes the packets of an Elastic IP follow a move this much later than those of a route. */
+  public void setElasticIpLag(Duration lag) {
+    elasticIpLag = lag;
   }
 
   /** While EC2 is down, it answers each call with status 503. */
@@ -200,7 +206,9 @@ public final class AwsApi implements AutoCloseable {
       if (reply.statusCode() == 200) {
         accepted.add(new Change(Instant.now(), call.parameters()));
         Runnable effect = accept(call);
-        changes.add(network.schedule(effect, delays.packets().toNanos(), TimeUnit.NANOSECONDS));
+        Duration lag = call.action().equals("AssociateAddress") ? elasticIpLag : Duration.ZERO;
+        changes.add(
+            network.schedule(effect, delays.packets().plus(lag).toNanos(), TimeUnit.NANOSECONDS));
       }
       AwsRecordingFront.answer(exchange, reply);
     } finally {
@@ -227,8 +235,11 @@ public final class AwsApi implements AutoCloseable {
         }
         yield () -> vpc.assign(address, account.nodeWith(target));
       }
-      case "CreateRoute", "ReplaceRoute" ->
-          () -> vpc.route(call.get("DestinationCidrBlock"), account.nodeWith(target));
+      case "CreateRoute", "ReplaceRoute" -> {
+        Host nextHop =
+            call.get("NatGatewayId").isEmpty() ? account.nodeWith(target) : TestBed.NAT_GATEWAY;
+        yield () -> vpc.route(call.get("DestinationCidrBlock"), nextHop);
+      }
       default -> throw new IllegalStateException("the test bed cannot follow " + call);
     };
   }

@@ -51,6 +51,9 @@ public final class TestBed {
   /** Where a node reaches EC2. */
   public static final String EC2 = "http://" + Vpc.ENDPOINTS + ":8001";
 
+  /** The host that stands in for a managed NAT gateway. */
+  static final Host NAT_GATEWAY = new Host("nat-gateway", List.of("10.0.7.10"));
+
   private static final String STORE = "http://" + Vpc.ENDPOINTS + ":8000";
   private static final String REGION = DynamoDbLocalServer.REGION.id();
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -310,6 +313,23 @@ public final class TestBed {
         case Address.PublicIp _ -> throw new IllegalArgumentException("AWS has no " + address);
       }
     }
+  }
+
+  /**
+   * Routes the clients through {@code nat-0bbb}, a fake of a managed NAT gateway. It is a Linux
+   * host that translates to {@link AwsAccount#SECOND_ELASTIC_IP}.
+   */
+  public void addNatGateway() {
+    account.createNatGateway();
+    vpc.plugIn(NAT_GATEWAY)
+        .sh(
+            """
+            sysctl -q net.ipv4.ip_forward=1
+            nft 'table ip nat { chain out { type nat hook postrouting priority srcnat; masquerade; }; }'
+            """);
+    vpc.turnOffSourceCheck(NAT_GATEWAY);
+    vpc.associate(AwsAccount.SECOND_ELASTIC_IP, NAT_GATEWAY.primary());
+    vpc.route("0.0.0.0/0", NAT_GATEWAY);
   }
 
   /** Gives a node's interface the tag that the function's policy demands, or takes it away. */
