@@ -104,7 +104,8 @@ public final class StatusText {
     if (!stopped.isEmpty()) {
       return ", stopped by the spec: " + String.join(", ", stopped);
     }
-    boolean reserves = view.groups().stream().noneMatch(group -> group.backups().isEmpty());
+    boolean reserves =
+        view.groups().stream().allMatch(group -> group.managed() && !group.backups().isEmpty());
     return ", everything is served" + (reserves ? " and can fail over" : "");
   }
 
