@@ -30,7 +30,7 @@ enum Recipe {
       return List.of(Event.POWER_LOSS);
     }
 
-    /** The nodes keep their packages. keepalived does not start without its configuration. */
+    // The nodes keep their packages. keepalived does not start without its configuration.
     @Override
     String packagesOfTheBed() {
       return KeepalivedTool.PACKAGES;
