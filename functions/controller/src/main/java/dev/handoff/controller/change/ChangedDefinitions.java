@@ -57,9 +57,23 @@ public final class ChangedDefinitions {
                 earlier.probes().contains(name)
                     || before.spec().probes().stream().noneMatch(old -> old.name().equals(name)))
             .toList();
-    return RuntimeConstraints.end(next, Ending.NEW_ADDRESS, c -> hasNewAddress(c, before, next))
+    ClusterRecord forgiven = withoutFailuresOf(next, servicesOnlyWatchedSoFar(before, next));
+    return RuntimeConstraints.end(forgiven, Ending.NEW_ADDRESS, c -> hasNewAddress(c, before, next))
         .withPending(new PendingChanges(services, probes))
         .withEachGroup(group -> withNewAddresses(before, next, group, now));
+  }
+
+  /**
+   * Returns the services of the groups that a spec makes managed for the first time. Another tool
+   * has been restarting and moving them, so their failures must not decide the first placement.
+   */
+  private static List<String> servicesOnlyWatchedSoFar(ClusterRecord before, ClusterRecord next) {
+    return before.spec().groups().stream()
+        .filter(group -> !group.isManaged() && before.group(group.name()).isNew())
+        .flatMap(group -> next.spec().group(group.name()).filter(GroupSpec::isManaged).stream())
+        .flatMap(group -> group.services().stream())
+        .map(Service::name)
+        .toList();
   }
 
   private static Stream<Service> services(ClusterSpec spec) {
@@ -146,7 +160,11 @@ public final class ChangedDefinitions {
 
   /** Returns the record in which the services with a new definition have not failed. */
   public static ClusterRecord withoutFormerFailures(ClusterRecord record) {
-    List<String> services = record.pending().services();
+    return withoutFailuresOf(record, record.pending().services())
+        .withPending(new PendingChanges(List.of(), record.pending().probes()));
+  }
+
+  private static ClusterRecord withoutFailuresOf(ClusterRecord record, List<String> services) {
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((_, node) -> {
       Map<String, Failures> failures = new TreeMap<>(node.failures());
@@ -163,7 +181,6 @@ public final class ChangedDefinitions {
         nodes.replaceAll(
             (_, node) -> node.withFitness(group, node.fitness(group).withSetback(null))));
     return RuntimeConstraints.end(record, Ending.NEW_SERVICE, c -> groups.contains(c.group()))
-        .withNodes(nodes)
-        .withPending(new PendingChanges(List.of(), record.pending().probes()));
+        .withNodes(nodes);
   }
 }

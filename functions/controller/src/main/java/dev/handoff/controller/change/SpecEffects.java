@@ -141,7 +141,8 @@ public final class SpecEffects {
   private void ofOwner(String group, @Nullable String owner, @Nullable String node) {
     if (owner == null) {
       if (node != null) {
-        lines.add(group + " starts on " + node);
+        String adoption = before.group(group).isNew() ? ", unless a node serves it already" : "";
+        lines.add(group + " starts on " + node + adoption);
       }
     } else if (node == null) {
       interrupt(

@@ -121,6 +121,21 @@ final class ExternalCheckTest extends ScriptedCluster {
     assertEquals(ResourceReport.State.RUNNING, reportedState("a", "httpd"));
   }
 
+  @Test
+  void itsFailuresUnderAnotherToolDoNotDecideTheFirstPlacement() {
+    String spec = HEAD + ELASTIC + CHECK.replace("10s", "1h");
+    apply(boot(spec + "    managed: false\n"));
+    pass(Duration.ofMinutes(1));
+    fault("a", FaultKind.SERVICE_AILS).run();
+    pass(Duration.ofMinutes(1));
+    assertEquals(1, record().node("a").failures("httpd").count());
+
+    apply(spec);
+    pass(Duration.ofMinutes(1));
+
+    assertAddressAt("a");
+  }
+
   private ResourceReport.State reportedState(String node, String service) {
     return assertInstanceOf(NodeReading.Heard.class, readings().get(node))
         .beat()
