@@ -3,20 +3,21 @@ package dev.handoff.commands.apply;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Service;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.BeatSnapshot;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Waits for the nodes' first reports on the services that an apply brings, and says what is missing
  * on which node. A node learns of a service only from the stored spec, so this follows the apply.
  *
- * @param names the services that the cluster has never run
+ * @param names the services that the cluster has never run, or never on a backup
  */
 record NewServices(ClusterClient cluster, Set<String> names) {
 
@@ -29,30 +30,41 @@ record NewServices(ClusterClient cluster, Set<String> names) {
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private static final String NEXT_STEP =
-      "The spec is stored, and Handoff goes on by itself once this is fixed. Until then, do not"
-          + " count on a failover.\nCorrect the spec, or repair the nodes; 'sudo handoff-beacon check' on a node shows all that it lacks.";
+      """
+      The spec is stored, but do not count on a failover until this is fixed.
+      Correct the spec, or repair the nodes; 'sudo handoff-beacon check' shows what a node lacks.
+      Handoff then goes on by itself. If a start has failed, also run 'handoff cleanup GROUP'.\
+      """;
 
   /** Returns the new services of a spec. Call this before the spec is applied. */
   static NewServices find(ClusterClient cluster, ClusterSpec spec) {
-    Set<String> names = new HashSet<>();
-    spec.groups().forEach(group -> group.services().forEach(service -> names.add(service.name())));
+    List<Service> services =
+        spec.groups().stream().flatMap(group -> group.services().stream()).toList();
     try {
       ClusterRecord record = cluster.record();
-      names.removeIf(name -> hasRun(record, name));
+      services = services.stream().filter(service -> !hasRun(record, service)).toList();
     } catch (ClusterClientException e) {
-      // A refusal means that this is the first spec. After any other error, nothing is known to be
-      // new.
-      names.removeIf(_ -> !e.isRefused());
+      // A refusal means that this is the first spec. After another error, none is known to be new.
+      services = e.isRefused() ? services : List.of();
     }
-    return new NewServices(cluster, names);
+    return new NewServices(
+        cluster, services.stream().map(Service::name).collect(Collectors.toSet()));
   }
 
-  private static boolean hasRun(ClusterRecord record, String service) {
+  /** Returns whether a service has run, and this definition brings it to no further node. */
+  private static boolean hasRun(ClusterRecord record, Service service) {
+    String name = service.name();
     return !record.isReplacedByApply()
-        && !record.unproven().isAdded(service)
-        && record.spec().groupsOf(service).stream()
+        && !record.unproven().isAdded(name)
+        && record.spec().groupsOf(name).stream()
+            .filter(group ->
+                group.services().stream()
+                    .anyMatch(live ->
+                        live.name().equals(name)
+                            && (live.runs() == service.runs()
+                                || live.runs() == Service.Runs.EVERYWHERE)))
             .map(group -> record.group(group.name()))
-            .anyMatch(group -> !group.isNew() && !group.awaitingInspection().contains(service));
+            .anyMatch(group -> !group.isNew() && !group.awaitingInspection().contains(name));
   }
 
   /**

@@ -103,10 +103,11 @@ final class ServiceFindings {
     }
     // Without this warning, the node has made the check, and the new definition has failed it.
     boolean cannotCheck = findWarning(WarningKind.CHECK_UNAVAILABLE, report).isPresent();
+    boolean isAdded = record.unproven().isAdded(service.name());
+    boolean cannotWork =
+        isStartedByHandoff(group, service) ? cannotCheck || isAdded : cannotCheck && isAdded;
     boolean blocks =
-        isStartedByHandoff(group, service)
-            && (cannotCheck || record.unproven().isAdded(service.name()))
-            && (service.runs() == Service.Runs.ACTIVE || !isForbidden(group, report));
+        cannotWork && (service.runs() == Service.Runs.ACTIVE || !isForbidden(group, report));
     String verb = cannotCheck ? "cannot be checked" : "has not passed";
     (blocks ? errors : warnings)
         .add("%s %s on %s: %s".formatted(service.name(), verb, report.node(), report.detail()));

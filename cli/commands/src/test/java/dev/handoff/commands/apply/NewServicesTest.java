@@ -123,6 +123,15 @@ final class NewServicesTest {
   }
 
   @Test
+  void aServiceThatBeginsToRunOnTheBackupCountsAsNew() throws Exception {
+    String exclusive = SPEC.replace(", runs: everywhere", "");
+    cluster.report("node-b", new ResourceReport("proxy", State.STOPPED, 0, null));
+    applyFirst(exclusive);
+
+    assertEquals(Set.of("proxy"), NewServices.find(client, read(SPEC)).names());
+  }
+
+  @Test
   void aServiceThatHasRunDoesNotFailALaterApply() throws Exception {
     applyFirst(SPEC);
     cluster.report("node-b", UNINSPECTED);
