@@ -83,6 +83,27 @@ final class TrackedScriptTest {
     assertEquals(isFollowed, Samples.spec(importScript(script, 0, "")).followedBy("v").isPresent());
   }
 
+  @Test
+  void aWeightedCheckBesideAnUnweightedOneOnlyRanksTheNodes() throws IOException {
+    String conf =
+        """
+        vrrp_script fault { script /etc/fault.sh }
+        vrrp_script rank {
+          script /etc/rank.sh
+          weight -20
+        }
+        vrrp_instance v {
+          virtual_ipaddress { 10.0.0.5/24 }
+          track_script {
+            fault
+            rank
+          }
+        }
+        """;
+
+    assertEquals(1, Samples.spec(importConf(conf)).probes().size());
+  }
+
   private Imported importScript(String script, int weight, String notify) throws IOException {
     Files.writeString(folder.resolve("alive.sh"), script);
     String conf =
@@ -98,6 +119,10 @@ final class TrackedScriptTest {
         }
         """
             .formatted(weight, notify);
+    return importConf(conf);
+  }
+
+  private Imported importConf(String conf) throws IOException {
     Path file = Files.writeString(folder.resolve("k.conf"), conf);
     return (Imported) new Importer(file.toString(), "spec", null).read(file);
   }
