@@ -81,9 +81,12 @@ record NewServices(ClusterClient cluster, Set<String> names) {
     try {
       found = awaitReports(time);
     } catch (ClusterClientException e) {
-      // The spec is applied, so a failed read must not look like a failed apply.
-      warnings.accept(
-          "it is not known whether the nodes can run the new services: " + e.getMessage());
+      // The spec is applied, so a failed read must not look like a failed apply. A refusal means
+      // that the cluster does not exist, so there is nothing to report on.
+      if (!e.isRefused()) {
+        warnings.accept(
+            "it is not known whether the nodes can run the new services: " + e.getMessage());
+      }
       return;
     }
     found.warnings().forEach(warnings);
