@@ -165,7 +165,7 @@ public final class LoopHarness {
   void remove(String name) {
     Fake fake = service(name);
     fake.runs = false;
-    fake.down = new TaskResult.Failed("10.0.0.9 is on no interface", true);
+    fake.down = new TaskResult.Failed("10.0.0.9 is on no interface", TaskResult.Recovery.RESTORE);
     feed(new Event.WentDown(fake.instance));
   }
 

@@ -103,7 +103,7 @@ class RecoveryTest {
     assertEquals("start web, kill web, stop web", world.steps());
     assertEquals("FAILED 1", world.progress());
     assertEquals(
-        "did not start within 10s (still starting? raise start-timeout)",
+        "still starting after its start-timeout of 10s",
         world.report("web").detail());
   }
 
@@ -117,7 +117,7 @@ class RecoveryTest {
 
     assertEquals("FAILED 1", world.progress());
     assertEquals(
-        "not up within 10s (still starting? raise start-timeout): status 500 at http://127.0.0.1/",
+        "not up within its start-timeout of 10s: status 500 at http://127.0.0.1/",
         world.report("web").detail());
   }
 
@@ -223,7 +223,7 @@ class RecoveryTest {
 
     assertEquals(1, world.report("web").failures());
     assertEquals(
-        "not up within 10s (still starting? raise start-timeout): status 500 at http://127.0.0.1/",
+        "not up within its start-timeout of 10s: status 500 at http://127.0.0.1/",
         world.savedFailures("web").last());
   }
 

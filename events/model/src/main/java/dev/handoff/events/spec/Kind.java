@@ -1,5 +1,6 @@
 package dev.handoff.events.spec;
 
+import java.time.Duration;
 import dev.handoff.events.json.OmittedIfFalse;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,12 @@ public sealed interface Kind {
 
   /** A systemd unit. */
   record Systemd(String unit) implements Kind {
+    /**
+     * How long a unit that is still starting after its {@code start-timeout} is left to finish,
+     * counted from the beginning of the start. It equals the limit of {@code mariadb.service}.
+     */
+    public static final Duration LONGEST_START = Duration.ofMinutes(15);
+
     private static final Pattern TYPE =
         Pattern.compile(
             "\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)$");

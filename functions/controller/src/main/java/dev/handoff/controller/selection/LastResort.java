@@ -1,5 +1,9 @@
 package dev.handoff.controller.selection;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import dev.handoff.controller.record.Fitness;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -60,6 +64,8 @@ final class LastResort {
       // older, so they expire first. That is no reason to interrupt the group once more.
       if (hasRecovered(record, group, verdicts, now)) {
         current = overlooking(current, group, owners(record, group, verdicts));
+      } else if (isFinishingASlowStart(record, group, verdicts)) {
+        current = barRecentFailedStarts(current, group, now);
       }
     }
     for (Optional<ClusterRecord> better = better(current, verdicts, now);
@@ -92,6 +98,45 @@ final class LastResort {
             .noneMatch(name ->
                 record.node(owner).failures(name).isRecent(now)
                     || record.unproven().ranNowhere(name));
+  }
+
+  /**
+   * Returns whether the services that have failed too often on the owner are units that are starting
+   * there, or have just started.
+   */
+  private static boolean isFinishingASlowStart(
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
+    String owner = owner(record, group);
+    Beat beat = owner == null ? null : heard(verdicts, owner).orElse(null);
+    if (beat == null) {
+      return false;
+    }
+    List<Service> failed = givenUp(record, group, beat.node()).toList();
+    return !failed.isEmpty()
+        && failed.stream().allMatch(service -> service.kind() instanceof Kind.Systemd)
+        && new ReportedState(beat, group)
+            .reports(failed)
+            .allMatch(report -> report.state() == State.STARTING || report.state() == State.RUNNING);
+  }
+
+  /**
+   * Returns the record in which a recent failed start bars its node even if it has expired. If the
+   * expiry moved the group, a start that outlasts {@code failure-timeout} would be aborted on each
+   * node in turn.
+   */
+  private static ClusterRecord barRecentFailedStarts(
+      ClusterRecord record, GroupSpec group, Instant now) {
+    Duration wait = group.stopTime().plus(Kind.Systemd.LONGEST_START).plus(Failures.STABLE);
+    List<RuntimeConstraint> bans = new ArrayList<>();
+    record.nodes().forEach((name, node) -> {
+      Fitness.Setback setback = node.fitness(group.name()).setback();
+      if (setback != null
+          && now.isBefore(setback.at().plus(wait))
+          && givenUp(record, group, name).findAny().isEmpty()) {
+        bans.add(new RuntimeConstraint(group.name(), name, RuntimeConstraint.Kind.START_FAILED, setback.at().plus(wait)));
+      }
+    });
+    return RuntimeConstraints.add(record, bans.stream());
   }
 
   /** Returns a record that overlooks the failures of one more group, if more can run then. */

@@ -1,5 +1,10 @@
 package dev.handoff.beacon.host.systemd;
 
+import dev.handoff.beacon.loop.message.TaskResult.Recovery;
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import dev.handoff.beacon.host.driver.Advice;
 import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.exec.Task;
@@ -24,6 +29,9 @@ public final class SystemdDriver implements ServiceDriver {
 
   private static final TaskResult RESTARTING =
       new TaskResult.Unknown("is being restarted outside the cluster");
+
+  /** How often the state of a unit is read while its start is overdue. */
+  private static final Duration OVERDUE_POLL = Duration.ofSeconds(2);
 
   /** State of a running unit. */
   private record Run(String unit, UnitWatch watch, PlannedRestart restart) {}
@@ -163,13 +171,43 @@ public final class SystemdDriver implements ServiceDriver {
     String unit = unit(service);
     units.flags().allow(unit);
     restoreTriggers(unit, task);
-    TaskResult started = systemctl.run(task, unit, "start");
+    TaskResult started = runStartJob(service, task);
     if (started instanceof TaskResult.Ok) {
       watch(service, task);
       return started;
     }
     String reason = Systemctl.loggedReason(systemctl.show(unit, task).unit());
     return reason.isEmpty() ? started : new TaskResult.Failed("did not start: " + reason);
+  }
+
+  /**
+   * Runs {@code systemctl start}, which waits for a start that is already under way. After the
+   * start timeout it gives up on a unit that is stopping, for example because systemd's own limit
+   * has ended the start. Such a stop may hang, and would keep the job open.
+   */
+  private TaskResult runStartJob(Service service, Task task) throws InterruptedException {
+    Task job = new Task(0);
+    task.onKill(job::kill);
+    CountDownLatch ended = new CountDownLatch(1);
+    Task.inBackground(() -> {
+      Duration pause = service.startTimeout();
+      while (!ended.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (systemctl.show(unit(service), new Task(0)).unit().isDeactivating()) {
+          job.kill();
+        }
+        pause = OVERDUE_POLL;
+      }
+    });
+    try {
+      TaskResult result = systemctl.run(job, unit(service), "start");
+      return job.isKilled() && !task.isKilled()
+          ? new TaskResult.Failed(
+              "did not start within its start-timeout of %s, and systemd is stopping it"
+                  .formatted(Durations.format(service.startTimeout())))
+          : result;
+    } finally {
+      ended.countDown();
+    }
   }
 
   /**
@@ -288,7 +326,7 @@ public final class SystemdDriver implements ServiceDriver {
     boolean planned = isPlannedRestart(service, unit);
     if (!unit.isDown() && hidesCrash(service, unit) && units.flags().takeFailure(unit(service))) {
       String by = unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggers());
-      return new TaskResult.Failed("unit crashed, and " + by + " starts it again");
+      return new TaskResult.Failed("unit crashed, and " + by + " starts it again", recoveryOf(unit));
     }
     if (unit.isActive()) {
       Optional.ofNullable(runs.get(service.name())).ifPresent(run -> run.watch().resume());
@@ -302,7 +340,11 @@ public final class SystemdDriver implements ServiceDriver {
         "unit is "
             + unit.text("ActiveState")
             + (reason.isEmpty() ? "" : ": " + reason)
-            + unit.lastRun());
+            + unit.lastRun(), recoveryOf(unit));
+  }
+
+  private static Recovery recoveryOf(UnitProperties unit) {
+    return unit.isActivating() ? Recovery.AWAIT_START : Recovery.RESTART;
   }
 
   /**

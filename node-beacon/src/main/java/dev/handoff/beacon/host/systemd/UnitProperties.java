@@ -65,6 +65,15 @@ record UnitProperties(Map<String, String> values) {
         || text("ActiveState").equals("refreshing");
   }
 
+  /** Returns whether a start is running, as opposed to the pause before an automatic restart. */
+  boolean isActivating() {
+    return text("ActiveState").equals("activating") && !text("SubState").startsWith("auto-restart");
+  }
+
+  boolean isDeactivating() {
+    return text("ActiveState").equals("deactivating");
+  }
+
   /** Whether a start, a stop or a restart is queued or running. */
   boolean hasJob() {
     return number("Job") != 0;

@@ -15,18 +15,22 @@ public sealed interface TaskResult {
    */
   record Ok(String detail) implements TaskResult {}
 
-  /**
-   * The task ran and failed.
-   *
-   * @param removed another program removed the healthy service. It can be restored while its
-   *     dependents keep running
-   */
-  record Failed(String detail, boolean removed) implements TaskResult {
-
-    /** A failure of the service itself. */
+  /** The task ran and failed. */
+  record Failed(String detail, Recovery recovery) implements TaskResult {
+    /** Creates a failure that needs a restart. */
     public Failed(String detail) {
-      this(detail, false);
+      this(detail, Recovery.RESTART);
     }
+  }
+
+  /** How a service is brought back after a failed check. */
+  enum Recovery {
+    /** It is stopped and started. */
+    RESTART,
+    /** Another program removed it, so it is restored while its dependents keep running. */
+    RESTORE,
+    /** Its supervisor is already starting it, so it is not stopped first. */
+    AWAIT_START
   }
 
   /** The task could not run. This says nothing about the service. */

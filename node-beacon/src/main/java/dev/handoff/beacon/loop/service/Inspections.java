@@ -51,6 +51,9 @@ final class Inspections {
     if (phase instanceof Phase.Broken && !(finding instanceof InspectionResult.IsStopped)) {
       return phase;
     }
+    if (phase instanceof Phase.InTransition && finding instanceof InspectionResult.InTransition) {
+      return phase;
+    }
     if (phase instanceof Phase.Stopped) {
       if (finding instanceof InspectionResult.IsStopped) {
         return phase;
@@ -83,7 +86,7 @@ final class Inspections {
         health.recovered();
         yield stopped;
       }
-      case InspectionResult.InTransition _ -> new Phase.InTransition();
+      case InspectionResult.InTransition _ -> new Phase.InTransition(false);
       case InspectionResult.Unclear f -> unclear(f.detail(), nowNanos);
     };
   }

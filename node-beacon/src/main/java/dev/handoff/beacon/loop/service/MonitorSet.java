@@ -411,8 +411,8 @@ public final class MonitorSet {
     /** Adds the URL or port to a failure. */
     TaskResult withTarget(TaskResult outcome) {
       String target = monitor.check().target();
-      return target != null && outcome instanceof TaskResult.Failed failed && !failed.removed()
-          ? new TaskResult.Failed(failed.detail() + " at " + target)
+      return target != null && outcome instanceof TaskResult.Failed failed && failed.recovery() != TaskResult.Recovery.RESTORE
+          ? new TaskResult.Failed(failed.detail() + " at " + target, failed.recovery())
           : outcome;
     }
 

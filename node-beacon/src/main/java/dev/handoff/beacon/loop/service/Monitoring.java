@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.service;
 
+import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.time.Nanos;
@@ -87,7 +88,7 @@ final class Monitoring {
     }
     Service spec = definition.current();
     String limit = Durations.format(verifying.limit(spec));
-    String detail = "not up within " + limit + Starts.SLOW_START + ": " + health.whyNotUp();
+    String detail = "not up within its start-timeout of " + limit + ": " + health.whyNotUp();
     // Nobody here can restart an external service, so a failed start would never be retried. Its
     // monitors go on, and show when it is back.
     if (Health.isExternal(spec)) {
@@ -126,14 +127,19 @@ final class Monitoring {
     long ranForNanos = nowNanos - running.sinceNanos();
     // A network manager removes the address from the interface. Restarting the whole group would
     // cause a longer outage than adding the address again.
-    if (failure.removed() && health.failures().removed(failure.detail(), ranForNanos)) {
+    if (failure.recovery() == Recovery.RESTORE && health.failures().removed(failure.detail(), ranForNanos)) {
       out.warn("%s: %s, and is put back".formatted(spec.name(), failure.detail()));
       health.monitors().end(out);
       return new Phase.Removed();
     }
-    return health.failed(spec, onFail, failure.detail(), ranForNanos, nowNanos)
-        ? awaitRestart(running, nowNanos, out)
-        : running;
+    if (!health.failed(spec, onFail, failure.detail(), ranForNanos, nowNanos)) {
+      return running;
+    }
+    if (failure.recovery() == Recovery.AWAIT_START) {
+      health.monitors().end(out);
+      return new Phase.InTransition(true);
+    }
+    return awaitRestart(running, nowNanos, out);
   }
 
   /**
@@ -145,7 +151,7 @@ final class Monitoring {
       return broken(out);
     }
     health.monitors().awaitRecovery(nowNanos);
-    return new Phase.Unhealthy(phase.instance());
+    return new Phase.Unhealthy(phase.instance(), phase instanceof Phase.Verifying);
   }
 
   private Phase runningIfAllOk(Phase.Monitored phase, long nowNanos) {

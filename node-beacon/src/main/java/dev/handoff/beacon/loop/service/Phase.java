@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  *             Running → Removed → Launching again, while what depends on it runs on
  *
  * Verifying, Running → Unhealthy → Running again, or Broken when the restart is due
+ * Launching → Launching, overdue, if a unit is still starting at its timeout
  * Launching → Aborting → Broken, if the start takes too long or is no longer wanted
- * Inspecting → InTransition → Launching or Stopping
+ * Inspecting, Running → InTransition → Launching or Stopping
  * Inspecting → Unresponsive → Stopping
  * Stopped, InTransition, Unresponsive → whatever a {@link Recheck} finds
  * </pre>
@@ -93,8 +94,13 @@ sealed interface Phase {
   /** The service is fully stopped. */
   record Stopped() implements Idle {}
 
-  /** The service was found while its supervisor starts or stops it. */
-  record InTransition() implements Idle {}
+  /**
+   * The service was found while its supervisor starts or stops it. A start action waits for a start
+   * that is under way, and does not begin another.
+   *
+   * @param failed whether a monitor has failed because of that, so that its dependents must restart
+   */
+  record InTransition(boolean failed) implements Idle {}
 
   /** The service's inspection timed out. As in Pacemaker, it is stopped before it is started. */
   record Unresponsive() implements Idle {}
@@ -104,8 +110,9 @@ sealed interface Phase {
    *
    * @param disturbed the machine was paused for so long that another program, such as systemd, may
    *     have timed out the start
+   * @param timeouts how often the start timeout has passed during this start
    */
-  record Launching(long task, long deadlineNanos, Purpose purpose, boolean disturbed)
+  record Launching(long task, long deadlineNanos, Purpose purpose, boolean disturbed, int timeouts)
       implements Timed {
 
     /** Why the start action runs. */
@@ -122,7 +129,17 @@ sealed interface Phase {
 
     /** Returns the phase of a start action that begins now. */
     static Launching begin(long task, Purpose purpose, Service spec, long nowNanos) {
-      return new Launching(task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false);
+      return new Launching(task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false, 0);
+    }
+
+    /** Returns a copy that has timed out once more, and continues until a new deadline. */
+    Launching withExtension(long untilNanos) {
+      return new Launching(task, untilNanos, purpose, disturbed, timeouts + 1);
+    }
+
+    /** Returns whether the start has timed out, and is being left to finish. */
+    boolean isOverdue() {
+      return timeouts > 0;
     }
 
     @Override
@@ -134,7 +151,7 @@ sealed interface Phase {
     public Launching without(Pause pause, Service spec) {
       boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
       return new Launching(
-          task, Nanos.after(deadlineNanos, pause.atMostNanos()), purpose, mayHaveRunOut);
+          task, Nanos.after(deadlineNanos, pause.atMostNanos()), purpose, mayHaveRunOut, timeouts);
     }
   }
 
@@ -196,8 +213,9 @@ sealed interface Phase {
    * part, or recover when something that it needs is back.
    *
    * @param instance the start that brought the service up, or the inspection that found it
+   * @param startTimedOut whether its monitors have not passed since its start
    */
-  record Unhealthy(long instance) implements Monitored {}
+  record Unhealthy(long instance, boolean startTimedOut) implements Monitored {}
 
   /** The service has failed and must be stopped before it is started again. */
   record Broken() implements Phase {}
@@ -250,8 +268,8 @@ sealed interface Phase {
   /** Returns whether the service is known not to run as it should. */
   default boolean isOut() {
     return switch (this) {
-      case Unknown _, Inspecting _, Verifying _, Running _, Removed _, InTransition _ -> false;
-      case Unhealthy _ -> false;
+      case Unknown _, Inspecting _, Verifying _, Running _, Removed _, Unhealthy _ -> false;
+      case InTransition p -> p.failed;
       case Launching p -> p.purpose == Launching.Purpose.START;
       case Stopped _, Unresponsive _, Aborting _, Broken _, Stopping _, Stuck _ -> true;
     };
@@ -259,7 +277,7 @@ sealed interface Phase {
 
   /** Returns whether the service has failed or is being stopped, and is not down yet. */
   default boolean isOnItsWayDown() {
-    return isOut() && !(this instanceof Stopped || this instanceof Launching);
+    return isOut() && !(this instanceof Stopped || this instanceof Launching || this instanceof InTransition);
   }
 
   /** Returns whether the service was inspected since the beacon started. */

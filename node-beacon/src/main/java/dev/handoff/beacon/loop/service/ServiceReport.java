@@ -81,7 +81,10 @@ record ServiceReport(
     }
     // The first check after a restart comes before the server listens. The controller may read only
     // this beat, and would give "connection refused" as the reason for the restart.
-    if (phase instanceof Phase.Verifying && health.failures().problem() != null) {
+    // Likewise, a monitor's error must not hide that the start has timed out.
+    boolean hasNotPassed =
+        phase instanceof Phase.Verifying || (phase instanceof Phase.Unhealthy p && p.startTimedOut());
+    if (hasNotPassed && health.failures().problem() != null) {
       return health.failures().problem();
     }
     TaskResult.Failed failure = health.monitors().failure();

@@ -1,5 +1,9 @@
 package dev.handoff.beacon.loop.service;
 
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import dev.handoff.events.spec.Service;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -14,9 +18,6 @@ import dev.handoff.events.text.Durations;
  * returns the service's next {@link Phase}.
  */
 final class Starts {
-
-  /** Follows the description of a start that has timed out. */
-  static final String SLOW_START = " (still starting? raise start-timeout)";
 
   private final Definition definition;
   private final Health health;
@@ -50,7 +51,11 @@ final class Starts {
       if (Health.hasProcess(definition.current()) && health.failures().count() > 0) {
         health.failures().backoff().processRestarted(nowNanos);
       }
-      return monitoring.verify(launching.task(), launching.deadlineNanos(), nowNanos);
+      long deadlineNanos =
+          launching.isOverdue()
+              ? Nanos.after(nowNanos, definition.current().startTimeout())
+              : launching.deadlineNanos();
+      return monitoring.verify(launching.task(), deadlineNanos, nowNanos);
     }
     // The machine is paused during a start, and systemd's own timeout ends it. A failed start
     // would ban a healthy service from this node.
@@ -64,16 +69,36 @@ final class Starts {
     return new Phase.Broken();
   }
 
+  /**
+   * Counts a failed start, which may move the group, and aborts the start unless it is a unit's.
+   *
+   * <p>A unit is left to finish, because a new start would repeat its work, for example a
+   * database's crash recovery. Each further timeout counts too, so that a start that hangs reaches
+   * any {@code migration-threshold}.
+   */
   Phase timedOut(Phase.Launching launching, long nowNanos, Outbox out) {
-    String limit = Durations.format(launching.limit(definition.current()));
+    Service spec = definition.current();
+    Duration limit = launching.limit(spec);
+    countFailure(launching, describeTimeout(limit), nowNanos, out);
+    Duration left = Kind.Systemd.LONGEST_START.minus(limit.multipliedBy(launching.timeouts() + 1L));
+    if (!(spec.kind() instanceof Kind.Systemd) || !left.isPositive()) {
+      return abort(launching, nowNanos, out);
+    }
+    if (!launching.isOverdue()) {
+      out.warn(spec.name() + " is still starting, and is left to finish unless its group moves or stops");
+    }
+    return launching.withExtension(Nanos.after(nowNanos, Collections.min(List.of(limit, left))));
+  }
+
+  private String describeTimeout(Duration limit) {
+    if (!(definition.current().kind() instanceof Kind.InterfaceAddress address)) {
+      return "still starting after its start-timeout of " + Durations.format(limit);
+    }
     // All else that the start of an address waits for has a shorter limit of its own.
     String why =
-        definition.current().kind() instanceof Kind.InterfaceAddress address && !address.loopback()
-            ? ": it waited for the instance metadata to show %s on an interface that has an address of its own"
-                .formatted(address.address())
-            : SLOW_START;
-    countFailure(launching, "did not start within " + limit + why, nowNanos, out);
-    return abort(launching, nowNanos, out);
+        ": it waited for the instance metadata to show %s on an interface that has an address of its own"
+            .formatted(address.address());
+    return "did not start within " + Durations.format(limit) + (address.loopback() ? "" : why);
   }
 
   /** Counts the exit of a process whose monitors have not all passed yet as a failed start. */

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.node;
 
+import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
@@ -395,7 +396,7 @@ final class SimulatedHost {
       return new TaskResult.Unknown("simulated: no permission");
     }
     if (!service.runs) {
-      return new TaskResult.Failed("connection refused", service.expired);
+      return new TaskResult.Failed("connection refused", service.expired ? Recovery.RESTORE : Recovery.RESTART);
     }
     if (service.restarting) {
       return new TaskResult.Unknown("is being restarted outside the cluster");

@@ -67,7 +67,7 @@ class AddressDriverTest {
     CommandRun.run(List.of("ip", "addr", "del", "127.77.0.2/32", "dev", "lo"), new Task(2));
 
     assertEquals(
-        new TaskResult.Failed("127.77.0.2 is on no interface", true),
+        new TaskResult.Failed("127.77.0.2 is on no interface", TaskResult.Recovery.RESTORE),
         driver.check(VIP, new Task(3)));
   }
 
