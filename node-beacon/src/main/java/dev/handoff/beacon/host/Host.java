@@ -307,11 +307,11 @@ public final class Host {
     if (action.isOutsideCheck()) {
       return MonitorRun.fromOutside(action.monitor(), task);
     }
-    TaskResult outcome =
-        MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), task);
+    Task.Work<TaskResult> check =
+        attempt -> MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), attempt);
     return service.kind() instanceof Kind.Systemd
-        ? systemd.review(service, action.monitor(), outcome, task)
-        : outcome;
+        ? systemd.monitor(service, action.monitor(), check, task)
+        : check.run(task);
   }
 
   private Measurement probe(Probe probe, Task task) throws InterruptedException {

@@ -1,5 +1,8 @@
 package dev.handoff.beacon.host.systemd;
 
+import java.util.Map;
+import java.util.HashMap;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +17,9 @@ final class PlannedRestart {
   private final BooleanSupplier installing;
   private @Nullable Long downSince;
   private boolean upgrading;
+
+  /** When the latest passing run of each check began. */
+  private final Map<Monitor.Check, Long> passedAtNanos = new HashMap<>();
 
   /**
    * Starts tracking a running unit.
@@ -56,6 +62,19 @@ final class PlannedRestart {
    */
   synchronized boolean excusesFailedStarts(Service service, long nowNanos) {
     return upgrading && isInTime(service, nowNanos);
+  }
+
+  /** Notes that a check which began at this time has passed. */
+  synchronized void notePass(Monitor.Check check, long beganNanos) {
+    passedAtNanos.put(check, beganNanos);
+  }
+
+  /**
+   * Returns whether a check has passed since the unit last became active. The restart is then over
+   * for that check. A pass of the old process does not count, even while it stops.
+   */
+  synchronized boolean hasPassed(Monitor.Check check, UnitProperties unit) {
+    return unit.isActive() && passedAtNanos.getOrDefault(check, Long.MIN_VALUE) > unit.activeSince();
   }
 
   private boolean isInTime(Service service, long nowNanos) {

@@ -1,5 +1,8 @@
 package dev.handoff.beacon.host.systemd;
 
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ExecutionException;
 import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
@@ -348,23 +351,48 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Adjusts a monitor's result: a failure during a planned restart does not count.
+   * Runs the check of a unit's monitor. During a planned restart, a check that fails or times out
+   * has an unknown result, until it has passed on the new process.
    *
-   * @throws InterruptedException if the thread is interrupted while it waits for {@code systemctl}
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  public TaskResult review(Service service, Monitor monitor, TaskResult outcome, Task task)
+  public TaskResult monitor(Service service, Monitor monitor, Task.Work<TaskResult> check, Task task)
       throws InterruptedException {
+    long beganNanos = System.nanoTime();
+    TaskResult outcome = runWithin(monitor.timeout(), check, task);
     restoreDropIns();
-    boolean expected =
-        outcome instanceof TaskResult.Failed
-            && !(monitor.check() instanceof Monitor.Check.Own)
-            && isPlannedRestart(service, systemctl.show(unit(service), task).unit());
-    if (expected) {
-      return RESTARTING;
+    Run run = runs.get(service.name());
+    if (run != null && outcome instanceof TaskResult.Ok) {
+      run.restart().notePass(monitor.check(), beganNanos);
     }
-    return outcome instanceof TaskResult.Failed && runs.size() > 1
-        ? unlessBoundToAFailure(service, outcome, task)
-        : outcome;
+    if (run == null || !(outcome instanceof TaskResult.Failed)) {
+      return outcome;
+    }
+    if (!(monitor.check() instanceof Monitor.Check.Own)) {
+      UnitProperties unit = systemctl.show(unit(service), task).unit();
+      if (isPlannedRestart(service, unit) && !run.restart().hasPassed(monitor.check(), unit)) {
+        return RESTARTING;
+      }
+      outcome = new TaskResult.Failed(outcome.detail(), recoveryOf(unit));
+    }
+    return runs.size() > 1 ? unlessBoundToAFailure(service, outcome, task) : outcome;
+  }
+
+  /** Runs a check, and fails it at the timeout even if it does not end when it is killed. */
+  private static TaskResult runWithin(Duration timeout, Task.Work<TaskResult> check, Task task)
+      throws InterruptedException {
+    Task attempt = new Task(0);
+    task.onKill(attempt::kill);
+    FutureTask<TaskResult> result = new FutureTask<>(() -> check.run(attempt));
+    Background.run(result);
+    try {
+      return result.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException _) {
+      attempt.kill();
+      return TaskResult.timedOut(timeout);
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    }
   }
 
   /** With {@code BindsTo=}, systemd stops a unit when another one fails. Only that one counts. */

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.message;
 
+import dev.handoff.events.spec.Kind;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Plan;
 import dev.handoff.events.link.LinkEndpoint;
@@ -118,6 +119,17 @@ public sealed interface Action {
 
     private static final String BACKUP = "#backup";
     private static final String BACKUP_CHECK = "#backup-check:";
+
+    /** The time that the host gets to ask systemd about a unit whose check has timed out. */
+    private static final Duration UNIT_QUERY = Duration.ofSeconds(1);
+
+    /**
+     * Returns how long the loop waits for the result. The host itself times out the check of a
+     * unit, because it must then find out whether the unit is being restarted on purpose.
+     */
+    public Duration timeToAnswer() {
+      return service.kind() instanceof Kind.Systemd ? monitor.timeout().plus(UNIT_QUERY) : monitor.timeout();
+    }
 
     /**
      * Returns the name of the service that stands for an outside check, also in the metrics.

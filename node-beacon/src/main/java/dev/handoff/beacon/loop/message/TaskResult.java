@@ -1,5 +1,8 @@
 package dev.handoff.beacon.loop.message;
 
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
+
 /** Result of a monitor, start or stop. Details are human-readable. */
 public sealed interface TaskResult {
 
@@ -7,6 +10,11 @@ public sealed interface TaskResult {
 
   /** Returns the error; on success a warning or an empty string. */
   String detail();
+
+  /** Returns the failure of a check that has not ended within its monitor's timeout. */
+  static TaskResult timedOut(Duration timeout) {
+    return new Failed("no answer within its timeout of " + Durations.format(timeout));
+  }
 
   /**
    * The task succeeded.

@@ -196,7 +196,7 @@ public final class MonitorSet {
     for (Round round : rounds) {
       if (round.task != 0 && nowNanos >= round.deadlineNanos) {
         round.abandon(out);
-        Verdict verdict = conclude(round, round.timedOut(), nowNanos);
+        Verdict verdict = conclude(round, TaskResult.timedOut(round.monitor.timeout()), nowNanos);
         if (verdict != null) {
           late.add(verdict);
         }
@@ -395,9 +395,10 @@ public final class MonitorSet {
       beganNanos = nowNanos;
       hasRun = true;
       disturbed = false;
-      deadlineNanos = Nanos.after(nowNanos, monitor.timeout());
       task = out.nextTask();
-      out.add(new Action.RunMonitor(task, service, monitor));
+      var action = new Action.RunMonitor(task, service, monitor);
+      deadlineNanos = Nanos.after(nowNanos, action.timeToAnswer());
+      out.add(action);
     }
 
     void abandon(Outbox out) {
@@ -414,10 +415,6 @@ public final class MonitorSet {
       return target != null && outcome instanceof TaskResult.Failed failed && failed.recovery() != TaskResult.Recovery.RESTORE
           ? new TaskResult.Failed(failed.detail() + " at " + target, failed.recovery())
           : outcome;
-    }
-
-    TaskResult timedOut() {
-      return new TaskResult.Failed("no answer within " + Durations.format(monitor.timeout()));
     }
   }
 }

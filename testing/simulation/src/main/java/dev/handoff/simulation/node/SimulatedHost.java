@@ -128,6 +128,10 @@ final class SimulatedHost {
     return spec.kind() instanceof Kind.External;
   }
 
+  private static boolean isUnit(Service spec) {
+    return spec.kind() instanceof Kind.Systemd;
+  }
+
   private void answerAtOnce(long task, Event result) {
     Runnable answer = () -> machine.feed(result);
     begin(task, STEP.toNanos(), answer, answer);
@@ -318,12 +322,16 @@ final class SimulatedHost {
     }
     SimulatedService service = service(action.service());
     long task = action.task();
+    Duration timeout = action.monitor().timeout();
     if (service.runs && service.health == Health.MUTE) {
       machine.truth().fails(service.name, true);
       tasks.put(task, () -> {});
+      if (isUnit(action.service())) {
+        var late = new Event.Monitored(task, TaskResult.timedOut(timeout));
+        begin(task, timeout.plus(STEP).toNanos(), () -> machine.feed(late), () -> {});
+      }
       return;
     }
-    Duration timeout = action.monitor().timeout();
     Duration max = SHORT.compareTo(timeout.dividedBy(2)) < 0 ? SHORT : timeout.dividedBy(2);
     begin(
         task,
