@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  *     {@value #MAX_REASON_LENGTH} characters each
  * @param floatingNameServer an address of the cluster that the machine uses as its name server;
  *     null: it uses none
+ * @param kills the latest kill of each service that the beacon has killed recently, at most {@value
+ *     KillReport#MAX_PER_BEAT}
  */
 @RecordBuilder
 public record BeaconReport(
@@ -51,7 +53,7 @@ public record BeaconReport(
     @Nullable Duration shutdownTook,
     List<String> wavering,
     Map<String, String> notPrimary,
-    @Nullable String floatingNameServer)
+    @Nullable String floatingNameServer, List<KillReport> kills)
     implements BeaconReportBuilder.With {
 
   /** Each beat of a replica carries a reason, and the store charges by size. */
@@ -60,7 +62,7 @@ public record BeaconReport(
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
       new BeaconReport(
-          null, null, null, null, null, null, false, false, null, List.of(), Map.of(), null);
+          null, null, null, null, null, null, false, false, null, List.of(), Map.of(), null, List.of());
 
   public BeaconReport {
     version = plain(version);
@@ -69,6 +71,7 @@ public record BeaconReport(
     planRefusal = plain(planRefusal);
     floatingNameServer = plain(floatingNameServer);
     shutdownTook = Beat.plausibleOrNull(shutdownTook);
+    kills = kills.stream().limit(KillReport.MAX_PER_BEAT).toList();
     wavering =
         wavering.stream()
             .limit(Beat.MAX_ELEMENTS)

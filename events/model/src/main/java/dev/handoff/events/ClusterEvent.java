@@ -152,6 +152,20 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
+   * A node has sent SIGKILL to a service that did not stop in time.
+   *
+   * @param reason names the limit that was reached, with its key and value
+   * @param repeated whether the service was killed there less than {@link Incident#QUIET} before
+   */
+  record ResourceKilled(String resource, String node, String reason, boolean repeated)
+      implements ClusterEvent {
+    /** Describes the kill in one line. */
+    public String describe() {
+      return resource + " was killed on " + node + ": " + reason;
+    }
+  }
+
+  /**
    * A manual move or ban expires soon.
    *
    * @param ban whether it keeps the group away from the node; else it is a move that holds it there

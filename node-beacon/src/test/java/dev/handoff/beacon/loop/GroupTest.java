@@ -146,7 +146,7 @@ class GroupTest {
 
     assertEquals("STOP_FAILED 2", world.progress());
     assertEquals(State.FAILED, world.report("web").state());
-    assertEquals("did not stop within 3s", world.report("web").detail());
+    assertEquals("did not stop within its stop-timeout of 3s", world.report("web").detail());
     assertTrue(world.service("db").runs);
   }
 

@@ -79,7 +79,7 @@ public final class JsonReporter implements LabReporter {
           ClusterEvent.StartFailed _,
           ClusterEvent.AddressMoveRefused _,
           ClusterEvent.DriftFound _,
-          ClusterEvent.ResourceRecovered _,
+          ClusterEvent.ResourceRecovered _, ClusterEvent.ResourceKilled _,
           ClusterEvent.WarningRaised _,
           ClusterEvent.WarningCleared _,
           ClusterEvent.UnknownEvent _,

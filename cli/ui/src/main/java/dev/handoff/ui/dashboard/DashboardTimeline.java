@@ -193,6 +193,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.DriftFound h -> group(h.group()).mark(entry, text);
         case ClusterEvent.ResourceFailed h ->
             groupOf(h.resource()).map(this::group).orElse(node(h.node())).mark(entry, text);
+        case ClusterEvent.ResourceKilled h -> node(h.node()).mark(entry, text);
         // A successful restart is too short to draw. The event list shows it.
         case ClusterEvent.ResourceRecovered _ -> {}
         case ClusterEvent.WarningRaised h -> lane(h.warning().group()).mark(entry, text);

@@ -80,6 +80,8 @@ record IncidentExcerpt(List<JournalEntry> entries) {
     return switch (event) {
       case ClusterEvent.ResourceFailed h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
+      case ClusterEvent.ResourceKilled h ->
+ spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.ResourceRecovered h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.WarningRaised h -> h.warning().group();

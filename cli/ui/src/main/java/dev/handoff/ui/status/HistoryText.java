@@ -49,7 +49,7 @@ public final class HistoryText {
           ClusterEvent.WarningCleared _,
           ClusterEvent.ResourceRecovered _ ->
           Mark.HEALTHY;
-      case ClusterEvent.UnknownEvent _ -> Mark.WARNING;
+      case ClusterEvent.UnknownEvent _, ClusterEvent.ResourceKilled _ -> Mark.WARNING;
       case ClusterEvent.MemberChanged h ->
           h.change() == ClusterEvent.MemberChanged.Change.UNFIT ? Mark.WARNING : Mark.NONE;
       case ClusterEvent.HandoverBegun _ -> Mark.MOVING;

@@ -40,6 +40,7 @@ public final class JournalMessages {
       case ClusterEvent.ResourceFailed h ->
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
       case ClusterEvent.ResourceRecovered h -> recovered(h);
+      case ClusterEvent.ResourceKilled h -> h.describe();
       case ClusterEvent.WarningRaised h -> "warning: " + h.warning().describe();
       case ClusterEvent.UnknownEvent h -> h.describe();
       case ClusterEvent.WarningCleared h -> "warning cleared: " + h.warning().title();

@@ -38,6 +38,7 @@ final class AlertText {
    * @param subject the subject, not shortened
    * @param opening what clients get now; empty: not known
    * @param now the lines that describe the current state
+   * @param kills the services that were killed during the incident, one per line
    * @param record knows the changes of the spec that may be the cause
    */
   static String of(
@@ -45,7 +46,7 @@ final class AlertText {
       JournalEntry entry,
       String subject,
       String opening,
-      List<String> now,
+      List<String> now, List<String> kills,
       ClusterRecord record) {
     AlertText text = new AlertText();
     text.lines.add(subject);
@@ -55,6 +56,8 @@ final class AlertText {
       text.paragraph(recurrence(entry));
     }
     text.section("Why", news.why());
+    text.section("Killed by Handoff", kills);
+    text.paragraph(kills.isEmpty() ? "" : FailureAlerts.AFTER_A_KILL);
     LatestApply apply = record.alerting().latestApply();
     if (entry.details() instanceof ClusterEvent.WarningRaised raised
         && raised.warning().kind() == WarningKind.NEVER_PASSED) {

@@ -1,5 +1,7 @@
 package dev.handoff.controller.alert;
 
+import java.util.ArrayList;
+import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.warning.Flapping;
@@ -76,9 +78,27 @@ public final class Alerts {
         entry.id(),
         entry.cluster(),
         subject.fitted(),
-        AlertText.of(content, entry, subject.whole(), opening, now, record),
+        AlertText.of(content, entry, subject.whole(), opening, now, killsDuringIncident(entry, record, content), record),
         Json.write(message(entry, content, subject.fitted())),
         attributes(entry, content));
+  }
+
+  /** Describes the kills of the alert's services since its incident began, one per line. */
+  private static List<String> killsDuringIncident(
+      JournalEntry entry, ClusterRecord record, AlertContent content) {
+    Incident incident = entry.incident();
+    if (incident == null) {
+      return List.of();
+    }
+    List<GroupSpec> groups = groups(record, entry, content);
+    List<String> lines = new ArrayList<>();
+    record.nodes().forEach((name, node) ->
+        node.kills().stream()
+            .filter(kill -> !kill.at().isBefore(incident.since()) && !kill.at().isAfter(entry.at()))
+            .map(NodeRecord.Kill::report)
+            .filter(kill -> groups.stream().anyMatch(g -> g.resource(kill.resource()).isPresent()))
+            .forEach(kill -> lines.add(kill.resource() + " on " + name + ": " + kill.reason())));
+    return lines;
   }
 
   /** Returns the groups whose clients an alert is about. */
@@ -88,6 +108,7 @@ public final class Alerts {
         switch (entry.details()) {
           case ClusterEvent.ResourceFailed failed -> failed.resource();
           case ClusterEvent.ResourceRecovered recovered -> recovered.resource();
+          case ClusterEvent.ResourceKilled killed -> killed.resource();
           default -> content.group();
         };
     if (entry.details() instanceof ClusterEvent.ClusterDestroyed) {
@@ -242,6 +263,7 @@ public final class Alerts {
       case ClusterEvent.DriftFound h -> FailureAlerts.drifted(h);
       case ClusterEvent.ResourceFailed h -> FailureAlerts.failed(h);
       case ClusterEvent.ResourceRecovered h -> FailureAlerts.recovered(h);
+      case ClusterEvent.ResourceKilled h -> FailureAlerts.killed(entry, h);
       case ClusterEvent.MemberChanged h -> PoolAlerts.of(entry, h);
       case ClusterEvent.NodeUnreachable h -> ClusterAlerts.unreachable(entry, h);
       case ClusterEvent.NodeReturned h -> ClusterAlerts.returned(entry, h);

@@ -1,5 +1,6 @@
 package dev.handoff.controller.alert;
 
+import dev.handoff.events.JournalEntry;
 import static dev.handoff.events.text.TimeText.span;
 
 import dev.handoff.events.ClusterEvent;
@@ -16,6 +17,10 @@ final class FailureAlerts {
 
   private static final String MAY_RUN_TWICE =
       "Handoff does not stop it either. If the group moves to another node, the service may therefore run on both.";
+
+  /** What a kill means for the operator. */
+  static final String AFTER_A_KILL =
+      "A killed service cannot finish its requests or write its data. If it was only slow to stop, raise its stop-timeout.";
 
   private FailureAlerts() {}
 
@@ -88,6 +93,23 @@ final class FailureAlerts {
                 "after the fix: clears the failure"))
         .withGroupAndNode(null, failed.node())
         .withWhy(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
+  }
+
+  /**
+   * Reports a kill that is no part of a restart or a handover, whose own alert would name it. A
+   * service that is killed again and again causes one alert.
+   */
+  static @Nullable AlertContent killed(JournalEntry entry, ClusterEvent.ResourceKilled killed) {
+    if (entry.incident() != null || killed.repeated()) {
+      return null;
+    }
+    return AlertContent.of(
+            Severity.WARNING,
+            killed.resource() + " was killed on " + killed.node(),
+            AFTER_A_KILL,
+            new SuggestedCommand("history", "shows why it was stopped"))
+        .withGroupAndNode(null, killed.node())
+        .withWhy(List.of(killed.reason()));
   }
 
   static AlertContent recovered(ClusterEvent.ResourceRecovered recovered) {

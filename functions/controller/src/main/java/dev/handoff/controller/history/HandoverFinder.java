@@ -82,7 +82,7 @@ public final class HandoverFinder {
           ClusterEvent.PrimaryChanged _,
           ClusterEvent.NodeShutDown _,
           ClusterEvent.ResourceFailed _,
-          ClusterEvent.ResourceRecovered _,
+          ClusterEvent.ResourceRecovered _, ClusterEvent.ResourceKilled _,
           ClusterEvent.WarningRaised _,
           ClusterEvent.WarningCleared _,
           ClusterEvent.UnknownEvent _,

@@ -1,5 +1,8 @@
 package dev.handoff.controller.liveness;
 
+import dev.handoff.events.KillReport;
+import dev.handoff.controller.record.NodeRecord.Kill;
+import dev.handoff.events.Incident;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.Incidents;
@@ -197,6 +200,7 @@ public final class NodeStatusUpdate {
             .withPresence(presence)
             .withLastBeat(newest)
             .withFailures(failures(failures, beat))
+            .withKills(journalKills(known, beat))
             .withSelfFenced(selfFenced)
             .withDoubtedBeat(doubtedBeat(known, beat));
     next = newBoot ? next.withFitnessOfNewBoot() : next;
@@ -219,6 +223,41 @@ public final class NodeStatusUpdate {
     return before != null
         && !before.isOf(beat.boot(), beat.sequence())
         && record.incident(Incidents.ofNode(beat.node())).isPresent();
+  }
+
+  /** Adds an event for each new kill in a beat, and returns the kills to keep, the newest first. */
+  private List<Kill> journalKills(NodeRecord known, Beat beat) {
+    List<KillReport> reported = beat.beacon().kills();
+    List<Kill> recent =
+        known.kills().stream().filter(kill -> now.isBefore(kill.at().plus(Incident.QUIET))).toList();
+    List<Kill> next = new ArrayList<>();
+    for (KillReport report : reported) {
+      Optional<Kill> seen = known.kills().stream().filter(k -> k.report().equals(report)).findAny();
+      next.add(seen.orElse(new Kill(report, now)));
+      // The kills in a node's first beat belong to a former cluster of the same name.
+      if (seen.isEmpty() && known.lastBeat() != null) {
+        boolean repeated = recent.stream().anyMatch(kill -> kill.isOf(report.resource()));
+        addBeforeRecovery(
+            new ClusterEvent.ResourceKilled(report.resource(), beat.node(), report.reason(), repeated));
+      }
+    }
+    // A node forgets its kills when it reboots, perhaps before the alert of the failover is sent.
+    recent.stream()
+        .filter(kill -> reported.stream().map(KillReport::resource).noneMatch(kill::isOf))
+        .limit(KillReport.MAX_PER_BEAT - next.size())
+        .forEach(next::add);
+    return next;
+  }
+
+  /** Adds a kill before any recovery that the same beat reports, so that it joins that incident. */
+  private void addBeforeRecovery(ClusterEvent.ResourceKilled killed) {
+    long earlier =
+        events.stream()
+            .takeWhile(event ->
+                !(event instanceof ClusterEvent.ResourceRecovered recovered
+                    && recovered.node().equals(killed.node())))
+            .count();
+    events.add((int) earlier, killed);
   }
 
   private Map<String, Failures> failures(Map<String, Failures> known, Beat beat) {

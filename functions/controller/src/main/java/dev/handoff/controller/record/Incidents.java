@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import java.util.stream.Stream;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
@@ -157,6 +158,7 @@ public final class Incidents {
       case ClusterEvent.ResourceFailed h ->
           part(ofResource(h.resource(), h.node()), awaitsRecovery(h) ? Role.BEGINS : Role.GOES_ON);
       case ClusterEvent.ResourceRecovered h -> part(ofResource(h.resource(), h.node()), Role.ENDS);
+      case ClusterEvent.ResourceKilled h -> partOfKill(record, h);
       case ClusterEvent.ConstraintExpiring h ->
           part(ofConstraint(h.group(), h.node(), h.until()), Role.BEGINS);
       case ClusterEvent.WarningRaised h -> part(WARNING + " " + h.warning().key(), Role.BEGINS);
@@ -174,6 +176,16 @@ public final class Incidents {
 
   private static Optional<Part> part(String about, Role role) {
     return Optional.of(new Part(about, role));
+  }
+
+  /** Returns the open restart or handover to which a kill belongs; empty if there is none. */
+  private static Optional<Part> partOfKill(ClusterRecord record, ClusterEvent.ResourceKilled kill) {
+    return Stream.concat(
+            Stream.of(ofResource(kill.resource(), kill.node())),
+            record.spec().groupsOf(kill.resource()).stream().map(group -> ofGroup(group.name())))
+        .filter(about -> record.incident(about).isPresent())
+        .findFirst()
+        .flatMap(about -> part(about, Role.GOES_ON));
   }
 
   /** The end of a hold does not end the outage of a group. */

@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.KillReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param fitnessByGroup what this boot has shown for each group, by the name of the group
  * @param doubtedBeat its last beat, if that is from before a hold of the cluster, or was old when a
  *     peer came back from a reboot; {@link #UNREAD}: not known yet; otherwise null
+ * @param kills the journaled kills that the node still reports, or that an alert may still name
  */
 @RecordBuilder
 public record NodeRecord(
@@ -47,7 +49,7 @@ public record NodeRecord(
     @Nullable FormerPlans formerPlans,
     @Nullable SelfFenced selfFenced,
     Map<String, Fitness> fitnessByGroup,
-    @Nullable BeatId doubtedBeat)
+    @Nullable BeatId doubtedBeat, List<Kill> kills)
     implements NodeRecordBuilder.With {
 
   /** A beat is assumed to be at most two reboots late. */
@@ -63,6 +65,7 @@ public record NodeRecord(
   public NodeRecord {
     failures = SortedCopy.of(failures);
     endedBoots = List.copyOf(endedBoots);
+    kills = List.copyOf(kills);
     probes = SortedCopy.of(probes);
     passedProbes = List.copyOf(passedProbes);
     if (fitnessByGroup.containsValue(Fitness.NONE)) {
@@ -80,7 +83,7 @@ public record NodeRecord(
       Map<String, Failures> failures) {
     this(
         presence, standby, lastBeat, failures, List.of(), Map.of(), List.of(), null, null, Map.of(),
-        null);
+        null, List.of());
   }
 
   public Failures failures(String resource) {
@@ -179,6 +182,17 @@ public record NodeRecord(
       case UNREACHABLE, SHUT_DOWN -> true;
       case NEVER_SEEN, ONLINE -> false;
     };
+  }
+
+  /**
+   * A kill that is in the journal.
+   *
+   * @param at when an evaluation first saw it, by the controller's clock
+   */
+  public record Kill(KillReport report, Instant at) {
+    public boolean isOf(String service) {
+      return report.resource().equals(service);
+    }
   }
 
   /** The node's state at the last evaluation. */

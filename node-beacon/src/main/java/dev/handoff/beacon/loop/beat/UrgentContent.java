@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.beat;
 
+import dev.handoff.events.KillReport;
 import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.events.BeaconReport;
 import dev.handoff.events.GroupReport;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param own what the node reports about itself
  * @param checks what new monitors and outside checks have found. It says something about a spec or
  *     a peer, so a node in failsafe must not give up its groups because of it
+ * @param kills the services that were killed. A kill is journaled at once, but moves no group
  * @param silences unreachable peers, by node
  */
 public record UrgentContent(
@@ -42,6 +44,7 @@ public record UrgentContent(
     Set<String> ready,
     Own own,
     Checks checks,
+    List<KillReport> kills,
     Map<String, Silence> silences,
     @Nullable LinkReport link) {
 
@@ -51,14 +54,14 @@ public record UrgentContent(
   /** The state before the first report. */
   static final UrgentContent NOTHING =
       new UrgentContent(
-          "", Map.of(), Map.of(), Set.of(), Own.NOTHING, Checks.NOTHING, Map.of(), null);
+          "", Map.of(), Map.of(), Set.of(), Own.NOTHING, Checks.NOTHING, List.of(), Map.of(), null);
 
   /** The state of the beacon, and the values of its probes. */
   record Own(BeaconReport beacon, Map<String, String> attributes) {
     static final Own NOTHING = new Own(BeaconReport.EMPTY, Map.of());
 
     static Own of(Status status) {
-      return new Own(status.beacon(), status.attributes());
+      return new Own(status.beacon().withKills(List.of()), status.attributes());
     }
   }
 
@@ -99,6 +102,7 @@ public record UrgentContent(
   public UrgentContent {
     settled = SortedCopy.of(settled);
     failures = SortedCopy.of(failures);
+    kills = List.copyOf(kills);
     ready = Set.copyOf(ready);
     silences = SortedCopy.of(silences);
   }
@@ -114,6 +118,7 @@ public record UrgentContent(
         ready,
         Own.of(status),
         Checks.of(status),
+ status.beacon().kills(),
         status.missed().stream()
             .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))),
         status.link());
@@ -132,6 +137,7 @@ public record UrgentContent(
         || !reported.ready.containsAll(ready)
         || !Objects.equals(link, reported.link)
         || !own.equals(reported.own)
+        || !reported.kills.containsAll(kills)
         || !checks.equals(reported.checks);
   }
 

@@ -1,5 +1,7 @@
 package dev.handoff.beacon.loop.lease;
 
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.SavedLease;
@@ -138,9 +140,10 @@ public final class SelfFencingGuard {
     List<ServiceMachine> killed = mayRun().stream().filter(ServiceMachine::endsBySignal).toList();
     if (!killed.isEmpty()) {
       List<Service> services = killed.stream().map(ServiceMachine::spec).toList();
-      out.error(
-          "the lease has ended: killing what is left of "
-              + String.join(", ", services.stream().map(Service::name).toList()));
+      String reason =
+          "self-fencing had not stopped it within the beat.timeout of "
+              + Durations.format(Duration.ofNanos(timeoutNanos));
+      services.forEach(service -> registry.kills().add(service.name(), reason, nowNanos, out));
       out.add(new Action.KillServices(services));
       killed.forEach(machine -> machine.killedAtLeaseEnd(nowNanos, out));
     }

@@ -42,12 +42,12 @@ public final class ServiceMachine {
   /** The instance that its supervisor has reported down, until the monitors take over; or zero. */
   private long reportedDown;
 
-  ServiceMachine(Service spec, FailureRecord record, long nowNanos) {
+  ServiceMachine(Service spec, FailureRecord record, Kills kills, long nowNanos) {
     definition = new Definition(spec);
     health = new Health(record);
     monitoring = new Monitoring(definition, health);
     starts = new Starts(definition, health, recheck, monitoring);
-    stops = new Stops(definition, health, recheck);
+    stops = new Stops(definition, health, recheck, kills);
     inspections = new Inspections(definition, health, recheck, stops);
     phase = new Phase.Unknown(nowNanos, false);
   }

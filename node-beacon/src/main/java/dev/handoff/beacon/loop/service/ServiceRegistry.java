@@ -49,6 +49,8 @@ public final class ServiceRegistry {
   /** All failures of this boot, including those of services that left the plan. */
   private final Map<String, FailureRecord> records;
 
+  private final Kills kills = new Kills();
+
   public ServiceRegistry(Map<String, FailureRecord> records) {
     this.records = new HashMap<>(records);
   }
@@ -99,6 +101,7 @@ public final class ServiceRegistry {
 
   /** Takes all steps that are possible now. */
   public void advance(Function<String, Group.Desired> desired, long nowNanos, Outbox out) {
+    kills.removeExpired(nowNanos);
     advanceMachines(nowNanos, out);
     for (Group group : groups) {
       group.advance(desired.apply(group.spec().name()), nowNanos, out);
@@ -148,6 +151,10 @@ public final class ServiceRegistry {
   /** Returns every service, including retired ones. */
   public List<ServiceMachine> all() {
     return all;
+  }
+
+  public Kills kills() {
+    return kills;
   }
 
   public List<Group> groups() {
@@ -261,7 +268,7 @@ public final class ServiceRegistry {
       ServiceMachine machine = machines.getOrDefault(service.name(), spare.remove(service.name()));
       if (machine == null) {
         FailureRecord record = records.getOrDefault(service.name(), FailureRecord.NONE);
-        machine = new ServiceMachine(service, record, nowNanos);
+        machine = new ServiceMachine(service, record, kills, nowNanos);
       } else {
         machine.redefine(service, nowNanos, out);
       }

@@ -20,11 +20,16 @@ final class Stops {
   private final Definition definition;
   private final Health health;
   private final Recheck recheck;
+  private final Kills kills;
 
-  Stops(Definition definition, Health health, Recheck recheck) {
+  /** Whether the present process has been killed. If it survives, further kills are not reported. */
+  private boolean killReported;
+
+  Stops(Definition definition, Health health, Recheck recheck, Kills kills) {
     this.definition = definition;
     this.health = health;
     this.recheck = recheck;
+    this.kills = kills;
   }
 
   Phase begin(long nowNanos, Outbox out) {
@@ -56,11 +61,18 @@ final class Stops {
       return stuck(stopping.failure(), nowNanos);
     }
     String limit = Durations.format(stopping.limit(definition.current()));
-    return kill(stopping, "did not stop within " + limit, nowNanos, out);
+    String failure = "did not stop within its stop-timeout of " + limit;
+    // For other kinds of service, only the stop action is killed, and the stop fails.
+    if (Health.hasProcess(definition.current()) && !killReported) {
+      killReported = true;
+      kills.add(definition.current().name(), "it " + failure, nowNanos, out);
+    }
+    return kill(stopping, failure, nowNanos, out);
   }
 
   /** Notes that nothing of the service is left, so that a new definition can apply. */
   Phase stopped() {
+    killReported = false;
     health.gone();
     if (definition.applySuccessor()) {
       health.failures().settled();
