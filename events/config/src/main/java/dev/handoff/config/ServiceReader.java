@@ -15,6 +15,12 @@ final class ServiceReader {
   /** Pacemaker's default timeout of an action. */
   static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
+  /**
+   * The default for a service that Handoff starts. An external service keeps the shorter default,
+   * because a longer wait for its first pass would only delay a failover.
+   */
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+
   /** Variables by which loaders, shells and interpreters are made to run other code. */
   private static final Pattern LOADS_CODE =
       Pattern.compile(
@@ -38,7 +44,7 @@ final class ServiceReader {
         name,
         kind,
         watched.checks(),
-        fields.duration("start-timeout", ACTION_TIMEOUT),
+        fields.duration("start-timeout", kind instanceof Kind.External ? ACTION_TIMEOUT : START_TIMEOUT),
         fields.duration("stop-timeout", ACTION_TIMEOUT),
         fields.choice("runs", Service.Runs.ACTIVE),
         fields.optionalInteger("port"),

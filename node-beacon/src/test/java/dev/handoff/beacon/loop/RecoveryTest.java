@@ -89,7 +89,7 @@ class RecoveryTest {
     world.run(Duration.ofSeconds(8));
 
     assertEquals(1, world.report("web").failures());
-    assertEquals("no answer within 2s at http://127.0.0.1/", world.savedFailures("web").last());
+    assertEquals("no answer within its timeout of 2s at http://127.0.0.1/", world.savedFailures("web").last());
   }
 
   @Test

@@ -94,7 +94,7 @@ class HaproxyTest extends SingleNodeCase {
 
     node.sh("systemctl kill --signal=STOP haproxy");
 
-    awaitDetail("no answer within 1");
+    awaitDetail("no answer within its timeout of 1");
     await(Progress.ACTIVE);
     assertEquals(1, failures());
     assertNotEquals(master, node.show("haproxy", "MainPID"));

@@ -1,5 +1,6 @@
 package dev.handoff.events.spec;
 
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -249,6 +250,11 @@ public record GroupSpec(
   /** The longest time that starting the group in order may take. */
   public Duration startTime() {
     return totalTime(Service::startTimeout);
+  }
+
+  /** Names {@link #startTime} for a message, such as {@code the group's total start-timeout of 90s}. */
+  public String describeStartTime() {
+    return "the group's total start-timeout of " + Durations.format(startTime());
   }
 
   /** An external service is neither started nor stopped, and so takes no time. */

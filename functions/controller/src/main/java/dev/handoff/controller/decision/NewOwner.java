@@ -123,7 +123,9 @@ record NewOwner(
             ? !now.isBefore(starting.deadline()) && !mayRetryBeyondDeadline()
             : hasReportedSinceItsTime();
     if (overdue && !new Eligibility(record, group, beat).serves()) {
-      return failed(probation.since(), node + " did not serve it in time");
+      String limit =
+          assignment().phase() instanceof Phase.Starting ? "within " + group.describeStartTime() : "in time";
+      return failed(probation.since(), node + " did not serve it " + limit);
     }
     return new Reachability(record, group, verdicts, now)
         .findingOnOwner()

@@ -288,7 +288,7 @@ public final class Handovers {
         return null; // The fail-count decides.
       }
     }
-    return overdue ? "did not report it started in time" : null;
+    return overdue ? "reported no start within " + c.group().describeStartTime() : null;
   }
 
   private static boolean isServing(HandoverContext c, Assignment now) {

@@ -213,7 +213,16 @@ public final class Serving {
         .filter(service -> keepsFailing(group, record.node(owner).failures(service)))
         .findFirst()
         .map(service ->
-            ServiceStatus.notServed(owner, service + " keeps failing to start on " + owner));
+            ServiceStatus.notServed(owner, describeFailingStart(service, beat)));
+  }
+
+  /** Says why a service is not up. A start that has timed out may still be under way. */
+  private static String describeFailingStart(String service, Beat beat) {
+    return beat.resource(service)
+        .filter(report -> report.state() == ResourceReport.State.STARTING)
+        .map(ResourceReport::detail)
+        .map(detail -> service + " has not started on " + beat.node() + " (" + detail + ")")
+        .orElse(service + " keeps failing to start on " + beat.node());
   }
 
   /** A failed start that is not fatal counts like a crash, so only the page tells them apart. */

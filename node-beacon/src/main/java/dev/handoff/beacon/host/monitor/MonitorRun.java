@@ -140,7 +140,7 @@ public final class MonitorRun {
   /** Classifies a connection error. */
   static TaskResult classify(IOException e, Duration timeout) {
     if (e instanceof SocketTimeoutException) {
-      return new TaskResult.Failed("no answer within " + timeout.toMillis() + "ms");
+      return TaskResult.timedOut(timeout);
     }
     if (e instanceof ConnectException) {
       return new TaskResult.Failed(describe(e));

@@ -87,7 +87,7 @@ class MonitorRunTest {
       run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT);
 
       assertEquals(
-          new TaskResult.Failed("no answer within 100ms"),
+          new TaskResult.Failed("no answer within its timeout of 100ms"),
           fromOutside(server.getLocalPort(), Duration.ofMillis(100)));
     }
   }
@@ -127,7 +127,7 @@ class MonitorRunTest {
       Check check = new Check.Http(local(mute.getLocalPort()));
 
       assertEquals(
-          new TaskResult.Failed("no answer within 400ms"), run(check, Duration.ofMillis(400)));
+          new TaskResult.Failed("no answer within its timeout of 400ms"), run(check, Duration.ofMillis(400)));
     }
   }
 

@@ -19,7 +19,7 @@ final class UsualSpecs {
 
   /** The times and the threshold that init writes for a proxy on both nodes. */
   private static final String PROXY =
-      ", monitor: {tcp: 80, interval: 1s}, stop-timeout: 2s, migration-threshold: 1";
+      ", monitor: {tcp: 80, interval: 1s}, start-timeout: 20s, stop-timeout: 2s, migration-threshold: 1";
 
   private UsualSpecs() {}
 

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.node;
 
+import java.util.Collections;
 import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
@@ -25,6 +26,7 @@ final class SimulatedHost {
 
   private static final Duration STEP = Duration.ofMillis(5);
   private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Duration PROXY_START_TIMEOUT = Duration.ofSeconds(20);
   private static final Duration FLAPS_AFTER = Duration.ofSeconds(20);
 
   /** The beacon watches the main process of a unit, and sees its exit within this time. */
@@ -210,7 +212,7 @@ final class SimulatedHost {
     }
     begin(
         task,
-        random.between(STEP, share(action.service().startTimeout())).toNanos(),
+        random.between(STEP, usualStartTime(action.service())).toNanos(),
         () -> {
           service.starts = false;
           if (service.startFails > 0) {
@@ -231,6 +233,14 @@ final class SimulatedHost {
     if (service.runs) {
       machine.stopping(service.name);
     }
+  }
+
+  /** Returns the longest start without a fault. A longer timeout does not make a program slower. */
+  private static Duration usualStartTime(Service spec) {
+    return share(
+        spec.kind() instanceof Kind.InterfaceAddress
+            ? spec.startTimeout()
+            : Collections.min(List.of(spec.startTimeout(), PROXY_START_TIMEOUT)));
   }
 
   private static Duration share(Duration timeout) {

@@ -112,7 +112,7 @@ class DnsCheckTest {
       Check.Dns check = new Check.Dns("127.0.0.1", silent.getLocalPort(), "www.test", "A", null);
 
       assertEquals(
-          new TaskResult.Failed("no answer within 100ms"),
+          new TaskResult.Failed("no answer within its timeout of 100ms"),
           new DnsCheck(check, new Task(1)).run(Duration.ofMillis(100)));
     }
   }
