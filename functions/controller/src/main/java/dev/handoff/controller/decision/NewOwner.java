@@ -39,9 +39,10 @@ record NewOwner(
    * A failure of the node.
    *
    * @param phrase what went wrong; it names the node
-   * @param isFinding whether the outside check has found it
+   * @param barsNode whether the node is barred as after a failed start. A finding of the outside
+   *     check keeps the group away by itself, and a reboot clears such a bar
    */
-  record Failure(Instant began, String phrase, boolean isFinding) {}
+  record Failure(Instant began, String phrase, boolean barsNode) {}
 
   /** Returns whether a node without a failure has served for long enough, and has been checked. */
   boolean hasPassed() {
@@ -116,7 +117,7 @@ record NewOwner(
       return Optional.empty();
     }
     if (!beat.boot().equals(assignment().ownerBoot())) {
-      return failed(now, node + " rebooted");
+      return Optional.of(new Failure(now, node + " rebooted", false));
     }
     boolean overdue =
         assignment().phase() instanceof Phase.Starting starting
@@ -129,11 +130,11 @@ record NewOwner(
     }
     return new Reachability(record, group, verdicts, now)
         .findingOnOwner()
-        .map(_ -> new Failure(probation.since(), "the outside-check fails on " + node, true));
+        .map(_ -> new Failure(probation.since(), "the outside-check fails on " + node, false));
   }
 
   private static Optional<Failure> failed(Instant began, String phrase) {
-    return Optional.of(new Failure(began, phrase, false));
+    return Optional.of(new Failure(began, phrase, true));
   }
 
   /**

@@ -130,8 +130,7 @@ public record Probations(
   /** Returns the record in which the group avoids a failed node, and no move leads there. */
   private ClusterRecord marked(String node, NewOwner.Failure failure) {
     ClusterRecord next = withoutMovesOn(record, node);
-    // A finding keeps the group away by itself, until a pass of the check clears it.
-    if (failure.isFinding() || record.spec().node(node).isEmpty()) {
+    if (!failure.barsNode() || record.spec().node(node).isEmpty()) {
       return next;
     }
     var setback = new Fitness.Setback(now, failure.phrase(), true);
