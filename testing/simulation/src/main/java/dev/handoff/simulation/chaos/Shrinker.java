@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import java.util.function.BooleanSupplier;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.invariant.Violation;
@@ -15,9 +16,6 @@ import java.util.function.UnaryOperator;
  */
 final class Shrinker {
 
-  /** Maximum number of reruns of a scenario. */
-  private static final int MAX_RUNS = 800;
-
   private static final long SETTLING_NANOS = Duration.ofMinutes(5).toNanos();
   private static final long MIN_FAULT_DURATION_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -25,18 +23,23 @@ final class Shrinker {
   private final Violation violation;
   private final String invariant;
   private ChaosScenario best;
-  private int runs;
+  private final BooleanSupplier hasTimeLeft;
 
-  private Shrinker(Chaos chaos, ChaosScenario scenario, Violation violation) {
+  private Shrinker(Chaos chaos, ChaosScenario scenario, Violation violation, BooleanSupplier hasTimeLeft) {
+    this.hasTimeLeft = hasTimeLeft;
     this.chaos = chaos;
     this.best = scenario;
     this.violation = violation;
     this.invariant = violation.invariant();
   }
 
-  /** Returns the smallest scenario found that violates the same invariant. */
-  static ChaosScenario shrink(Chaos chaos, ChaosScenario scenario, Violation violation) {
-    Shrinker shrinker = new Shrinker(chaos, scenario, violation);
+  /**
+   * Returns the smallest scenario found that violates the same invariant.
+   *
+   * @param hasTimeLeft is asked before each rerun of the scenario
+   */
+  static ChaosScenario shrink(Chaos chaos, ChaosScenario scenario, Violation violation, BooleanSupplier hasTimeLeft) {
+    Shrinker shrinker = new Shrinker(chaos, scenario, violation, hasTimeLeft);
     shrinker.shrink();
     return shrinker.best;
   }
@@ -116,10 +119,9 @@ final class Shrinker {
   }
 
   private boolean tryScene(ChaosScenario smaller) {
-    if (smaller.equals(best) || runs >= MAX_RUNS) {
+    if (smaller.equals(best) || !hasTimeLeft.getAsBoolean()) {
       return false;
     }
-    runs++;
     boolean still =
         chaos.simulate(smaller, false).violations().stream()
             .anyMatch(v -> v.invariant().equals(invariant));

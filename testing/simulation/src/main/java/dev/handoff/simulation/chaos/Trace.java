@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import java.util.function.BooleanSupplier;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -23,9 +24,24 @@ public final class Trace {
 
   private Trace() {}
 
-  /** Shrinks the scenario of a violation, and returns its timeline. */
-  public static List<String> of(Chaos chaos, Result result, Violation violation) {
-    ChaosScenario smallest = Shrinker.shrink(chaos, result.scenario(), violation);
+  /** Names a violation, its seed, and the command that replays it. This runs no simulation. */
+  public static List<String> heading(Result result, Violation violation) {
+    ChaosScenario scenario = result.scenario();
+    return List.of(
+        "BROKEN      " + violation.invariant(),
+        "seed        " + scenario.seed(),
+        "fault model " + scenario.model().key(),
+        "replay      " + replay(scenario.seed(), scenario.provider()),
+        "in full     %s: %s".formatted(time(violation.atNanos()), cut(violation.message())));
+  }
+
+  /**
+   * Shrinks the scenario of a violation, and returns the timeline of the smallest one found.
+   *
+   * @param hasTimeLeft is asked before each attempt to shrink it further
+   */
+  public static List<String> shrink(Chaos chaos, Result result, Violation violation, BooleanSupplier hasTimeLeft) {
+    ChaosScenario smallest = Shrinker.shrink(chaos, result.scenario(), violation, hasTimeLeft);
     Result again = chaos.simulate(smallest, true);
     Violation found =
         again.violations().stream()
@@ -33,11 +49,6 @@ public final class Trace {
             .findFirst()
             .orElse(violation);
     List<String> lines = new ArrayList<>();
-    lines.add("BROKEN      " + violation.invariant());
-    lines.add("seed        " + smallest.seed());
-    lines.add("fault model " + smallest.model().key());
-    lines.add("replay      " + replay(smallest.seed(), smallest.provider()));
-    lines.add("in full     %s: %s".formatted(time(violation.atNanos()), cut(violation.message())));
     lines.add(
         "shrunk to   %d of %d faults: %s"
             .formatted(

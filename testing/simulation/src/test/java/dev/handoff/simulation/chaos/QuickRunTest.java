@@ -43,7 +43,7 @@ class QuickRunTest {
 
     Report report = chaos.run(FIRST, SAMPLE, result -> true);
 
-    assertEquals(List.of(), traces(chaos, report));
+    assertEquals(List.of(), describeViolations(report));
     assertTrue(report.tally().failovers() > 0, "nothing ever moved");
   }
 
@@ -53,7 +53,7 @@ class QuickRunTest {
     Report report = chaos.run(FIRST, seeds, result -> true);
 
     Summary.lines(report).forEach(System.out::println);
-    assertEquals(List.of(), traces(chaos, report));
+    assertEquals(List.of(), describeViolations(report));
     assertTrue(report.tally().failovers() > 0, "nothing ever moved");
     assertEquals(
         Stream.of(FaultKind.values()).filter(kind -> kind.happensAt(provider)).toList(),
@@ -61,11 +61,9 @@ class QuickRunTest {
         "some kind of fault never happened");
   }
 
-  /** Describes only the first failed simulation, which is enough. */
-  private static List<String> traces(Chaos chaos, Report report) {
+  private static List<String> describeViolations(Report report) {
     return report.broken().stream()
-        .limit(1)
-        .flatMap(result -> Trace.of(chaos, result, result.violations().getFirst()).stream())
+        .flatMap(result -> Trace.heading(result, result.violations().getFirst()).stream())
         .toList();
   }
 }

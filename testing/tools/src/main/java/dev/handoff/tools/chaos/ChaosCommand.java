@@ -1,5 +1,7 @@
 package dev.handoff.tools.chaos;
 
+import java.util.function.BooleanSupplier;
+import java.util.ArrayList;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.simulation.chaos.Chaos;
 import dev.handoff.simulation.chaos.ChaosScenario;
@@ -41,6 +43,9 @@ public final class ChaosCommand extends BaseCommand {
 
   private static final int MAX_TRACES = 3;
 
+  /** How long the violations of one seed are shrunk. The rerun in progress is finished. */
+  private static final Duration SHRINK_BUDGET = Duration.ofMinutes(1);
+
   /** Fresh seeds begin below this, so that they are short enough to be typed. */
   private static final long FRESH_SEEDS = 1_000_000_000_000L;
 
@@ -48,7 +53,7 @@ public final class ChaosCommand extends BaseCommand {
       names = "--minutes",
       paramLabel = "N",
       description =
-          "Run simulations for so many minutes. Shrinking a failed one takes additional time.")
+          "Run simulations for so many minutes. Shrinking the failed ones adds up to about three minutes.")
   private @Nullable Double minutes;
 
   @Option(names = "--seeds", paramLabel = "N", description = "Run so many seeds.")
@@ -166,8 +171,10 @@ public final class ChaosCommand extends BaseCommand {
     simulated = simulated.plusNanos(result.nanos());
     if (!result.violations().isEmpty()) {
       broken++;
-      // Report it now, because traces are printed only at the end.
-      err().println("... broken at seed " + result.scenario().seed());
+      // Report it now, because the run may be killed before the traces are printed.
+      for (Violation violation : result.violations()) {
+        Trace.heading(result, violation).forEach(line -> err().println("... " + line));
+      }
     }
     progress.report(() ->
         "at seed %d: %,d hours so far, %d simulations failed"
@@ -175,9 +182,12 @@ public final class ChaosCommand extends BaseCommand {
   }
 
   private void printTraces(Chaos chaos, Result result) {
+    err().println("... shrinking seed %d for at most %d s".formatted(result.scenario().seed(), SHRINK_BUDGET.toSeconds()));
+    long beganNanos = System.nanoTime();
+    BooleanSupplier hasTimeLeft = () -> System.nanoTime() - beganNanos < SHRINK_BUDGET.toNanos();
     for (Violation violation : result.violations()) {
-      err().println("... shrinking seed " + result.scenario().seed() + "; this can take minutes");
-      List<String> trace = Trace.of(chaos, result, violation);
+      List<String> trace = new ArrayList<>(Trace.heading(result, violation));
+      trace.addAll(Trace.shrink(chaos, result, violation, hasTimeLeft));
       if (json) {
         out().println(violation(result, violation, trace));
       } else {
@@ -193,8 +203,7 @@ public final class ChaosCommand extends BaseCommand {
       if (json) {
         out().println(violation(result, violation, List.of()));
       } else {
-        out().println("BROKEN      " + violation.invariant());
-        out().println("replay      " + Trace.replay(result.scenario().seed(), cloud));
+        Trace.heading(result, violation).forEach(out()::println);
         out().println();
       }
     }
