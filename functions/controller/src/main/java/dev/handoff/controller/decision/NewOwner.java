@@ -39,10 +39,18 @@ record NewOwner(
    * A failure of the node.
    *
    * @param phrase what went wrong; it names the node
-   * @param barsNode whether the node is barred as after a failed start. A finding of the outside
-   *     check keeps the group away by itself, and a reboot clears such a bar
    */
-  record Failure(Instant began, String phrase, boolean barsNode) {}
+  record Failure(Instant began, String phrase, Source source) {}
+
+  /** What has shown a failure. That decides for how long the group avoids the node. */
+  enum Source {
+    /** The outside check has a finding on the node. */
+    OUTSIDE_CHECK,
+    /** The node is already back from a reboot. */
+    NEW_BOOT,
+    /** Anything else. */
+    OTHER
+  }
 
   /** Returns whether a node without a failure has served for long enough, and has been checked. */
   boolean hasPassed() {
@@ -117,7 +125,7 @@ record NewOwner(
       return Optional.empty();
     }
     if (!beat.boot().equals(assignment().ownerBoot())) {
-      return Optional.of(new Failure(now, node + " rebooted", false));
+      return Optional.of(new Failure(now, node + " rebooted", Source.NEW_BOOT));
     }
     boolean overdue =
         assignment().phase() instanceof Phase.Starting starting
@@ -130,11 +138,11 @@ record NewOwner(
     }
     return new Reachability(record, group, verdicts, now)
         .findingOnOwner()
-        .map(_ -> new Failure(probation.since(), "the outside-check fails on " + node, false));
+        .map(_ -> new Failure(probation.since(), "the outside-check fails on " + node, Source.OUTSIDE_CHECK));
   }
 
   private static Optional<Failure> failed(Instant began, String phrase) {
-    return Optional.of(new Failure(began, phrase, true));
+    return Optional.of(new Failure(began, phrase, Source.OTHER));
   }
 
   /**

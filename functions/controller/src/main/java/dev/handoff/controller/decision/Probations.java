@@ -99,11 +99,13 @@ public record Probations(
     Optional<NewOwner.Failure> failure = node.equals(from) ? Optional.empty() : owner.failure();
     if (failure.isPresent()) {
       Probation failed = probation.withFailure(failure.get().phrase()).withFailedOn(node);
+      boolean isMarked =
+          node.equals(probation.failedOn()) && failure.get().source() != NewOwner.Source.NEW_BOOT;
       return owner.hadPassedBefore(failure.get())
           ? ended(failed)
           : leaving(
               node,
-              node.equals(probation.failedOn()) ? record : marked(node, failure.get()),
+              isMarked ? record : marked(node, failure.get()),
               failed);
     }
     Optional<String> chosen = serverIn(record);
@@ -130,13 +132,27 @@ public record Probations(
   /** Returns the record in which the group avoids a failed node, and no move leads there. */
   private ClusterRecord marked(String node, NewOwner.Failure failure) {
     ClusterRecord next = withoutMovesOn(record, node);
-    if (!failure.barsNode() || record.spec().node(node).isEmpty()) {
+    if (record.spec().node(node).isEmpty()) {
       return next;
     }
     var setback = new Fitness.Setback(now, failure.phrase(), true);
-    Instant until = RuntimeConstraint.startFailed(group, node, now).until();
+    return switch (failure.source()) {
+      // A finding keeps the group away by itself, until a pass of the check clears it.
+      case OUTSIDE_CHECK -> next;
+      // If the node had been missed, its new boot would have cleared the mark. So this mark only
+      // lasts long enough to begin the rollback.
+      case NEW_BOOT -> barNode(next, node, now.plusSeconds(1));
+      case OTHER ->
+          barNode(
+              next.withFitness(node, group.name(), fitness -> fitness.withSetback(setback)),
+              node,
+              RuntimeConstraint.startFailed(group, node, now).until());
+    };
+  }
+
+  private ClusterRecord barNode(ClusterRecord in, String node, @Nullable Instant until) {
     return RuntimeConstraints.add(
-        next.withFitness(node, group.name(), fitness -> fitness.withSetback(setback)),
+        in,
         tied().stream()
             .map(each ->
                 new RuntimeConstraint(each, node, RuntimeConstraint.Kind.START_FAILED, until)));

@@ -149,6 +149,34 @@ final class ProbationTest extends ScriptedCluster {
     assertEquals(List.of("a"), running("httpd"));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 30})
+  void aNewOwnerThatRebootsIsABackupAgainWhetherOrNotItWasMissed(int secondsOff) {
+    start(PAIR.replace("link: {}", "defaults: {when-all-fail: stop, failure-timeout: 0s}"));
+    handOver();
+    Runnable boot = begin("b", FaultKind.NODE_CRASH);
+    pass(Duration.ofSeconds(secondsOff));
+    boot.run();
+    assertEquals(List.of("a"), running("httpd"));
+
+    begin("a", FaultKind.NODE_CRASH);
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void aQuickRebootIsRolledBackEvenToANodeThatWouldLoseATie() {
+    start(PAIR.replace("link: {}", ""));
+    operate(new OperatorCommand.Move("web", "b", null));
+    pass(Duration.ofMinutes(2));
+    operate(new OperatorCommand.Move("web", "a", null));
+    while (!"a".equals(events(ClusterEvent.OwnerChanged.class).getLast().to())) {
+      pass(Duration.ofMillis(100));
+    }
+    begin("a", FaultKind.NODE_REBOOT);
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
   @Test
   void anotherNodeComesBeforeTheOneOnStandby() {
     start(TRIO);
