@@ -1,5 +1,6 @@
 package dev.handoff.controller.handover;
 
+import java.util.function.Predicate;
 import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -281,10 +282,11 @@ public final class Handovers {
             .findFirst()
             .orElse("the node gave no reason");
       }
-      boolean retries =
-          !c.cluster().startFailureIsFatal() && report.progress() == Progress.STARTING;
+      // A start that has timed out may go on after its failure was cleared or has expired.
+      Predicate<ResourceReport> isRetried =
+          service -> service.failures() > 0 && (!c.cluster().startFailureIsFatal() || service.state() == ResourceReport.State.STARTING);
       if (report.progress() == Progress.RETRYING
-          || (retries && services.anyMatch(service -> service.failures() > 0))) {
+          || (report.progress() == Progress.STARTING && services.anyMatch(isRetried))) {
         return null; // The fail-count decides.
       }
     }

@@ -114,8 +114,7 @@ final class LastResort {
     List<Service> failed = givenUp(record, group, beat.node()).toList();
     return !failed.isEmpty()
         && failed.stream().allMatch(service -> service.kind() instanceof Kind.Systemd)
-        && new ReportedState(beat, group)
-            .reports(failed)
+        && failed.stream().flatMap(service -> beat.resource(service.name()).stream())
             .allMatch(report -> report.state() == State.STARTING || report.state() == State.RUNNING);
   }
 
