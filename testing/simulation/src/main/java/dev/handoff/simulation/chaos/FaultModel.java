@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.simulation.invariant.Finishes;
 import dev.handoff.simulation.invariant.BacksOff;
 import dev.handoff.simulation.invariant.Heals;
 import dev.handoff.simulation.invariant.Invariant;
@@ -32,7 +33,9 @@ public enum FaultModel {
   PASSING_FAULTS,
 
   /** The monitors fail on all nodes for a long time, while the service works. */
-  FAILING_MONITORS;
+  FAILING_MONITORS,
+  /** A unit crashes or loses its node, and is slow to start and to stop on every node. */
+  SLOW_UNITS;
 
   /** Returns a new checker of the promise that is made under these faults; empty: there is none. */
   public Optional<Invariant> promise() {
@@ -43,6 +46,7 @@ public enum FaultModel {
       case NO_TAKEOVER -> Optional.of(new Told());
       case SELF_FENCING -> Optional.of(new Once());
       case PASSING_FAULTS -> Optional.of(new Heals());
+      case SLOW_UNITS -> Optional.of(new Finishes());
       case FAILING_MONITORS -> Optional.of(new BacksOff());
     };
   }

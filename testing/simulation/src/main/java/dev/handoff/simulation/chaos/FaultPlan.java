@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import java.util.stream.IntStream;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.simulation.fault.Fault;
@@ -91,6 +92,12 @@ final class FaultPlan {
           FaultKind.NODE_STALLS,
           FaultKind.STOP_HANGS,
           FaultKind.DISK_FAILS);
+
+  /** Faults that matter only if another one causes a start or a stop, so they must last long. */
+  private static final List<FaultKind> SLOWING = List.of(FaultKind.START_SLOW, FaultKind.STOP_SLOW);
+
+  /** The share of scenarios that have them. */
+  private static final double SLOWED = 0.2;
 
   private final List<ClusterSpec> specs;
   private final Provider provider;
@@ -187,6 +194,20 @@ final class FaultPlan {
     }
   }
 
+  /** In some scenarios, slows a service on most nodes, from a random time until all faults end. */
+  void slowServicesAtTimes(Duration from) {
+    if (!random.chance(SLOWED)) {
+      return;
+    }
+    for (FaultKind kind : SLOWING) {
+      long atNanos = random.between(from.toNanos(), endNanos);
+      Fault slow = fault(kind, atNanos).withDuration(endNanos - atNanos);
+      IntStream.range(0, specs.get(slow.cluster()).nodes().size())
+          .filter(_ -> random.chance(0.8))
+          .forEach(node -> faults.add(slow.withTarget(slow.cluster(), node)));
+    }
+  }
+
   private boolean isChecked() {
     return specs.getFirst().groups().getFirst().outside() != null;
   }
@@ -207,7 +228,7 @@ final class FaultPlan {
   /** Failing monitors look like a lost dependency to Handoff, so only their model draws them. */
   private Stream<FaultKind> possibleKinds() {
     return Stream.of(FaultKind.values())
-        .filter(kind -> kind != FaultKind.FAILING_MONITORS)
+        .filter(kind -> kind != FaultKind.FAILING_MONITORS && !SLOWING.contains(kind))
         .filter(kind -> kind.happensAt(provider) && !kind.isOfPool());
   }
 

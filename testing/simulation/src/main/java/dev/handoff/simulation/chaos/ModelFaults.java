@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.simulation.invariant.Finishes;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
@@ -127,6 +128,7 @@ final class ModelFaults {
     ClusterSpec spec = drawn.specs().getFirst();
     if (model != FaultModel.SELF_FENCING
         && model != FaultModel.FAILING_MONITORS
+        && model != FaultModel.SLOW_UNITS
         && random.chance(EXTERNAL)) {
       spec =
           spec.withEachGroup(
@@ -140,6 +142,7 @@ final class ModelFaults {
       case NO_TAKEOVER -> faults.scenario(model, faults.withoutTakeover());
       case SELF_FENCING -> faults.scenario(model, faults.honest().filter(faults::letsANodeStop));
       case FAILING_MONITORS -> faults.scenario(model, faults.failingMonitors());
+      case SLOW_UNITS -> faults.scenario(model, faults.slowUnits());
       case PASSING_FAULTS ->
           faults.scenario(model, faults.honest().filter(fault -> !fault.kind().isOfOperator()));
     };
@@ -213,6 +216,28 @@ final class ModelFaults {
   private Stream<Fault> failingMonitors() {
     Duration lasting = random.between(DOWN_FOR, FORGIVEN_AFTER);
     return Stream.of(fault(FaultKind.FAILING_MONITORS, 0, withinAMinute(), lasting, 1));
+  }
+
+  /** The faults outlast the checker's bound, so a client is served only if a slow start finishes. */
+  private Stream<Fault> slowUnits() {
+    GroupSpec group = spec.groups().getFirst();
+    int unit = group.services().size() - 1;
+    long lastingNanos = Finishes.bound(group).plusMinutes(2).toNanos();
+    List<Fault> faults = new ArrayList<>();
+    for (int node = 0; node < spec.nodes().size(); node++) {
+      for (FaultKind kind : List.of(FaultKind.START_SLOW, FaultKind.STOP_SLOW)) {
+        faults.add(new Fault(kind, 0, lastingNanos, 0, node, random.fraction(), unit));
+      }
+    }
+    if (random.chance(0.5)) {
+      int node = random.pick(List.of(Fault.OWNER, Fault.BACKUP));
+      faults.add(new Fault(FaultKind.NODE_CRASH, 0, lastingNanos, 0, node, 1, unit));
+    }
+    long atNanos = withinAMinute().toNanos();
+    if (faults.getLast().node() != Fault.OWNER) {
+      faults.add(new Fault(FaultKind.SERVICE_CRASH, atNanos, 0, 0, Fault.OWNER, 1, unit));
+    }
+    return faults.stream();
   }
 
   /** Faults fall anywhere between two runs of the schedule. */

@@ -1,5 +1,6 @@
 package dev.handoff.simulation.chaos;
 
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.Fault;
@@ -35,6 +36,9 @@ public final class ScenarioGenerator {
 
   /** The share of pairs without a pool whose faults meet the assumptions of a promise. */
   private static final double MODELLED = 0.35;
+
+  /** The share of the other pairs with a unit in which its starts outlast their timeout. */
+  private static final double SLOW_UNITS = 0.1;
 
   private static final int CROWD = 1_000;
 
@@ -97,17 +101,22 @@ public final class ScenarioGenerator {
     if (pooled) {
       plan.replaceMembers(scattered, beat.multipliedBy(random.between(20, 150)));
     }
+    plan.slowServicesAtTimes(scattered);
     List<Fault> faults = plan.faults();
     ChaosScenario drawn =
         new ChaosScenario(
             seed, provider, specs, faults, length.toNanos(), lost(specs), random.chance(0.6));
-    return pooled ? drawn : ModelFaults.under(model(settings), drawn, random.fork("model"));
+    return pooled ? drawn : ModelFaults.under(model(settings, specs.getFirst()), drawn, random.fork("model"));
   }
 
   /** The promises are made for the pairs that most people run. */
-  private FaultModel model(SettingsKind settings) {
-    if (!settings.isAUsualPair() || !random.chance(MODELLED)) {
+  private FaultModel model(SettingsKind settings, ClusterSpec spec) {
+    if (!settings.isAUsualPair()) {
       return FaultModel.ANYTHING;
+    }
+    if (!random.chance(MODELLED)) {
+      boolean hasUnit = spec.groups().getFirst().services().getLast().kind() instanceof Kind.Systemd;
+      return hasUnit && random.chance(SLOW_UNITS) ? FaultModel.SLOW_UNITS : FaultModel.ANYTHING;
     }
     return settings == SettingsKind.SELF_FENCING && random.chance(0.5)
         ? FaultModel.SELF_FENCING

@@ -13,7 +13,7 @@ public record SpecText(String cluster, Provider provider) {
 
   /** The keys that init writes for HAProxy's unit. */
   public static final String PROXY =
-      "monitor: {haproxy: {}, interval: 1s}, stop-timeout: 500ms, runs: everywhere, migration-threshold: 1";
+      "monitor: {haproxy: {}, interval: 1s}, start-timeout: 20s, stop-timeout: 500ms, runs: everywhere, migration-threshold: 1";
 
   /** The settings of a service that must not run twice. */
   public static final String FENCING =

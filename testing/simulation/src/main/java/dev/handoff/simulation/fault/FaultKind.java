@@ -53,6 +53,8 @@ public enum FaultKind {
   SERVICE_FLAPS("has a service that dies soon after each start"),
   START_FAILS("has a service that does not start"),
   START_HANGS("has a service whose start never ends"),
+  START_SLOW("has a service whose start takes up to five times its timeout"),
+  STOP_SLOW("has a service whose stop takes up to five times its timeout"),
   STOP_HANGS("has a service that only stops when it is killed"),
   STOP_FAILS("has a service that cannot even be killed"),
   CHECK_UNKNOWN("has a monitor that cannot make its check"),
@@ -116,6 +118,9 @@ public enum FaultKind {
   SPOT_NOTICE("an instance of a pool gets a spot notice, and is terminated two minutes later"),
   TERMINATED("an instance of a pool is terminated without a notice"),
   LIVES_ON("a pool replaces an instance, which lives on beside its successor");
+
+  /** How many times its timeout a slow start or stop takes, if the fault has its full strength. */
+  public static final int MAX_SLOWNESS = 5;
 
   private final String phrase;
 

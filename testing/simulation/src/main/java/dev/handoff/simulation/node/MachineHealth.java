@@ -67,6 +67,8 @@ public final class MachineHealth {
                 + service.flaps
                 + service.dependencyLost
             == 0
+        && service.slowStarts.isEmpty()
+        && !(service.starts && service.startIsHung)
         && !(service.runs && service.stopFails > 0);
   }
 

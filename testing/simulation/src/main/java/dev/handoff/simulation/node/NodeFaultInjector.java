@@ -237,6 +237,15 @@ public final class NodeFaultInjector {
     }
   }
 
+  private static void countSlowness(List<Double> active, Fault fault, int step) {
+    Double multiple = fault.strength() * FaultKind.MAX_SLOWNESS;
+    if (step > 0) {
+      active.add(multiple);
+    } else {
+      active.remove(multiple);
+    }
+  }
+
   private void service(Fault fault, int step) {
     List<Service> all =
         spec.groups().stream().map(GroupSpec::services).flatMap(List::stream).toList();
@@ -287,6 +296,11 @@ public final class NodeFaultInjector {
       }
       case START_FAILS -> state.startFails += step;
       case START_HANGS -> state.startHangs += step;
+      case START_SLOW -> {
+        machine.truth().markFaulted(service.name());
+        countSlowness(state.slowStarts, fault, step);
+      }
+      case STOP_SLOW -> countSlowness(state.slowStops, fault, step);
       case STOP_HANGS -> state.stopHangs += step;
       case STOP_FAILS -> {
         state.stopFails += step;

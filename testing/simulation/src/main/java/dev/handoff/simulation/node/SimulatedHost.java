@@ -32,6 +32,9 @@ final class SimulatedHost {
   /** The beacon watches the main process of a unit, and sees its exit within this time. */
   private static final Duration WATCH = Duration.ofMillis(200);
 
+  /** systemd ends a hung start this long after the start timeout, as with both defaults. */
+  private static final Duration UNIT_LIMIT_MARGIN = Duration.ofSeconds(30);
+
   private static final TaskResult NO_PROCESS = new TaskResult.Failed("simulated: cannot fork");
 
   private final Machine machine;
@@ -199,34 +202,60 @@ final class SimulatedHost {
     machine.truth().fails(service.name, true); // Until the start has succeeded.
     service.instance = task;
     service.starts = true;
-    Runnable killed =
-        () -> {
-          service.starts = false;
-          runs(service, false);
-          machine.feed(new Event.StartEnded(task, new TaskResult.Failed("killed by SIGKILL")));
-        };
-    if (service.startHangs > 0) {
+    Service spec = action.service();
+    // Killing systemctl does not end the start of a unit. Only the stop that follows does.
+    Runnable killed = () -> failStart(task, service, isUnit(spec) && service.runs, "killed by SIGKILL");
+    service.startIsHung = service.startHangs > 0;
+    if (service.startIsHung || !service.slowStarts.isEmpty()) {
       machine.truth().markFaulted(service.name);
-      tasks.put(task, killed);
-      return;
     }
-    begin(
-        task,
-        random.between(STEP, usualStartTime(action.service())).toNanos(),
-        () -> {
-          service.starts = false;
-          if (service.startFails > 0) {
-            machine.truth().markFaulted(service.name);
-            runs(service, random.chance(0.3));
-            machine.feed(new Event.StartEnded(task, new TaskResult.Failed("simulated: no start")));
-          } else {
-            machine.truth().fails(service.name, false);
-            machine.noteUp(service.name, service.runs);
-            machine.feed(new Event.StartEnded(task, TaskResult.OK));
-            flapLater(action.service(), service);
-          }
-        },
-        killed);
+    if (!service.startIsHung) {
+      Runnable finish = () -> finishStart(task, spec, service);
+      begin(
+          task,
+          random.between(STEP, usualStartTime(spec)).toNanos(),
+          () -> prolong(task, service.slowStarts, spec.startTimeout(), 0, finish, killed),
+          killed);
+    } else if (isUnit(spec)) {
+      long limitNanos = spec.startTimeout().plus(UNIT_LIMIT_MARGIN).toNanos();
+      begin(task, limitNanos, () -> failStart(task, service, false, "simulated: the unit's own timeout"), killed);
+    } else {
+      tasks.put(task, killed);
+    }
+  }
+
+  private void finishStart(long task, Service spec, SimulatedService service) {
+    service.starts = false;
+    if (service.startFails > 0) {
+      machine.truth().markFaulted(service.name);
+      runs(service, random.chance(0.3));
+      machine.feed(new Event.StartEnded(task, new TaskResult.Failed("simulated: no start")));
+    } else {
+      machine.truth().fails(service.name, false);
+      machine.noteUp(service.name, service.runs);
+      machine.feed(new Event.StartEnded(task, TaskResult.OK));
+      flapLater(spec, service);
+    }
+  }
+
+  private void failStart(long task, SimulatedService service, boolean goesOn, String detail) {
+    service.starts = goesOn;
+    runs(service, goesOn);
+    machine.feed(new Event.StartEnded(task, new TaskResult.Failed(detail)));
+  }
+
+  /**
+   * Delays the end of a task for as long as an active fault slows it.
+   *
+   * @param slowness the delays of the active faults, as multiples of the timeout
+   */
+  private void prolong(long task, List<Double> slowness, Duration timeout, long waitedNanos, Runnable end, Runnable killed) {
+    if (slowness.stream().allMatch(multiple -> waitedNanos >= multiple * timeout.toNanos())) {
+      end.run();
+    } else {
+      long stepNanos = SHORT.toNanos();
+      begin(task, stepNanos, () -> prolong(task, slowness, timeout, waitedNanos + stepNanos, end, killed), killed);
+    }
   }
 
   private void noteStop(SimulatedService service) {
@@ -272,6 +301,7 @@ final class SimulatedHost {
     noteStop(service);
     Runnable gone =
         () -> {
+          service.starts = false;
           runs(service, false);
           machine.feed(new Event.StopEnded(task, TaskResult.OK));
           noteDownOnceRead(service);
@@ -291,7 +321,7 @@ final class SimulatedHost {
       begin(
           task,
           random.between(STEP, share(action.service().stopTimeout())).toNanos(),
-          gone,
+          () -> prolong(task, service.slowStops, action.service().stopTimeout(), 0, gone, forced),
           forced);
     }
   }

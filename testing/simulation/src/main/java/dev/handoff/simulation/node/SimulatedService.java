@@ -1,5 +1,7 @@
 package dev.handoff.simulation.node;
 
+import java.util.List;
+import java.util.ArrayList;
 import dev.handoff.events.spec.Service;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,13 @@ final class SimulatedService {
   int flaps;
   int unknown;
   int dependencyLost;
+
+  // Active faults that slow a start or a stop. Each is the time taken, as a multiple of the timeout.
+  final List<Double> slowStarts = new ArrayList<>();
+  final List<Double> slowStops = new ArrayList<>();
+
+  /** Whether the present start will never succeed, even if its fault has ended. */
+  boolean startIsHung;
 
   /** Whether the service is being restarted externally. */
   boolean restarting;

@@ -73,6 +73,27 @@ class PromisesTest {
             of(FaultKind.SERVICE_FLAPS, 1)));
   }
 
+  @Test
+  void aStartThatHangsOnBothNodesNeverFinishes() {
+    ChaosScenario slow = first(FaultModel.SLOW_UNITS);
+    List<Fault> hung =
+        slow.faults().stream()
+            .map(f -> f.kind() != FaultKind.START_SLOW ? f : new Fault(FaultKind.START_HANGS, f.atNanos(), f.lastingNanos(), 0, f.node(), 1, f.choice()))
+            .toList();
+
+    assertTrue(isBroken(slow.with(hung)));
+  }
+
+  @Test
+  void aViolationIsShrunkOnlyWhileThereIsTime() {
+    List<Fault> faults = List.of(of(FaultKind.JOURNAL_DOWN, 0), of(FaultKind.NODE_CRASH, Fault.OWNER));
+    ChaosScenario scenario = first(FaultModel.OWNER_IS_WELL).with(faults).withSafetyNanos(3 * MINUTE);
+    Violation violation = CHAOS.simulate(scenario, false).violations().getFirst();
+
+    assertEquals(scenario, Shrinker.shrink(CHAOS, scenario, violation, () -> false));
+    assertEquals(1, Shrinker.shrink(CHAOS, scenario, violation, () -> true).faults().size());
+  }
+
   private static Fault of(FaultKind kind, int node) {
     return new Fault(kind, 2 * MINUTE, 5 * MINUTE, 0, node, 1, 0);
   }

@@ -74,7 +74,7 @@ enum RecipeSpec {
             : """
             overlap: true, resources: {public: {%s}, nginx: {type: systemd, unit: nginx, \
             monitor: {http: "http://127.0.0.1/alive", interval: 1s}, \
-            backup-check: [/usr/sbin/nginx, -t], stop-timeout: 3s}}\
+            backup-check: [/usr/sbin/nginx, -t], start-timeout: 20s, stop-timeout: 3s}}\
             """
                 .formatted(text.publicIp());
     return text.read(
