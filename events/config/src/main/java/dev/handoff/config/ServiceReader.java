@@ -44,7 +44,8 @@ final class ServiceReader {
         name,
         kind,
         watched.checks(),
-        fields.duration("start-timeout", kind instanceof Kind.External ? ACTION_TIMEOUT : START_TIMEOUT),
+        fields.duration(
+            "start-timeout", kind instanceof Kind.External ? ACTION_TIMEOUT : START_TIMEOUT),
         fields.duration("stop-timeout", ACTION_TIMEOUT),
         fields.choice("runs", Service.Runs.ACTIVE),
         fields.optionalInteger("port"),

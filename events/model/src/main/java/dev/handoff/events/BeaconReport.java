@@ -53,7 +53,8 @@ public record BeaconReport(
     @Nullable Duration shutdownTook,
     List<String> wavering,
     Map<String, String> notPrimary,
-    @Nullable String floatingNameServer, List<KillReport> kills)
+    @Nullable String floatingNameServer,
+    List<KillReport> kills)
     implements BeaconReportBuilder.With {
 
   /** Each beat of a replica carries a reason, and the store charges by size. */
@@ -62,7 +63,8 @@ public record BeaconReport(
   /** The report that says nothing. */
   public static final BeaconReport EMPTY =
       new BeaconReport(
-          null, null, null, null, null, null, false, false, null, List.of(), Map.of(), null, List.of());
+          null, null, null, null, null, null, false, false, null, List.of(), Map.of(), null,
+          List.of());
 
   public BeaconReport {
     version = plain(version);

@@ -63,6 +63,16 @@ enum AlertScenario {
         cluster.node("node-b").ignoresOrders(false);
         cluster.advance(4);
       }),
+  KILLED(
+      "a service that is killed during a move, and later on the other node outside any move",
+      Specs.twoNodes(),
+      cluster -> {
+        cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+        cluster.node("node-a").reportsKillOf("httpd");
+        cluster.advance(20);
+        cluster.node("node-b").reportsKillOf("httpd");
+        cluster.advance(2);
+      }),
   NODE_UNREACHABLE_AND_BACK(
       "a node that is lost and comes back",
       Specs.twoNodes(),

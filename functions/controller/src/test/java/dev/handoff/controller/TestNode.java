@@ -4,6 +4,7 @@ import dev.handoff.events.BeaconReport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.KillReport;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OnFailAction;
@@ -309,6 +310,12 @@ final class TestNode {
   void wavers(String... groups) {
     beacon = beacon.withWavering(List.of(groups));
     changed = true;
+  }
+
+  void reportsKillOf(String service) {
+    String reason = "it did not stop within its stop-timeout of 20s";
+    beacon = beacon.withKills(List.of(new KillReport(service, Duration.ofHours(1), reason)));
+    beat();
   }
 
   void refusesPlan(String why) {

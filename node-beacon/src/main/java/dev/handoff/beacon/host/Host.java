@@ -308,7 +308,8 @@ public final class Host {
       return MonitorRun.fromOutside(action.monitor(), task);
     }
     Task.Work<TaskResult> check =
-        attempt -> MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), attempt);
+        attempt ->
+            MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), attempt);
     return service.kind() instanceof Kind.Systemd
         ? systemd.monitor(service, action.monitor(), check, task)
         : check.run(task);

@@ -89,7 +89,9 @@ class RecoveryTest {
     world.run(Duration.ofSeconds(8));
 
     assertEquals(1, world.report("web").failures());
-    assertEquals("no answer within its timeout of 2s at http://127.0.0.1/", world.savedFailures("web").last());
+    assertEquals(
+        "no answer within its timeout of 2s at http://127.0.0.1/",
+        world.savedFailures("web").last());
   }
 
   @Test
@@ -102,9 +104,7 @@ class RecoveryTest {
 
     assertEquals("start web, kill web, stop web", world.steps());
     assertEquals("FAILED 1", world.progress());
-    assertEquals(
-        "still starting after its start-timeout of 10s",
-        world.report("web").detail());
+    assertEquals("still starting after its start-timeout of 10s", world.report("web").detail());
   }
 
   @Test

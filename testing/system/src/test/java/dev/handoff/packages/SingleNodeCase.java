@@ -10,6 +10,7 @@ import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Resource;
@@ -112,6 +113,21 @@ abstract class SingleNodeCase {
   void serve(Resource... services) throws Exception {
     begin(Role.ACTIVE, services);
     await(Progress.ACTIVE);
+  }
+
+  /** Orders the start of a unit with {@code when-all-fail: retry}, as on the last node. */
+  void beginAsLastNode(String unit, Duration startTimeout, Monitor... monitors) throws Exception {
+    var service =
+        new Service(
+            unit,
+            new Kind.Systemd(unit),
+            List.of(monitors),
+            startTimeout,
+            Duration.ofSeconds(2),
+            Service.Runs.ACTIVE,
+            null);
+    cloud.plan(Plans.of("1", service).withOptions(List.of(ClusterOption.KEEP_TRYING)));
+    join(Role.ACTIVE);
   }
 
   void becomeBackup(Resource... services) throws Exception {

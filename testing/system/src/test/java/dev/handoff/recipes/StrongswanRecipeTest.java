@@ -30,7 +30,8 @@ final class StrongswanRecipeTest extends ServerRecipeCase {
 
       String log = owner.sh("journalctl -u handoff-beacon -o cat");
       // A failure of the tunnel check would name its hosts.
-      assertTrue(log.lines().anyMatch("ipsec failed: no answer within its timeout of 2s"::equals), log);
+      assertTrue(
+          log.lines().anyMatch("ipsec failed: no answer within its timeout of 2s"::equals), log);
     } finally {
       owner.sh("systemctl stop second-host; ip address delete 192.168.50.2/32 dev lo");
     }

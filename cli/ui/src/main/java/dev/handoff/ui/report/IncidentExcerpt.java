@@ -81,7 +81,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
       case ClusterEvent.ResourceFailed h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.ResourceKilled h ->
- spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
+          spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.ResourceRecovered h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.WarningRaised h -> h.warning().group();

@@ -252,7 +252,9 @@ public record GroupSpec(
     return totalTime(Service::startTimeout);
   }
 
-  /** Names {@link #startTime} for a message, such as {@code the group's total start-timeout of 90s}. */
+  /**
+   * Names {@link #startTime} for a message, such as {@code the group's total start-timeout of 90s}.
+   */
   public String describeStartTime() {
     return "the group's total start-timeout of " + Durations.format(startTime());
   }

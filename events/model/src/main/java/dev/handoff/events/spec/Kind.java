@@ -1,7 +1,7 @@
 package dev.handoff.events.spec;
 
-import java.time.Duration;
 import dev.handoff.events.json.OmittedIfFalse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -46,7 +46,8 @@ final class AlertText {
       JournalEntry entry,
       String subject,
       String opening,
-      List<String> now, List<String> kills,
+      List<String> now,
+      List<String> kills,
       ClusterRecord record) {
     AlertText text = new AlertText();
     text.lines.add(subject);

@@ -1,8 +1,7 @@
 package dev.handoff.controller.alert;
 
-import java.util.ArrayList;
-import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.warning.Flapping;
 import dev.handoff.events.Alert;
@@ -14,6 +13,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.text.Kebab;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,7 +78,14 @@ public final class Alerts {
         entry.id(),
         entry.cluster(),
         subject.fitted(),
-        AlertText.of(content, entry, subject.whole(), opening, now, killsDuringIncident(entry, record, content), record),
+        AlertText.of(
+            content,
+            entry,
+            subject.whole(),
+            opening,
+            now,
+            killsDuringIncident(entry, record, content),
+            record),
         Json.write(message(entry, content, subject.fitted())),
         attributes(entry, content));
   }
@@ -92,12 +99,17 @@ public final class Alerts {
     }
     List<GroupSpec> groups = groups(record, entry, content);
     List<String> lines = new ArrayList<>();
-    record.nodes().forEach((name, node) ->
-        node.kills().stream()
-            .filter(kill -> !kill.at().isBefore(incident.since()) && !kill.at().isAfter(entry.at()))
-            .map(NodeRecord.Kill::report)
-            .filter(kill -> groups.stream().anyMatch(g -> g.resource(kill.resource()).isPresent()))
-            .forEach(kill -> lines.add(kill.resource() + " on " + name + ": " + kill.reason())));
+    record
+        .nodes()
+        .forEach((name, node) ->
+            node.kills().stream()
+                .filter(
+                    kill -> !kill.at().isBefore(incident.since()) && !kill.at().isAfter(entry.at()))
+                .map(NodeRecord.Kill::report)
+                .filter(
+                    kill -> groups.stream().anyMatch(g -> g.resource(kill.resource()).isPresent()))
+                .forEach(
+                    kill -> lines.add(kill.resource() + " on " + name + ": " + kill.reason())));
     return lines;
   }
 

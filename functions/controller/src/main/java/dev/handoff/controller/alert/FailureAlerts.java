@@ -1,9 +1,9 @@
 package dev.handoff.controller.alert;
 
-import dev.handoff.events.JournalEntry;
 import static dev.handoff.events.text.TimeText.span;
 
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Severity;
 import dev.handoff.events.SuggestedCommand;
 import dev.handoff.events.spec.Monitor.OnFail;

@@ -133,12 +133,16 @@ record NewOwner(
             : hasReportedSinceItsTime();
     if (overdue && !new Eligibility(record, group, beat).serves()) {
       String limit =
-          assignment().phase() instanceof Phase.Starting ? "within " + group.describeStartTime() : "in time";
+          assignment().phase() instanceof Phase.Starting
+              ? "within " + group.describeStartTime()
+              : "in time";
       return failed(probation.since(), node + " did not serve it " + limit);
     }
     return new Reachability(record, group, verdicts, now)
         .findingOnOwner()
-        .map(_ -> new Failure(probation.since(), "the outside-check fails on " + node, Source.OUTSIDE_CHECK));
+        .map(_ ->
+            new Failure(
+                probation.since(), "the outside-check fails on " + node, Source.OUTSIDE_CHECK));
   }
 
   private static Optional<Failure> failed(Instant began, String phrase) {

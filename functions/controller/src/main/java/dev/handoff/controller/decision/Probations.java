@@ -103,10 +103,7 @@ public record Probations(
           node.equals(probation.failedOn()) && failure.get().source() != NewOwner.Source.NEW_BOOT;
       return owner.hadPassedBefore(failure.get())
           ? ended(failed)
-          : leaving(
-              node,
-              isMarked ? record : marked(node, failure.get()),
-              failed);
+          : leaving(node, isMarked ? record : marked(node, failure.get()), failed);
     }
     Optional<String> chosen = serverIn(record);
     // The only successor has died before the handover began, or a probe bars it since it serves.

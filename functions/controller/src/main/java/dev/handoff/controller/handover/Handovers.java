@@ -1,6 +1,5 @@
 package dev.handoff.controller.handover;
 
-import java.util.function.Predicate;
 import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -284,7 +284,10 @@ public final class Handovers {
       }
       // A start that has timed out may go on after its failure was cleared or has expired.
       Predicate<ResourceReport> isRetried =
-          service -> service.failures() > 0 && (!c.cluster().startFailureIsFatal() || service.state() == ResourceReport.State.STARTING);
+          service ->
+              service.failures() > 0
+                  && (!c.cluster().startFailureIsFatal()
+                      || service.state() == ResourceReport.State.STARTING);
       if (report.progress() == Progress.RETRYING
           || (report.progress() == Progress.STARTING && services.anyMatch(isRetried))) {
         return null; // The fail-count decides.

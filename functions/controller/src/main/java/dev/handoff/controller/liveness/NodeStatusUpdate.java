@@ -1,14 +1,12 @@
 package dev.handoff.controller.liveness;
 
-import dev.handoff.events.KillReport;
-import dev.handoff.controller.record.NodeRecord.Kill;
-import dev.handoff.events.Incident;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FailureExpiry;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
+import dev.handoff.controller.record.NodeRecord.Kill;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.PoolMember;
@@ -18,6 +16,8 @@ import dev.handoff.controller.record.SelfFenced;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.MemberChanged;
+import dev.handoff.events.Incident;
+import dev.handoff.events.KillReport;
 import dev.handoff.events.Notice;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -229,7 +229,9 @@ public final class NodeStatusUpdate {
   private List<Kill> journalKills(NodeRecord known, Beat beat) {
     List<KillReport> reported = beat.beacon().kills();
     List<Kill> recent =
-        known.kills().stream().filter(kill -> now.isBefore(kill.at().plus(Incident.QUIET))).toList();
+        known.kills().stream()
+            .filter(kill -> now.isBefore(kill.at().plus(Incident.QUIET)))
+            .toList();
     List<Kill> next = new ArrayList<>();
     for (KillReport report : reported) {
       Optional<Kill> seen = known.kills().stream().filter(k -> k.report().equals(report)).findAny();
@@ -238,7 +240,8 @@ public final class NodeStatusUpdate {
       if (seen.isEmpty() && known.lastBeat() != null) {
         boolean repeated = recent.stream().anyMatch(kill -> kill.isOf(report.resource()));
         addBeforeRecovery(
-            new ClusterEvent.ResourceKilled(report.resource(), beat.node(), report.reason(), repeated));
+            new ClusterEvent.ResourceKilled(
+                report.resource(), beat.node(), report.reason(), repeated));
       }
     }
     // A node forgets its kills when it reboots, perhaps before the alert of the failover is sent.

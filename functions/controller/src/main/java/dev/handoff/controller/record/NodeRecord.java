@@ -1,7 +1,7 @@
 package dev.handoff.controller.record;
 
-import dev.handoff.events.KillReport;
 import dev.handoff.events.Beat;
+import dev.handoff.events.KillReport;
 import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.BeatId;
@@ -49,7 +49,8 @@ public record NodeRecord(
     @Nullable FormerPlans formerPlans,
     @Nullable SelfFenced selfFenced,
     Map<String, Fitness> fitnessByGroup,
-    @Nullable BeatId doubtedBeat, List<Kill> kills)
+    @Nullable BeatId doubtedBeat,
+    List<Kill> kills)
     implements NodeRecordBuilder.With {
 
   /** A beat is assumed to be at most two reboots late. */

@@ -1,15 +1,12 @@
 package dev.handoff.controller.selection;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import dev.handoff.controller.record.Fitness;
-import dev.handoff.events.ResourceReport.State;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.Phase;
@@ -18,6 +15,7 @@ import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
@@ -25,7 +23,9 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.PlacementResult;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,8 +101,8 @@ final class LastResort {
   }
 
   /**
-   * Returns whether the services that have failed too often on the owner are units that are starting
-   * there, or have just started.
+   * Returns whether the services that have failed too often on the owner are units that are
+   * starting there, or have just started.
    */
   private static boolean isFinishingASlowStart(
       ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
@@ -114,8 +114,10 @@ final class LastResort {
     List<Service> failed = givenUp(record, group, beat.node()).toList();
     return !failed.isEmpty()
         && failed.stream().allMatch(service -> service.kind() instanceof Kind.Systemd)
-        && failed.stream().flatMap(service -> beat.resource(service.name()).stream())
-            .allMatch(report -> report.state() == State.STARTING || report.state() == State.RUNNING);
+        && failed.stream()
+            .flatMap(service -> beat.resource(service.name()).stream())
+            .allMatch(
+                report -> report.state() == State.STARTING || report.state() == State.RUNNING);
   }
 
   /**
@@ -127,14 +129,21 @@ final class LastResort {
       ClusterRecord record, GroupSpec group, Instant now) {
     Duration wait = group.stopTime().plus(Kind.Systemd.LONGEST_START).plus(Failures.STABLE);
     List<RuntimeConstraint> bans = new ArrayList<>();
-    record.nodes().forEach((name, node) -> {
-      Fitness.Setback setback = node.fitness(group.name()).setback();
-      if (setback != null
-          && now.isBefore(setback.at().plus(wait))
-          && givenUp(record, group, name).findAny().isEmpty()) {
-        bans.add(new RuntimeConstraint(group.name(), name, RuntimeConstraint.Kind.START_FAILED, setback.at().plus(wait)));
-      }
-    });
+    record
+        .nodes()
+        .forEach((name, node) -> {
+          Fitness.Setback setback = node.fitness(group.name()).setback();
+          if (setback != null
+              && now.isBefore(setback.at().plus(wait))
+              && givenUp(record, group, name).findAny().isEmpty()) {
+            bans.add(
+                new RuntimeConstraint(
+                    group.name(),
+                    name,
+                    RuntimeConstraint.Kind.START_FAILED,
+                    setback.at().plus(wait)));
+          }
+        });
     return RuntimeConstraints.add(record, bans.stream());
   }
 

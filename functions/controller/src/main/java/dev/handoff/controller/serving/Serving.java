@@ -212,8 +212,7 @@ public final class Serving {
         .filter(service -> !assignment.inactive().contains(service))
         .filter(service -> keepsFailing(group, record.node(owner).failures(service)))
         .findFirst()
-        .map(service ->
-            ServiceStatus.notServed(owner, describeFailingStart(service, beat)));
+        .map(service -> ServiceStatus.notServed(owner, describeFailingStart(service, beat)));
   }
 
   /** Says why a service is not up. A start that has timed out may still be under way. */

@@ -209,7 +209,8 @@ public final class AddressDriver implements ServiceDriver {
     try {
       Nic nic = findInterface(service).orElse(null);
       if (nic == null) {
-        return new TaskResult.Failed(kind(service).address() + " is on no interface", TaskResult.Recovery.RESTORE);
+        return new TaskResult.Failed(
+            kind(service).address() + " is on no interface", TaskResult.Recovery.RESTORE);
       }
       String problem = nic.up() ? routing.retry() : nic.name() + " is down";
       return problem == null && kind(service).source()

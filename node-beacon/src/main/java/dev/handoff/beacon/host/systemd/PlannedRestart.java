@@ -1,9 +1,9 @@
 package dev.handoff.beacon.host.systemd;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +74,8 @@ final class PlannedRestart {
    * for that check. A pass of the old process does not count, even while it stops.
    */
   synchronized boolean hasPassed(Monitor.Check check, UnitProperties unit) {
-    return unit.isActive() && passedAtNanos.getOrDefault(check, Long.MIN_VALUE) > unit.activeSince();
+    return unit.isActive()
+        && passedAtNanos.getOrDefault(check, Long.MIN_VALUE) > unit.activeSince();
   }
 
   private boolean isInTime(Service service, long nowNanos) {

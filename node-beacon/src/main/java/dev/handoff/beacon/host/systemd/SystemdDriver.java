@@ -1,29 +1,29 @@
 package dev.handoff.beacon.host.systemd;
 
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.ExecutionException;
-import dev.handoff.beacon.loop.message.TaskResult.Recovery;
-import dev.handoff.events.text.Durations;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import dev.handoff.beacon.host.driver.Advice;
 import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -329,7 +329,8 @@ public final class SystemdDriver implements ServiceDriver {
     boolean planned = isPlannedRestart(service, unit);
     if (!unit.isDown() && hidesCrash(service, unit) && units.flags().takeFailure(unit(service))) {
       String by = unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggers());
-      return new TaskResult.Failed("unit crashed, and " + by + " starts it again", recoveryOf(unit));
+      return new TaskResult.Failed(
+          "unit crashed, and " + by + " starts it again", recoveryOf(unit));
     }
     if (unit.isActive()) {
       Optional.ofNullable(runs.get(service.name())).ifPresent(run -> run.watch().resume());
@@ -343,7 +344,8 @@ public final class SystemdDriver implements ServiceDriver {
         "unit is "
             + unit.text("ActiveState")
             + (reason.isEmpty() ? "" : ": " + reason)
-            + unit.lastRun(), recoveryOf(unit));
+            + unit.lastRun(),
+        recoveryOf(unit));
   }
 
   private static Recovery recoveryOf(UnitProperties unit) {
@@ -356,7 +358,8 @@ public final class SystemdDriver implements ServiceDriver {
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  public TaskResult monitor(Service service, Monitor monitor, Task.Work<TaskResult> check, Task task)
+  public TaskResult monitor(
+      Service service, Monitor monitor, Task.Work<TaskResult> check, Task task)
       throws InterruptedException {
     long beganNanos = System.nanoTime();
     TaskResult outcome = runWithin(monitor.timeout(), check, task);

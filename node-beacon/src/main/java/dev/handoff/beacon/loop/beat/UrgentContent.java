@@ -1,10 +1,10 @@
 package dev.handoff.beacon.loop.beat;
 
-import dev.handoff.events.KillReport;
 import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.events.BeaconReport;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.KillReport;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.OutsideReport;
 import dev.handoff.events.ResourceReport;
@@ -118,7 +118,7 @@ public record UrgentContent(
         ready,
         Own.of(status),
         Checks.of(status),
- status.beacon().kills(),
+        status.beacon().kills(),
         status.missed().stream()
             .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))),
         status.link());

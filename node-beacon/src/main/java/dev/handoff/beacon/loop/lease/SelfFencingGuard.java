@@ -1,7 +1,5 @@
 package dev.handoff.beacon.loop.lease;
 
-import dev.handoff.events.text.Durations;
-import java.time.Duration;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.SavedLease;
@@ -16,6 +14,8 @@ import dev.handoff.events.Role;
 import dev.handoff.events.SelfFencingState;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

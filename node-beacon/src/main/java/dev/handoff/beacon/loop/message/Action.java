@@ -1,11 +1,11 @@
 package dev.handoff.beacon.loop.message;
 
-import dev.handoff.events.spec.Kind;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Plan;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
@@ -128,7 +128,9 @@ public sealed interface Action {
      * unit, because it must then find out whether the unit is being restarted on purpose.
      */
     public Duration timeToAnswer() {
-      return service.kind() instanceof Kind.Systemd ? monitor.timeout().plus(UNIT_QUERY) : monitor.timeout();
+      return service.kind() instanceof Kind.Systemd
+          ? monitor.timeout().plus(UNIT_QUERY)
+          : monitor.timeout();
     }
 
     /**

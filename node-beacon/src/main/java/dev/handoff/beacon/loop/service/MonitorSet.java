@@ -7,7 +7,6 @@ import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.beacon.loop.time.Pause;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
-import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -412,7 +411,9 @@ public final class MonitorSet {
     /** Adds the URL or port to a failure. */
     TaskResult withTarget(TaskResult outcome) {
       String target = monitor.check().target();
-      return target != null && outcome instanceof TaskResult.Failed failed && failed.recovery() != TaskResult.Recovery.RESTORE
+      return target != null
+              && outcome instanceof TaskResult.Failed failed
+              && failed.recovery() != TaskResult.Recovery.RESTORE
           ? new TaskResult.Failed(failed.detail() + " at " + target, failed.recovery())
           : outcome;
     }

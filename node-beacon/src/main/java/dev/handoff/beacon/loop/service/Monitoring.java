@@ -1,8 +1,8 @@
 package dev.handoff.beacon.loop.service;
 
-import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
@@ -127,7 +127,8 @@ final class Monitoring {
     long ranForNanos = nowNanos - running.sinceNanos();
     // A network manager removes the address from the interface. Restarting the whole group would
     // cause a longer outage than adding the address again.
-    if (failure.recovery() == Recovery.RESTORE && health.failures().removed(failure.detail(), ranForNanos)) {
+    if (failure.recovery() == Recovery.RESTORE
+        && health.failures().removed(failure.detail(), ranForNanos)) {
       out.warn("%s: %s, and is put back".formatted(spec.name(), failure.detail()));
       health.monitors().end(out);
       return new Phase.Removed();

@@ -277,7 +277,8 @@ sealed interface Phase {
 
   /** Returns whether the service has failed or is being stopped, and is not down yet. */
   default boolean isOnItsWayDown() {
-    return isOut() && !(this instanceof Stopped || this instanceof Launching || this instanceof InTransition);
+    return isOut()
+        && !(this instanceof Stopped || this instanceof Launching || this instanceof InTransition);
   }
 
   /** Returns whether the service was inspected since the beacon started. */

@@ -83,7 +83,8 @@ record ServiceReport(
     // this beat, and would give "connection refused" as the reason for the restart.
     // Likewise, a monitor's error must not hide that the start has timed out.
     boolean hasNotPassed =
-        phase instanceof Phase.Verifying || (phase instanceof Phase.Unhealthy p && p.startTimedOut());
+        phase instanceof Phase.Verifying
+            || (phase instanceof Phase.Unhealthy p && p.startTimedOut());
     if (hasNotPassed && health.failures().problem() != null) {
       return health.failures().problem();
     }

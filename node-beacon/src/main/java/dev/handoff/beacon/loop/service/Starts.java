@@ -1,9 +1,5 @@
 package dev.handoff.beacon.loop.service;
 
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import dev.handoff.events.spec.Service;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -11,7 +7,11 @@ import dev.handoff.beacon.loop.service.Phase.Launching.Purpose;
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Runs a service's start action, and hands a started service to {@link Monitoring}. Each method
@@ -85,7 +85,9 @@ final class Starts {
       return abort(launching, nowNanos, out);
     }
     if (!launching.isOverdue()) {
-      out.warn(spec.name() + " is still starting, and is left to finish unless its group moves or stops");
+      out.warn(
+          spec.name()
+              + " is still starting, and is left to finish unless its group moves or stops");
     }
     return launching.withExtension(Nanos.after(nowNanos, Collections.min(List.of(limit, left))));
   }

@@ -22,7 +22,9 @@ final class Stops {
   private final Recheck recheck;
   private final Kills kills;
 
-  /** Whether the present process has been killed. If it survives, further kills are not reported. */
+  /**
+   * Whether the present process has been killed. If it survives, further kills are not reported.
+   */
   private boolean killReported;
 
   Stops(Definition definition, Health health, Recheck recheck, Kills kills) {

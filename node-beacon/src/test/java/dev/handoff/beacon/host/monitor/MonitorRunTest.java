@@ -127,7 +127,8 @@ class MonitorRunTest {
       Check check = new Check.Http(local(mute.getLocalPort()));
 
       assertEquals(
-          new TaskResult.Failed("no answer within its timeout of 400ms"), run(check, Duration.ofMillis(400)));
+          new TaskResult.Failed("no answer within its timeout of 400ms"),
+          run(check, Duration.ofMillis(400)));
     }
   }
 

@@ -39,7 +39,8 @@ class SocketChecksTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   private static final Duration SHORT = Duration.ofMillis(100);
-  private static final TaskResult SILENT = new TaskResult.Failed("no answer within its timeout of 100ms");
+  private static final TaskResult SILENT =
+      new TaskResult.Failed("no answer within its timeout of 100ms");
   private static final String INFO = "Name: HAProxy\nVersion: 2.6.12\n\n";
 
   @TempDir Path folder;

@@ -54,7 +54,8 @@ class UdpCheckTest {
   @Test
   void silenceFails() {
     assertEquals(
-        new TaskResult.Failed("no answer within its timeout of 100ms"), run("ping", null, Duration.ofMillis(100)));
+        new TaskResult.Failed("no answer within its timeout of 100ms"),
+        run("ping", null, Duration.ofMillis(100)));
   }
 
   @Test

@@ -70,6 +70,16 @@ class PlannedRestartTest {
     assertEquals(excused, restart.excusesFailedStarts(WEB, Duration.ofSeconds(seconds).toNanos()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"active, 6, true", "active, 4, false", "deactivating, 6, false"})
+  void onlyAPassOfTheNewProcessEndsTheRestart(String state, int passedAt, boolean isOver) {
+    PlannedRestart restart = new PlannedRestart(0, () -> false);
+    var unit = UnitProperties.parse("ActiveEnterTimestampMonotonic=5000000|ActiveState=" + state);
+    restart.notePass(Plans.http().check(), Duration.ofSeconds(passedAt).toNanos());
+
+    assertEquals(isOver, restart.hasPassed(Plans.http().check(), unit));
+  }
+
   @Test
   void anEarlierUpgradeDoesNotExcuseACrashDuringTheNextOne() {
     PlannedRestart restart = new PlannedRestart(0, () -> true);

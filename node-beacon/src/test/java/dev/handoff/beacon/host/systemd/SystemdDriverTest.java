@@ -47,11 +47,18 @@ class SystemdDriverTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"inactive,true", "failed,true", "activating,false", "deactivating,false"})
-  void otherStatesCountAsFailed(String state, boolean down) throws Exception {
+  @CsvSource({
+    "inactive,true,RESTART",
+    "failed,true,RESTART",
+    "activating,false,AWAIT_START",
+    "deactivating,false,RESTART"
+  })
+  void otherStatesCountAsFailed(String state, boolean down, TaskResult.Recovery recovery)
+      throws Exception {
     SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
-    assertEquals(new TaskResult.Failed("unit is " + state), driver.check(HTTPD, new Task(1)));
+    assertEquals(
+        new TaskResult.Failed("unit is " + state, recovery), driver.check(HTTPD, new Task(1)));
     assertEquals(
         down ? new InspectionResult.IsStopped() : new InspectionResult.InTransition(),
         driver.inspect(HTTPD, new Task(2)));

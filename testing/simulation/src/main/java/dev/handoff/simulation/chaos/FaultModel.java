@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.simulation.invariant.Finishes;
 import dev.handoff.simulation.invariant.BacksOff;
+import dev.handoff.simulation.invariant.Finishes;
 import dev.handoff.simulation.invariant.Heals;
 import dev.handoff.simulation.invariant.Invariant;
 import dev.handoff.simulation.invariant.Invariants;

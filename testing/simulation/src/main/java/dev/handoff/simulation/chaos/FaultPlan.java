@@ -1,6 +1,5 @@
 package dev.handoff.simulation.chaos;
 
-import java.util.stream.IntStream;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.simulation.fault.Fault;
@@ -15,6 +14,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

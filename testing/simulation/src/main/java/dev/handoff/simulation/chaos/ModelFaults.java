@@ -1,6 +1,5 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.simulation.invariant.Finishes;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
@@ -12,6 +11,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
+import dev.handoff.simulation.invariant.Finishes;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -218,7 +218,9 @@ final class ModelFaults {
     return Stream.of(fault(FaultKind.FAILING_MONITORS, 0, withinAMinute(), lasting, 1));
   }
 
-  /** The faults outlast the checker's bound, so a client is served only if a slow start finishes. */
+  /**
+   * The faults outlast the checker's bound, so a client is served only if a slow start finishes.
+   */
   private Stream<Fault> slowUnits() {
     GroupSpec group = spec.groups().getFirst();
     int unit = group.services().size() - 1;

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.Provider;
@@ -106,7 +106,9 @@ public final class ScenarioGenerator {
     ChaosScenario drawn =
         new ChaosScenario(
             seed, provider, specs, faults, length.toNanos(), lost(specs), random.chance(0.6));
-    return pooled ? drawn : ModelFaults.under(model(settings, specs.getFirst()), drawn, random.fork("model"));
+    return pooled
+        ? drawn
+        : ModelFaults.under(model(settings, specs.getFirst()), drawn, random.fork("model"));
   }
 
   /** The promises are made for the pairs that most people run. */
@@ -115,7 +117,8 @@ public final class ScenarioGenerator {
       return FaultModel.ANYTHING;
     }
     if (!random.chance(MODELLED)) {
-      boolean hasUnit = spec.groups().getFirst().services().getLast().kind() instanceof Kind.Systemd;
+      boolean hasUnit =
+          spec.groups().getFirst().services().getLast().kind() instanceof Kind.Systemd;
       return hasUnit && random.chance(SLOW_UNITS) ? FaultModel.SLOW_UNITS : FaultModel.ANYTHING;
     }
     return settings == SettingsKind.SELF_FENCING && random.chance(0.5)

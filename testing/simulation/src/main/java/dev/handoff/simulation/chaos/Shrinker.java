@@ -1,6 +1,5 @@
 package dev.handoff.simulation.chaos;
 
-import java.util.function.BooleanSupplier;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.invariant.Violation;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -25,7 +25,8 @@ final class Shrinker {
   private ChaosScenario best;
   private final BooleanSupplier hasTimeLeft;
 
-  private Shrinker(Chaos chaos, ChaosScenario scenario, Violation violation, BooleanSupplier hasTimeLeft) {
+  private Shrinker(
+      Chaos chaos, ChaosScenario scenario, Violation violation, BooleanSupplier hasTimeLeft) {
     this.hasTimeLeft = hasTimeLeft;
     this.chaos = chaos;
     this.best = scenario;
@@ -38,7 +39,8 @@ final class Shrinker {
    *
    * @param hasTimeLeft is asked before each rerun of the scenario
    */
-  static ChaosScenario shrink(Chaos chaos, ChaosScenario scenario, Violation violation, BooleanSupplier hasTimeLeft) {
+  static ChaosScenario shrink(
+      Chaos chaos, ChaosScenario scenario, Violation violation, BooleanSupplier hasTimeLeft) {
     Shrinker shrinker = new Shrinker(chaos, scenario, violation, hasTimeLeft);
     shrinker.shrink();
     return shrinker.best;

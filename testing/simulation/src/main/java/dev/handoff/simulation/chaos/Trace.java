@@ -1,6 +1,5 @@
 package dev.handoff.simulation.chaos;
 
-import java.util.function.BooleanSupplier;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Describes how an invariant was violated. */
@@ -40,7 +40,8 @@ public final class Trace {
    *
    * @param hasTimeLeft is asked before each attempt to shrink it further
    */
-  public static List<String> shrink(Chaos chaos, Result result, Violation violation, BooleanSupplier hasTimeLeft) {
+  public static List<String> shrink(
+      Chaos chaos, Result result, Violation violation, BooleanSupplier hasTimeLeft) {
     ChaosScenario smallest = Shrinker.shrink(chaos, result.scenario(), violation, hasTimeLeft);
     Result again = chaos.simulate(smallest, true);
     Violation found =

@@ -1,12 +1,11 @@
 package dev.handoff.simulation.node;
 
-import java.util.Collections;
-import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.loop.message.TaskResult.Recovery;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
@@ -16,6 +15,7 @@ import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.node.SimulatedService.Health;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,7 +204,8 @@ final class SimulatedHost {
     service.starts = true;
     Service spec = action.service();
     // Killing systemctl does not end the start of a unit. Only the stop that follows does.
-    Runnable killed = () -> failStart(task, service, isUnit(spec) && service.runs, "killed by SIGKILL");
+    Runnable killed =
+        () -> failStart(task, service, isUnit(spec) && service.runs, "killed by SIGKILL");
     service.startIsHung = service.startHangs > 0;
     if (service.startIsHung || !service.slowStarts.isEmpty()) {
       machine.truth().markFaulted(service.name);
@@ -218,7 +219,11 @@ final class SimulatedHost {
           killed);
     } else if (isUnit(spec)) {
       long limitNanos = spec.startTimeout().plus(UNIT_LIMIT_MARGIN).toNanos();
-      begin(task, limitNanos, () -> failStart(task, service, false, "simulated: the unit's own timeout"), killed);
+      begin(
+          task,
+          limitNanos,
+          () -> failStart(task, service, false, "simulated: the unit's own timeout"),
+          killed);
     } else {
       tasks.put(task, killed);
     }
@@ -249,12 +254,22 @@ final class SimulatedHost {
    *
    * @param slowness the delays of the active faults, as multiples of the timeout
    */
-  private void prolong(long task, List<Double> slowness, Duration timeout, long waitedNanos, Runnable end, Runnable killed) {
+  private void prolong(
+      long task,
+      List<Double> slowness,
+      Duration timeout,
+      long waitedNanos,
+      Runnable end,
+      Runnable killed) {
     if (slowness.stream().allMatch(multiple -> waitedNanos >= multiple * timeout.toNanos())) {
       end.run();
     } else {
       long stepNanos = SHORT.toNanos();
-      begin(task, stepNanos, () -> prolong(task, slowness, timeout, waitedNanos + stepNanos, end, killed), killed);
+      begin(
+          task,
+          stepNanos,
+          () -> prolong(task, slowness, timeout, waitedNanos + stepNanos, end, killed),
+          killed);
     }
   }
 
@@ -444,7 +459,8 @@ final class SimulatedHost {
       return new TaskResult.Unknown("simulated: no permission");
     }
     if (!service.runs) {
-      return new TaskResult.Failed("connection refused", service.expired ? Recovery.RESTORE : Recovery.RESTART);
+      return new TaskResult.Failed(
+          "connection refused", service.expired ? Recovery.RESTORE : Recovery.RESTART);
     }
     if (service.restarting) {
       return new TaskResult.Unknown("is being restarted outside the cluster");

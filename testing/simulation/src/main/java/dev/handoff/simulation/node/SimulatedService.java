@@ -1,8 +1,8 @@
 package dev.handoff.simulation.node;
 
-import java.util.List;
-import java.util.ArrayList;
 import dev.handoff.events.spec.Service;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A service on one machine: whether it runs, and what is wrong with it. */
@@ -39,7 +39,8 @@ final class SimulatedService {
   int unknown;
   int dependencyLost;
 
-  // Active faults that slow a start or a stop. Each is the time taken, as a multiple of the timeout.
+  // Active faults that slow a start or a stop. Each is the time taken, as a multiple of the
+  // timeout.
   final List<Double> slowStarts = new ArrayList<>();
   final List<Double> slowStops = new ArrayList<>();
 

@@ -1,12 +1,10 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
@@ -14,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who is told when a service does not stop within its stop-timeout. */
 final class KilledServiceTest extends ScriptedCluster {
@@ -102,7 +98,8 @@ final class KilledServiceTest extends ScriptedCluster {
     pass(Duration.ofMinutes(1));
 
     assertEquals(
-        List.of("httpd was killed on a: self-fencing had not stopped it within the beat.timeout of 10s"),
+        List.of(
+            "httpd was killed on a: self-fencing had not stopped it within the beat.timeout of 10s"),
         journaledKills());
   }
 
@@ -124,6 +121,8 @@ final class KilledServiceTest extends ScriptedCluster {
   }
 
   private List<String> journaledKills() {
-    return events(ClusterEvent.ResourceKilled.class).stream().map(ClusterEvent.ResourceKilled::describe).toList();
+    return events(ClusterEvent.ResourceKilled.class).stream()
+        .map(ClusterEvent.ResourceKilled::describe)
+        .toList();
   }
 }

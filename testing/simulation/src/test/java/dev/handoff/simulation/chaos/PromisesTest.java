@@ -78,7 +78,17 @@ class PromisesTest {
     ChaosScenario slow = first(FaultModel.SLOW_UNITS);
     List<Fault> hung =
         slow.faults().stream()
-            .map(f -> f.kind() != FaultKind.START_SLOW ? f : new Fault(FaultKind.START_HANGS, f.atNanos(), f.lastingNanos(), 0, f.node(), 1, f.choice()))
+            .map(f ->
+                f.kind() != FaultKind.START_SLOW
+                    ? f
+                    : new Fault(
+                        FaultKind.START_HANGS,
+                        f.atNanos(),
+                        f.lastingNanos(),
+                        0,
+                        f.node(),
+                        1,
+                        f.choice()))
             .toList();
 
     assertTrue(isBroken(slow.with(hung)));
@@ -86,8 +96,10 @@ class PromisesTest {
 
   @Test
   void aViolationIsShrunkOnlyWhileThereIsTime() {
-    List<Fault> faults = List.of(of(FaultKind.JOURNAL_DOWN, 0), of(FaultKind.NODE_CRASH, Fault.OWNER));
-    ChaosScenario scenario = first(FaultModel.OWNER_IS_WELL).with(faults).withSafetyNanos(3 * MINUTE);
+    List<Fault> faults =
+        List.of(of(FaultKind.JOURNAL_DOWN, 0), of(FaultKind.NODE_CRASH, Fault.OWNER));
+    ChaosScenario scenario =
+        first(FaultModel.OWNER_IS_WELL).with(faults).withSafetyNanos(3 * MINUTE);
     Violation violation = CHAOS.simulate(scenario, false).violations().getFirst();
 
     assertEquals(scenario, Shrinker.shrink(CHAOS, scenario, violation, () -> false));

@@ -52,7 +52,13 @@ final class SlowStartTest extends ScriptedCluster {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "failure-timeout: 2m", "failure-timeout: 30s", "start-failure-is-fatal: false"})
+  @ValueSource(
+      strings = {
+        "",
+        "failure-timeout: 2m",
+        "failure-timeout: 30s",
+        "start-failure-is-fatal: false"
+      })
   void theSecondNodeFinishesItAndKeepsIt(String defaults) {
     start(PAIR + "defaults: {" + defaults + "}");
     crashWithSlowStartsOn("a", "b");
@@ -109,7 +115,8 @@ final class SlowStartTest extends ScriptedCluster {
 
   @Test
   void selfFencingEndsTheStartWithinTheLease() {
-    crashOnTheLastNode(PAIR + "beat: {interval: 2s, timeout: 10s}\nself-fencing: {after: 4s, do: stop}");
+    crashOnTheLastNode(
+        PAIR + "beat: {interval: 2s, timeout: 10s}\nself-fencing: {after: 4s, do: stop}");
     pass(Duration.ofSeconds(90));
     begin("a", FaultKind.STOP_SLOW);
     begin("a", FaultKind.CUT);

@@ -1,7 +1,5 @@
 package dev.handoff.tools.chaos;
 
-import java.util.function.BooleanSupplier;
-import java.util.ArrayList;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.simulation.chaos.Chaos;
 import dev.handoff.simulation.chaos.ChaosScenario;
@@ -21,9 +19,11 @@ import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.ProgressReporter;
 import dev.handoff.ui.text.JsonLine;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -182,7 +182,10 @@ public final class ChaosCommand extends BaseCommand {
   }
 
   private void printTraces(Chaos chaos, Result result) {
-    err().println("... shrinking seed %d for at most %d s".formatted(result.scenario().seed(), SHRINK_BUDGET.toSeconds()));
+    err()
+        .println(
+            "... shrinking seed %d for at most %d s"
+                .formatted(result.scenario().seed(), SHRINK_BUDGET.toSeconds()));
     long beganNanos = System.nanoTime();
     BooleanSupplier hasTimeLeft = () -> System.nanoTime() - beganNanos < SHRINK_BUDGET.toNanos();
     for (Violation violation : result.violations()) {
