@@ -71,7 +71,7 @@ class SpecReaderTest {
                             "s",
                             new Kind.Supervised(List.of("sleep", "60"), Map.of(), null),
                             List.of(),
-                            Duration.ofSeconds(20),
+                            Duration.ofSeconds(60),
                             Duration.ofSeconds(20),
                             Service.Runs.ACTIVE,
                             null)),

@@ -315,7 +315,7 @@ final class TestNode {
   void reportsKillOf(String service) {
     String reason = "it did not stop within its stop-timeout of 20s";
     beacon = beacon.withKills(List.of(new KillReport(service, Duration.ofHours(1), reason)));
-    beat();
+    changed = true;
   }
 
   void refusesPlan(String why) {

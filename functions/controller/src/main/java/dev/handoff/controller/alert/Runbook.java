@@ -177,6 +177,10 @@ final class Runbook {
       1. When you have time, read the service's log on that node with 'journalctl -u UNIT'.
       2. No further action is needed, because failures expire. To reset the count now:
           handoff cleanup SERVICE NODE
+      # resource-killed
+      1. On that node, read the service's log with 'journalctl -u UNIT'. It shows whether the service was hung or still working.
+      2. If it was still working, raise its 'stop-timeout' in the spec. A failover from a hung service then takes longer. Apply the change:
+          handoff apply cluster.yaml
       # resource-failed
       1. On that node, read the service's log with 'journalctl -u UNIT', and fix the cause.
       2. With 'on-fail: block', check whether the service still runs there, because Handoff has not stopped it.
@@ -193,10 +197,11 @@ final class Runbook {
           handoff apply cluster.yaml
       # fails-everywhere
       1. If the email has a section 'The spec was changed shortly before', review that change. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
-      2. If the service runs and only fails its monitor, look in its log for overload or a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Then check any shared dependency of the monitor, such as a database or a host behind a tunnel.
-      3. Otherwise log in to the node, run 'sudo handoff-beacon check', and read 'journalctl -u UNIT'.
-      4. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
-      5. After the fix, clear the failures, so that the group can fail over again:
+      2. If the email says 'still starting after its start-timeout', read 'journalctl -u UNIT' on the node. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup may move the group and begin the start again. If it hangs, run 'sudo systemctl stop UNIT', and Handoff retries.
+      3. If the service runs and only fails its monitor, look in its log for overload or a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Then check any shared dependency of the monitor, such as a database or a host behind a tunnel.
+      4. Otherwise log in to the node, run 'sudo handoff-beacon check', and read 'journalctl -u UNIT'.
+      5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
+      6. After the fix, clear the failures, so that the group can fail over again:
           handoff cleanup GROUP
       # cannot-restart
       1. Read the reason under 'Why' in the email, and repair the configuration on that node. Do not restart the service until the configuration is fixed.
@@ -214,7 +219,7 @@ final class Runbook {
           handoff status
       # group-down
       1. Run 'handoff explain GROUP'. It shows what is blocking the group, and the command that unblocks it.
-      2. On the node named in the output, read 'journalctl -u handoff-beacon' and your service's log, and fix the cause.
+      2. On the node named in the output, read 'journalctl -u handoff-beacon' and your service's log, and fix the cause. If the service is still starting, as in a crash recovery, let it finish first.
       3. If failures keep the group from starting, clear them:
           handoff cleanup GROUP
       # constraint-expiring

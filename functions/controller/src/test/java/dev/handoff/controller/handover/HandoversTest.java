@@ -268,7 +268,7 @@ class HandoversTest {
         .reported("node-a", 5, Role.ACTIVE);
     scenario.prints("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
 
-    assertEquals("did not report it started in time", gaveUp(scenario.advance()));
+    assertEquals("reported no start within the group's total start-timeout of 5s", gaveUp(scenario.advance()));
   }
 
   @Test
