@@ -3,3 +3,4 @@
 allow:
   commands:
     - [/usr/sbin/swanctl, --stats]
+    - [/usr/lib/handoff-beacon/forwards, 10.0.9.10, "192.168.50.1:443"]

@@ -17,6 +17,8 @@ groups:
         monitor:
           # The unit stays active if the tunnel is down, so check remote hosts. At least one must answer.
           - {tcp: ["192.168.50.1:443", "192.168.50.2:443"], interval: 2s}
+          # Check that this node would forward a connection from the client 10.0.9.10.
+          - {command: [/usr/lib/handoff-beacon/forwards, 10.0.9.10, "192.168.50.1:443"], interval: 5s}
           # The tunnel stays up even if the daemon hangs, so check the daemon too.
           - {command: [/usr/sbin/swanctl, --stats], interval: 2s}
         # If the daemon hangs, it is killed after this time.

@@ -7,7 +7,7 @@ find -L /etc/swanctl /etc/ipsec.conf /etc/strongswan.d/retransmit.conf -type f 2
   exit 2
 done || exit
 
-apt-get install -y charon-systemd strongswan-swanctl libstrongswan-standard-plugins
+apt-get install -y charon-systemd strongswan-swanctl libstrongswan-standard-plugins nftables
 # Disable the unit, or both nodes would connect to the remote site. Handoff starts the unit
 # on the active node.
 systemctl disable --now strongswan

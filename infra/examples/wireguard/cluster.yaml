@@ -14,7 +14,9 @@ groups:
       tunnel:
         type: systemd
         unit: wg-quick@wg0
-        # The unit has no process to watch, so check hosts at the remote site. At least one
-        # host must answer.
-        monitor: {tcp: ["192.168.50.1:443", "192.168.50.2:443"], interval: 2s}
+        monitor:
+          # The unit has no process to watch, so check remote hosts. At least one must answer.
+          - {tcp: ["192.168.50.1:443", "192.168.50.2:443"], interval: 2s}
+          # Check that this node would forward a connection from the client 10.0.9.10.
+          - {command: [/usr/lib/handoff-beacon/forwards, 10.0.9.10, "192.168.50.1:443"], interval: 5s}
         stop-timeout: 3s

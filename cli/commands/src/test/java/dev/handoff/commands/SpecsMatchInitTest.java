@@ -38,7 +38,7 @@ final class SpecsMatchInitTest {
   private static final String NGINX = "elastic-ip --service nginx --port 80";
   private static final String PRIVATE_IP = "private-ip --ip 10.0.1.50/24 --service ";
   private static final String TUNNEL =
-      "elastic-ip --route 192.168.50.0/24 --tunnel-check 192.168.50.1:443,192.168.50.2:443 --service ";
+      "elastic-ip --route 192.168.50.0/24 --tunnel-check 192.168.50.1:443,192.168.50.2:443 --tunnel-client 10.0.9.10 --service ";
 
   /**
    * A spec that the manual shows.

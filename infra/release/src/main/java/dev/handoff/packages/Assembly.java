@@ -26,7 +26,8 @@ import java.util.List;
  * usr/bin/handoff-beacon
  * usr/lib/handoff-beacon/        runtime/, lib/*.jar, jvm.options, class-path,
  *                                classes-*.lst, create-class-archive, find-java, block-units, nat/,
- *                                redis-is-primary, metadata-for-root.nft, cpu-weight.conf
+ *                                forwards, packet-probe, redis-is-primary,
+ *                                metadata-for-root.nft, cpu-weight.conf
  * usr/lib/systemd/system/        the units, and a drop-in for login sessions
  * usr/lib/systemd/system-generators/handoff-beacon-generator
  * usr/share/doc/handoff-beacon/  copyright, changelog.gz, beacon.yaml
@@ -125,8 +126,10 @@ public final class Assembly {
     copy(sources.resolve("find-java"), home.resolve("find-java"));
     copy(sources.resolve("metadata-for-root.nft"), home.resolve("metadata-for-root.nft"));
     copy(sources.resolve("block-units"), home.resolve("block-units"));
+    copy(sources.resolve("packet-probe"), home.resolve("packet-probe"));
     for (String program :
-        List.of("redis-is-primary", "nat/flows", "nat/relay", "nat/upkeep", "nat/setup")) {
+        List.of(
+            "forwards", "redis-is-primary", "nat/flows", "nat/relay", "nat/upkeep", "nat/setup")) {
       copyProgram(sources.resolve(program), home.resolve(program));
     }
     for (String file : NAT_FILES) {

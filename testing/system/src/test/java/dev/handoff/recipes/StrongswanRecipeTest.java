@@ -7,7 +7,7 @@ import dev.handoff.testbed.VirtualMachine;
 import org.junit.jupiter.api.Test;
 
 @OfRecipe("strongswan")
-final class StrongswanRecipeTest extends ServerRecipeCase {
+final class StrongswanRecipeTest extends TunnelRecipeCase {
 
   StrongswanRecipeTest() {
     super(Recipe.STRONGSWAN);

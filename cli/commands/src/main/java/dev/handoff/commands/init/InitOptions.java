@@ -101,6 +101,15 @@ final class InitOptions {
   List<String> tunnelChecks = new ArrayList<>();
 
   @Option(
+      names = "--tunnel-client",
+      paramLabel = "IP",
+      description =
+          "For a VPN service: the IPv4 address of a client on the near side of the tunnel, or"
+              + " 'none'. The active node checks that it would forward a connection from this"
+              + " client to the first IPv4 address in --tunnel-check.")
+  String tunnelClient = "";
+
+  @Option(
       names = "--elected-by",
       paramLabel = "WHO",
       description =
@@ -226,7 +235,7 @@ final class InitOptions {
           "CloudFormation keeps the state of a stack; remove --state-bucket");
     }
     if (pacemaker != null
-        && !((address + port + electedBy).isEmpty()
+        && !((address + port + electedBy + tunnelClient).isEmpty()
             && tunnelChecks.isEmpty()
             && services.isEmpty()
             && routes.isEmpty())) {

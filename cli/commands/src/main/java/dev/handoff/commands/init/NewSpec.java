@@ -61,9 +61,10 @@ outside-check: {tcp: PORT}
     Moving address = address(nat ? publicKind() : kind);
     List<String> units = nat ? List.of() : units();
     boolean tunnel = units.stream().anyMatch(Tunnel::isUnit);
-    if (!tunnel && !options.tunnelChecks.isEmpty()) {
+    if (!tunnel && !(options.tunnelChecks.isEmpty() && options.tunnelClient.isEmpty())) {
       throw new InvalidInputException(
-          "--tunnel-check needs a --service such as wg-quick@wg0 or strongswan");
+          (options.tunnelChecks.isEmpty() ? "--tunnel-client" : "--tunnel-check")
+              + " needs a --service such as wg-quick@wg0 or strongswan");
     }
     if (Database.among(units).isEmpty() && !options.electedBy.isEmpty()) {
       throw new InvalidInputException(
@@ -77,7 +78,7 @@ outside-check: {tcp: PORT}
                 "",
                 "",
                 List.of())
-            : services(units);
+            : services(units, kind.equals("route") || !routes.isEmpty());
     // Without a private IP, only the link shows the nodes each other's address.
     boolean checked = !services.port().isEmpty() && (link.isEnabled() || kind.equals("private-ip"));
     String text =
@@ -344,7 +345,8 @@ outside-check: {tcp: PORT}
     return units;
   }
 
-  private Services services(List<String> units) throws InvalidInputException, IOException {
+  private Services services(List<String> units, boolean routed)
+      throws InvalidInputException, IOException {
     Optional<Database> database = Database.among(units);
     Optional<Database.Election> election =
         database.isEmpty()
@@ -368,16 +370,15 @@ outside-check: {tcp: PORT}
             "%s is checked on port %s of 127.0.0.1. If it does not listen there, correct its 'monitor' in cluster.yaml."
                 .formatted(unit, checked));
       }
+      String keys = server.yaml(checked);
       if (Tunnel.isUnit(unit)) {
-        notes.addAll(Tunnel.notes(unit));
+        Tunnel tunnel = Tunnel.ask(unit, routed, options, prompter);
+        keys = tunnel.yaml();
+        notes.addAll(tunnel.notes());
       } else if (server.isOnlyConnectedTo() && database.filter(d -> d.includes(unit)).isEmpty()) {
         // A unit's name does not show whether it runs a container: a quadlet can have any name.
         notes.add("If " + unit + RUNS_A_CONTAINER);
       }
-      String keys =
-          Tunnel.isUnit(unit)
-              ? Tunnel.yaml(unit, String.join(",", options.tunnelChecks), prompter)
-              : server.yaml(checked);
       yaml.append(
               "%s:\n  type: systemd\n  unit: %s\n"
                   .formatted(Draft.scalar(name), Draft.scalar(unit)))

@@ -3,9 +3,16 @@ package dev.handoff.commands.init;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
-/** What {@code init} writes for the unit of a VPN gateway; see docs/recipes/wireguard.md. */
-final class Tunnel {
+/**
+ * What {@code init} writes for the unit of a VPN gateway; see docs/recipes/wireguard.md.
+ *
+ * @param hosts the hosts behind the tunnel, each with a port
+ * @param client the IP of a client; empty unless both it and an IPv4 host are known
+ * @param routed whether the group moves a route, which shows that its owner forwards packets
+ */
+record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
 
   private static final String UNITS =
       "(wg-quick@.+|strongswan(-starter|-swanctl)?|ipsec|openvpn(-server|-client)?(@.+)?)(\\.service)?";
@@ -22,41 +29,77 @@ final class Tunnel {
   private static final String KEEPALIVE =
       "After a failover, OpenVPN's clients reconnect only when their 'keepalive' times out, which takes two minutes with the usual 'keepalive 10 120'. Set a shorter one on the server, such as 'keepalive 2 10'.";
 
-  private Tunnel() {}
+  private static final String FORWARDING_MONITOR =
+      """
+      # Check that this node would forward a connection from the client %1$s.
+      - {command: [/usr/lib/handoff-beacon/forwards, %1$s, "%2$s"], interval: 5s}
+      """;
+
+  private static final String SYSCTL_MONITOR =
+      """
+      # Check that IP forwarding is on. To test the firewall too, add the arguments CLIENT-IP and "HOST-IP:PORT".
+      - {command: [/usr/lib/handoff-beacon/forwards], interval: 5s}
+      """;
+
+  private static final String NO_PROBE =
+      "No monitor sends a test packet along the clients' path, so a firewall that blocks them goes unnoticed. That monitor needs --tunnel-client, and an IPv4 address in --tunnel-check. To add it later, see 'handoff manual monitors'.";
+
+  private static final String PROBE_TOOLS =
+      "Install nft (nftables) and tc (iproute2) on all nodes. The monitor that checks forwarding needs them.";
+
+  private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+  private static final String IPV4 = OCTET + "(\\." + OCTET + "){3}";
 
   static boolean isUnit(String unit) {
     return unit.matches(UNITS);
   }
 
-  /**
-   * Returns the service's keys that follow its type and unit.
-   *
-   * @param given the values of {@code --tunnel-check}, separated by commas; empty if it was left
-   *     out
-   */
-  static String yaml(String unit, String given, Prompter prompter)
+  /** Returns the tunnel that the options describe, and asks for what they leave out. */
+  static Tunnel ask(String unit, boolean routed, InitOptions options, Prompter prompter)
       throws InvalidInputException, IOException {
     List<String> hosts =
         prompter.get(
             "--tunnel-check",
-            given,
+            String.join(",", options.tunnelChecks),
             "Which hosts and TCP ports behind the tunnel should be checked? One of them must answer, so name two, for example 192.168.50.1:443,192.168.50.2:443. With none, a dead tunnel goes unnoticed. [none]",
-            Tunnel::hosts);
+            Tunnel::parseHosts);
+    String client =
+        findTarget(hosts).isEmpty()
+            ? ""
+            : prompter.get(
+                "--tunnel-client",
+                options.tunnelClient,
+                "What is the IP of a client that may use the tunnel? The owner checks that it would forward this client's packets. Do not name a node. [none]",
+                Tunnel::parseClient);
+    return new Tunnel(unit, hosts, client, routed);
+  }
+
+  /** Returns the service's keys that follow its type and unit. */
+  String yaml() {
     boolean asksDaemon = unit.matches(UNITS_WITH_SWANCTL);
-    String monitors = hostsMonitor(hosts) + (asksDaemon ? DAEMON_MONITOR : "");
+    String monitors = hostsMonitor() + forwardingMonitor() + (asksDaemon ? DAEMON_MONITOR : "");
     return (hosts.isEmpty() && !asksDaemon ? "# monitor:\n" : "monitor:\n")
         + monitors.indent(2)
         + "stop-timeout: 3s\n";
   }
 
-  /** Returns what the user should change in the VPN's own configuration. */
-  static List<String> notes(String unit) {
+  /** Returns what the user should know, or change on the nodes. */
+  List<String> notes() {
+    String forwarding = client.isEmpty() ? NO_PROBE : PROBE_TOOLS;
     return unit.startsWith("openvpn") && !unit.startsWith("openvpn-client")
-        ? List.of(KEEPALIVE)
-        : List.of();
+        ? List.of(forwarding, KEEPALIVE)
+        : List.of(forwarding);
   }
 
-  private static String hostsMonitor(List<String> hosts) {
+  private String forwardingMonitor() {
+    Optional<String> target = findTarget(hosts);
+    if (!client.isEmpty()) {
+      return FORWARDING_MONITOR.formatted(client, target.orElseThrow());
+    }
+    return routed && target.isPresent() ? SYSCTL_MONITOR : "";
+  }
+
+  private String hostsMonitor() {
     String comment =
         "# The unit stays active if the tunnel is down, so check remote hosts. At least one must answer.\n";
     if (hosts.isEmpty()) {
@@ -68,7 +111,17 @@ final class Tunnel {
             .formatted(String.join("\", \"", hosts), Math.max(2, hosts.size()));
   }
 
-  private static List<String> hosts(String text) throws InvalidInputException {
+  private static Optional<String> findTarget(List<String> hosts) {
+    return hosts.stream().filter(host -> host.matches(IPV4 + ":\\d+")).findFirst();
+  }
+
+  private static String parseClient(String text) throws InvalidInputException {
+    return text.isEmpty() || text.equals("none")
+        ? ""
+        : Prompter.require(text, text.matches(IPV4), "an IPv4 address such as 10.0.9.10, or none");
+  }
+
+  private static List<String> parseHosts(String text) throws InvalidInputException {
     List<String> hosts = text.equals("none") ? List.of() : Prompter.words(text);
     for (String host : hosts) {
       Prompter.require(

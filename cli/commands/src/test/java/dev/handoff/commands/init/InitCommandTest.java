@@ -97,6 +97,8 @@ final class InitCommandTest {
     "--address elastic-ip --service mysql --service redis, several databases",
     "--address elastic-ip --tunnel-check a:1, needs a --service such as",
     "--address elastic-ip --service ipsec --tunnel-check a:1 --tunnel-check b, expected: HOST:PORT",
+    "--address elastic-ip --tunnel-client 10.0.9.10, --tunnel-client needs a --service",
+    "--address elastic-ip --service ipsec --tunnel-check 10.8.0.1:22 --tunnel-client 10.0.9.0/24, an IPv4 address",
     "--node a, given twice",
     "--node $(reboot), is not valid",
     "--image x, only to --cloud oci",
@@ -467,6 +469,20 @@ final class InitCommandTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "'a:1,10.8.0.1:22 --tunnel-client 10.0.9.10', /usr/lib/handoff-beacon/forwards 10.0.9.10 10.8.0.1:22",
+    "10.8.0.1:22 --route 10.8.0.0/24, /usr/lib/handoff-beacon/forwards",
+    "10.8.0.1:22, ''",
+    "a:1 --tunnel-client 10.0.9.10, ''"
+  })
+  void forwardingIsCheckedAsFarAsThePathIsKnown(String options, String command) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service ipsec --tunnel-check " + options);
+
+    List<String> words = Draft.commandsOf(spec()).stream().flatMap(List::stream).toList();
+    assertEquals(command, String.join(" ", words));
+  }
+
+  @ParameterizedTest
   @CsvSource({"strongswan, true", "strongswan-swanctl.service, true", "strongswan-starter, false"})
   void swanctlIsAllowedAsACheckWhereTheUnitUsesIt(String unit, boolean allowed) throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --service " + unit);
@@ -504,6 +520,9 @@ final class InitCommandTest {
     "openvpn-server@vpn, keepalive, true",
     "openvpn@office.service, keepalive, true",
     "openvpn-client@office, keepalive, false",
+    "ipsec --tunnel-check 10.8.0.1:22, No monitor sends a test packet, true",
+    "ipsec --tunnel-client 10.0.9.10, No monitor sends a test packet, true",
+    "ipsec --tunnel-check 10.8.0.1:22 --tunnel-client 10.0.9.10, No monitor sends, false",
     "freeradius --port 1812/udp, A UDP server, true",
     "wg-quick@wg0 --port 51820/udp, A UDP server, false"
   })

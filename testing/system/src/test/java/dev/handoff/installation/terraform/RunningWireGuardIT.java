@@ -38,7 +38,7 @@ final class RunningWireGuardIT extends OraclePairCase {
 
   @Override
   String morePackages() {
-    return "wireguard-tools wireguard-go";
+    return "wireguard-tools nftables wireguard-go";
   }
 
   @Test
@@ -114,7 +114,6 @@ final class RunningWireGuardIT extends OraclePairCase {
         PrivateKey = %s
         Address = 10.255.0.1/30
         ListenPort = 51820
-        PostUp = sysctl -q net.ipv4.ip_forward=1
         [Peer]
         PublicKey = %s
         AllowedIPs = %s
@@ -129,6 +128,7 @@ final class RunningWireGuardIT extends OraclePairCase {
     Vpc vpc = machines.vpc();
     for (String node : List.of("lb1", "lb2")) {
       machines.get(node).write("/etc/wireguard/wg0.conf", gateway);
+      machines.get(node).sh("sysctl net.ipv4.ip_forward=1");
       vpc.turnOffSourceCheck(machines.get(node).host());
     }
     table =

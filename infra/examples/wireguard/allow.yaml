@@ -1,0 +1,5 @@
+# Add this to beacon_settings. Do not edit beacon.yaml on a node, because the next
+# enrollment would fail.
+allow:
+  commands:
+    - [/usr/lib/handoff-beacon/forwards, 10.0.9.10, "192.168.50.1:443"]
