@@ -16,6 +16,7 @@ groups:
         unit: haproxy
         runs: everywhere
         monitor: {haproxy: {}, interval: 1s}
+        start-timeout: 20s
         stop-timeout: 500ms
         migration-threshold: 1
   right:

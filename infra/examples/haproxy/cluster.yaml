@@ -24,6 +24,8 @@ groups:
         unit: haproxy
         # Sends 'show info' to the stats socket to detect a hang. Dead backends, TLS and reaching maxconn do not affect this check.
         monitor: {haproxy: {}, interval: 1s}
+        # A start that takes longer counts as failed.
+        start-timeout: 20s
         # A server that hangs is killed after this time.
         stop-timeout: 500ms
         # Run the service on all nodes. By default, it is stopped on the backup.

@@ -13,6 +13,7 @@ groups:
         type: systemd
         unit: haproxy
         monitor: {haproxy: {}, interval: 1s}
+        start-timeout: 20s
         stop-timeout: 500ms
         # HAProxy must be able to start without the address. See 'bind' in
         # web.cfg.

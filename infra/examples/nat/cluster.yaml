@@ -17,5 +17,6 @@ groups:
         stop: [/usr/lib/handoff-beacon/nat/flows, stop]
         monitor: {command: [/usr/lib/handoff-beacon/nat/flows, monitor], interval: 2s, timeout: 2s}
         backup-check: [/usr/lib/handoff-beacon/nat/flows, check]
+        start-timeout: 20s
         # Fail over at once. A local restart would not help.
         migration-threshold: 1

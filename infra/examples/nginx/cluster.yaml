@@ -18,6 +18,7 @@ groups:
         # nginx itself answers this path, so a dead backend does not fail the check.
         monitor: {http: "http://127.0.0.1/alive", interval: 1s}
         backup-check: [/usr/sbin/nginx, -t]
+        start-timeout: 20s
         # If nginx hangs, it is killed after this time. Keep the value higher than
         # worker_shutdown_timeout.
         stop-timeout: 3s

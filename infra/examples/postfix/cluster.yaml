@@ -17,6 +17,7 @@ groups:
         runs: everywhere
         monitor: {tcp: {server: 25, expect: '^220'}, interval: 2s}
         migration-threshold: 1
+        start-timeout: 20s
         stop-timeout: 5s
       # The active node uses this source address for outbound connections.
       address: {type: private-ip, address: 10.0.1.50, prefix: 24, source: true}

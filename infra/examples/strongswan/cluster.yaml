@@ -21,5 +21,6 @@ groups:
           - {command: [/usr/lib/handoff-beacon/forwards, 10.0.9.10, "192.168.50.1:443"], interval: 5s}
           # The tunnel stays up even if the daemon hangs, so check the daemon too.
           - {command: [/usr/sbin/swanctl, --stats], interval: 2s}
+        start-timeout: 20s
         # If the daemon hangs, it is killed after this time.
         stop-timeout: 3s

@@ -17,4 +17,5 @@ groups:
         # Unbound answers 'localhost' itself, so a dead upstream server does not fail the check.
         monitor: {dns: {name: localhost}, interval: 1s}
         migration-threshold: 1
+        start-timeout: 20s
         stop-timeout: 5s

@@ -19,4 +19,5 @@ groups:
           - {tcp: ["192.168.50.1:443", "192.168.50.2:443"], interval: 2s}
           # Check that this node would forward a connection from the client 10.0.9.10.
           - {command: [/usr/lib/handoff-beacon/forwards, 10.0.9.10, "192.168.50.1:443"], interval: 5s}
+        start-timeout: 20s
         stop-timeout: 3s

@@ -114,12 +114,12 @@ final class SpecsMatchInitTest {
         importSpec(
             """
             primitive ip IPaddr2 params ip=10.0.1.50 cidr_netmask=24
-            primitive lb systemd:haproxy op monitor interval=5s op stop timeout=30s
+            primitive lb systemd:haproxy op monitor interval=5s op start timeout=30s op stop timeout=30s
             group web ip lb
             """);
 
     assertEquals(
-        "monitor options runs stop-timeout thresholds",
+        "monitor options runs start-timeout stop-timeout thresholds",
         findDifferences(yaml, PRIVATE_IP + "haproxy"));
   }
 

@@ -55,7 +55,8 @@ final class FailoverSpeedTest {
         importInstance(
             "notify_master \"systemctl start haproxy\"\nnotify_backup \"systemctl stop haproxy\"");
 
-    Samples.assertSpecContains(imported, "unit: haproxy stop-timeout: 2s constraints:");
+    Samples.assertSpecContains(
+        imported, "unit: haproxy start-timeout: 20s stop-timeout: 2s constraints:");
   }
 
   @Test

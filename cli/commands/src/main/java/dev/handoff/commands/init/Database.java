@@ -22,6 +22,15 @@ enum Database {
 
   private static final String NO_REPLICAS = "none";
 
+  private static final String TIMEOUTS =
+      """
+      # A recovery after a crash can take minutes. In return, a start that hangs delays a failover this long.
+      start-timeout: 5m
+      # The database gets this long to save its data before it is killed. In return, a hung database delays
+      # a failover this long, and self-fencing needs a beat timeout that is even longer.
+      stop-timeout: 90s
+      """;
+
   /**
    * Who elects a primary, and how Handoff learns of it.
    *
@@ -151,6 +160,11 @@ enum Database {
               text, chosen.isPresent() || text.equals(NO_REPLICAS), "one of" + choices);
           return chosen.map(each -> each.withInstanceAmong(units));
         });
+  }
+
+  /** Returns the timeout keys for a unit that Handoff manages; empty unless it is the server. */
+  String timeoutsOf(String unit) {
+    return has(List.of(unit), server) ? TIMEOUTS : "";
   }
 
   /** Returns whether a unit belongs to this database. */

@@ -33,6 +33,7 @@ final class NatGateway {
       stop: [%2$s, stop]
       monitor: {command: [%2$s, monitor], interval: 2s, timeout: 2s}
       backup-check: [%2$s, check]
+      start-timeout: 20s
       migration-threshold: 1
     """
         .formatted(String.join(", ", tables), HOOK);

@@ -370,7 +370,7 @@ outside-check: {tcp: PORT}
             "%s is checked on port %s of 127.0.0.1. If it does not listen there, correct its 'monitor' in cluster.yaml."
                 .formatted(unit, checked));
       }
-      String keys = server.yaml(checked);
+      String keys = server.yaml(checked) + database.map(d -> d.timeoutsOf(unit)).orElse("");
       if (Tunnel.isUnit(unit)) {
         Tunnel tunnel = Tunnel.ask(unit, routed, options, prompter);
         keys = tunnel.yaml();

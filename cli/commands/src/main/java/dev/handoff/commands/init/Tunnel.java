@@ -80,7 +80,7 @@ record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
     String monitors = hostsMonitor() + forwardingMonitor() + (asksDaemon ? DAEMON_MONITOR : "");
     return (hosts.isEmpty() && !asksDaemon ? "# monitor:\n" : "monitor:\n")
         + monitors.indent(2)
-        + "stop-timeout: 3s\n";
+        + "start-timeout: 20s\nstop-timeout: 3s\n";
   }
 
   /** Returns what the user should know, or change on the nodes. */

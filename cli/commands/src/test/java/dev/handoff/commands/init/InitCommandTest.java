@@ -502,6 +502,30 @@ final class InitCommandTest {
     assertEquals(Duration.ofSeconds(10), apache.stopTimeout());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "elastic-ip --service haproxy, true",
+    "elastic-ip --service wg-quick@wg0, true",
+    "nat-gateway, true",
+    "elastic-ip --service tomcat, false"
+  })
+  void proxiesAndGatewaysGetAShortStartTimeout(String address, boolean stated) throws Exception {
+    init("--cloud aws --node a,b --address " + address);
+
+    String text = Files.readString(folder.resolve("cluster.yaml"));
+    assertEquals(stated, text.contains("start-timeout: 20s"), text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "postgresql@15-main", "redis-server.service"})
+  void aManagedDatabaseGetsTimeToRecoverAndToSave(String unit) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --elected-by none --service " + unit);
+
+    Service database = spec().groups().getFirst().services().getLast();
+    assertEquals(Duration.ofMinutes(5), database.startTimeout());
+    assertEquals(Duration.ofSeconds(90), database.stopTimeout());
+  }
+
   @Test
   void apacheRunsOnlyOnTheOwnerAndIsRestartedThereFirst() throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --service apache2");

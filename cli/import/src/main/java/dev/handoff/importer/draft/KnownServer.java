@@ -162,6 +162,14 @@ public enum KnownServer {
   }
 
   /**
+   * Returns the value of {@code start-timeout}; empty to keep the default. A server without data to
+   * recover starts quickly, so a longer timeout would only delay the failover.
+   */
+  public Optional<String> startTimeout() {
+    return runsEverywhere() ? Optional.of("20s") : Optional.empty();
+  }
+
+  /**
    * Returns the value of {@code stop-timeout}; empty to keep the default.
    *
    * @param everywhere whether the service runs on all nodes. If it does not, a stop that outlasts
@@ -194,6 +202,10 @@ public enum KnownServer {
    */
   public String yaml(String port) {
     String check = needsPort() && port.isEmpty() ? UNCHECKED : monitor.replace("PORT", port);
+    String start =
+        startTimeout()
+            .map("# A start that takes longer counts as failed.\nstart-timeout: %s\n"::formatted)
+            .orElse("");
     String stop =
         !stopTimeout.isEmpty()
             ? "# A server that hangs is killed after this time.\nstop-timeout: %s\n"
@@ -208,6 +220,6 @@ public enum KnownServer {
                 migration-threshold: 1
                 """
                 : "# runs: everywhere\n");
-    return check + stop + runs;
+    return check + start + stop + runs;
   }
 }

@@ -233,7 +233,9 @@ final class VrrpGroup {
     List<Field> fields =
         new ArrayList<>(List.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))));
     fields.addAll(everywhere ? List.of(Field.of("runs", "everywhere")) : checks.monitorsOf(unit));
-    KnownServer.of(unit)
+    KnownServer server = KnownServer.of(unit);
+    server.startTimeout().ifPresent(timeout -> fields.add(Field.of("start-timeout", timeout)));
+    server
         .stopTimeout(everywhere)
         .ifPresent(timeout -> fields.add(Field.of("stop-timeout", timeout)));
     return fields;
