@@ -268,7 +268,9 @@ class HandoversTest {
         .reported("node-a", 5, Role.ACTIVE);
     scenario.prints("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
 
-    assertEquals("reported no start within the group's total start-timeout of 5s", gaveUp(scenario.advance()));
+    assertEquals(
+        "reported no start within the group's total start-timeout of 5s",
+        gaveUp(scenario.advance()));
   }
 
   @Test
