@@ -177,10 +177,6 @@ final class Runbook {
       1. When you have time, read the service's log on that node with 'journalctl -u UNIT'.
       2. No further action is needed, because failures expire. To reset the count now:
           handoff cleanup SERVICE NODE
-      # resource-killed
-      1. On that node, read the service's log with 'journalctl -u UNIT'. It shows whether the service was hung or still working.
-      2. If it was still working, raise its 'stop-timeout' in the spec. A failover from a hung service then takes longer. Apply the change:
-          handoff apply cluster.yaml
       # resource-failed
       1. On that node, read the service's log with 'journalctl -u UNIT', and fix the cause.
       2. With 'on-fail: block', check whether the service still runs there, because Handoff has not stopped it.
@@ -207,6 +203,10 @@ final class Runbook {
       1. Read the reason under 'Why' in the email, and repair the configuration on that node. Do not restart the service until the configuration is fixed.
       2. The node checks again within a minute. To confirm your fix:
           handoff status
+      # resource-killed
+      1. On that node, read the service's log with 'journalctl -u UNIT'. It shows whether the service was hung or still working.
+      2. If it was still working, raise its 'stop-timeout' in the spec. A failover from a hung service then takes longer. Apply the change:
+          handoff apply cluster.yaml
       # drift-found
       1. Ask who has just run 'terraform apply' or used the cloud console. The cloud's audit log shows who made the API call.
       2. If it was Terraform, tell it to ignore the address ('handoff manual settings', under 'Keep Terraform from undoing a failover').

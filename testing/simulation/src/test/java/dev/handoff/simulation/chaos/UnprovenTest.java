@@ -144,7 +144,8 @@ final class UnprovenTest extends ScriptedCluster {
   @Test
   void aFailoverDoesNotEndTheWarningAboutAMistypedMonitor() {
     start(spec(HTTPD));
-    apply(spec(MISTYPED));
+    // The next start waits for the monitor until the timeout. A wait of 50 s would page.
+    apply(spec(MISTYPED.replace("monitor:", "start-timeout: 20s, monitor:")));
     pass(Duration.ofMinutes(1));
 
     fault("a", FaultKind.NODE_CRASH);
