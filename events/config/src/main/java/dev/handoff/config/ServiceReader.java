@@ -19,7 +19,7 @@ final class ServiceReader {
    * The default for a service that Handoff starts. An external service keeps the shorter default,
    * because a longer wait for its first pass would only delay a failover.
    */
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+  static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
   /** Variables by which loaders, shells and interpreters are made to run other code. */
   private static final Pattern LOADS_CODE =

@@ -94,7 +94,7 @@ class SpecSchemaTest {
     JsonObject defs = SCHEMA.getAsJsonObject("$defs");
     assertEquals(
         List.of(
-            Durations.format(ServiceReader.ACTION_TIMEOUT),
+            Durations.format(ServiceReader.START_TIMEOUT),
             Durations.format(ServiceReader.ACTION_TIMEOUT),
             Durations.format(MonitorReader.INTERVAL)),
         List.of(

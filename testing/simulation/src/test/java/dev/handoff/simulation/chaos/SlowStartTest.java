@@ -34,10 +34,15 @@ final class SlowStartTest extends ScriptedCluster {
   /** The node of each start since the crash. */
   private final List<String> starts = new ArrayList<>();
 
+  private String failoverMail = "";
+
   @Override
   void observe(Fact fact) {
     if (fact instanceof Fact.ServiceChanged changed && changed.running()) {
       starts.add(changed.node());
+    } else if (fact instanceof Fact.Received mail
+        && mail.alert().subject().contains("moved a -> b")) {
+      failoverMail = mail.alert().text();
     }
   }
 
@@ -77,6 +82,16 @@ final class SlowStartTest extends ScriptedCluster {
 
     assertTrue(isServed());
     assertEquals(List.of("a", "b"), starts);
+  }
+
+  @Test
+  void theMailOfTheFailoverNamesTheTimeout() {
+    start(PAIR);
+    crashWithSlowStartsOn("a");
+    pass(Duration.ofMinutes(2));
+
+    assertTrue(
+        failoverMail.contains("a: still starting after its start-timeout of 1m"), failoverMail);
   }
 
   @Test
