@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code init} writes for the unit of a VPN gateway; see docs/recipes/wireguard.md.
+ * What {@code handoff init} writes for the unit of a VPN gateway; see docs/recipes/wireguard.md.
  *
  * @param hosts the hosts behind the tunnel, each with a port
  * @param client the IP of a client; empty unless both it and an IPv4 host are known
@@ -28,12 +28,6 @@ record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
 
   private static final String KEEPALIVE =
       "After a failover, OpenVPN's clients reconnect only when their 'keepalive' times out, which takes two minutes with the usual 'keepalive 10 120'. Set a shorter one on the server, such as 'keepalive 2 10'.";
-
-  private static final String FORWARDING_MONITOR =
-      """
-      # Check that this node would forward a connection from the client %1$s.
-      - {command: [/usr/lib/handoff-beacon/forwards, %1$s, "%2$s"], interval: 5s}
-      """;
 
   private static final String SYSCTL_MONITOR =
       """
@@ -94,7 +88,11 @@ record Tunnel(String unit, List<String> hosts, String client, boolean routed) {
   private String forwardingMonitor() {
     Optional<String> target = findTarget(hosts);
     if (!client.isEmpty()) {
-      return FORWARDING_MONITOR.formatted(client, target.orElseThrow());
+      return """
+      # Check that this node would forward a connection from the client %1$s.
+      - {command: [/usr/lib/handoff-beacon/forwards, %1$s, "%2$s"], interval: 5s}
+      """
+          .formatted(client, target.orElseThrow());
     }
     return routed && target.isPresent() ? SYSCTL_MONITOR : "";
   }

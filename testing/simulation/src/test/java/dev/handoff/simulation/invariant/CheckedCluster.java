@@ -47,7 +47,7 @@ final class CheckedCluster {
         web:
           migration-threshold: 2
           resources:
-            httpd: {type: systemd, unit: httpd}
+            httpd: {type: systemd, unit: httpd, start-timeout: 20s}
             eip: {type: elastic-ip, allocation: eipalloc-0cccccccccccccccc}
       alerts: {topic: "arn:aws:sns:eu-central-1:123456789012:shop"}
       """;
