@@ -18,16 +18,6 @@ class SlowUnitTest extends SingleNodeCase {
   private static final Duration SHORT = Duration.ofSeconds(2);
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  /** The start lasts while /run/recovering exists. With /run/deaf, it ignores SIGTERM. */
-  private static final String UNIT =
-      """
-      [Service]
-      ExecStartPre=sh -c '[ -e /run/deaf ] && trap "" TERM; echo >>/run/starts; while [ -e /run/recovering ]; do sleep 0.1; done'
-      ExecStart=sleep infinity
-      TimeoutStopSec=infinity
-      TimeoutStartSec=%s
-      """;
-
   /** Counts its runs, and gets no answer while /run/mute exists. */
   private static final Monitor MONITOR =
       new Monitor(
@@ -119,8 +109,18 @@ class SlowUnitTest extends SingleNodeCase {
     awaitDetail("no answer within its timeout of 2s");
   }
 
+  /** The start lasts while /run/recovering exists. With /run/deaf, it ignores SIGTERM. */
   private void defineUnit(String ownLimit) throws Exception {
-    node.write("/etc/systemd/system/db.service", UNIT.formatted(ownLimit));
+    node.write(
+        "/etc/systemd/system/db.service",
+        """
+        [Service]
+        ExecStartPre=sh -c '[ -e /run/deaf ] && trap "" TERM; echo >>/run/starts; while [ -e /run/recovering ]; do sleep 0.1; done'
+        ExecStart=sleep infinity
+        TimeoutStopSec=infinity
+        TimeoutStartSec=%s
+        """
+            .formatted(ownLimit));
     node.sh("systemctl daemon-reload");
   }
 
