@@ -110,9 +110,9 @@ sealed interface Phase {
    *
    * @param disturbed the machine was paused for so long that another program, such as systemd, may
    *     have timed out the start
-   * @param timeouts how often the start timeout has passed during this start
+   * @param beganNanos when the start began, moved by later pauses
    */
-  record Launching(long task, long deadlineNanos, Purpose purpose, boolean disturbed, int timeouts)
+  record Launching(long task, long deadlineNanos, Purpose purpose, boolean disturbed, long beganNanos)
       implements Timed {
 
     /** Why the start action runs. */
@@ -129,17 +129,12 @@ sealed interface Phase {
 
     /** Returns the phase of a start action that begins now. */
     static Launching begin(long task, Purpose purpose, Service spec, long nowNanos) {
-      return new Launching(task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false, 0);
+      return new Launching(task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false, nowNanos);
     }
 
-    /** Returns a copy that has timed out once more, and continues until a new deadline. */
+    /** Returns a copy that continues until a new deadline. */
     Launching withExtension(long untilNanos) {
-      return new Launching(task, untilNanos, purpose, disturbed, timeouts + 1);
-    }
-
-    /** Returns whether the start has timed out, and is being left to finish. */
-    boolean isOverdue() {
-      return timeouts > 0;
+      return new Launching(task, untilNanos, purpose, disturbed, beganNanos);
     }
 
     @Override
@@ -151,7 +146,7 @@ sealed interface Phase {
     public Launching without(Pause pause, Service spec) {
       boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
       return new Launching(
-          task, Nanos.after(deadlineNanos, pause.atMostNanos()), purpose, mayHaveRunOut, timeouts);
+          task, Nanos.after(deadlineNanos, pause.atMostNanos()), purpose, mayHaveRunOut, Nanos.after(beganNanos, pause.atMostNanos()));
     }
   }
 

@@ -51,10 +51,10 @@ final class Starts {
       if (Health.hasProcess(definition.current()) && health.failures().count() > 0) {
         health.failures().backoff().processRestarted(nowNanos);
       }
-      long deadlineNanos =
-          launching.isOverdue()
-              ? Nanos.after(nowNanos, definition.current().startTimeout())
-              : launching.deadlineNanos();
+      // After a start that was left to finish, the monitors get a timeout of their own.
+      Duration limit = launching.limit(definition.current());
+      long dueNanos = Nanos.after(launching.beganNanos(), limit);
+      long deadlineNanos = nowNanos < dueNanos ? dueNanos : Nanos.after(nowNanos, limit);
       return monitoring.verify(launching.task(), deadlineNanos, nowNanos);
     }
     // The machine is paused during a start, and systemd's own timeout ends it. A failed start
@@ -79,17 +79,17 @@ final class Starts {
   Phase timedOut(Phase.Launching launching, long nowNanos, Outbox out) {
     Service spec = definition.current();
     Duration limit = launching.limit(spec);
+    long dueNanos = Nanos.after(launching.beganNanos(), limit);
+    if (nowNanos < dueNanos) {
+      return launching.withExtension(dueNanos); // A new plan has raised the timeout.
+    }
     countFailure(launching, describeTimeout(limit), nowNanos, out);
-    Duration left = Kind.Systemd.LONGEST_START.minus(limit.multipliedBy(launching.timeouts() + 1L));
-    if (!(spec.kind() instanceof Kind.Systemd) || !left.isPositive()) {
+    long lastNanos = Nanos.after(launching.beganNanos(), Kind.Systemd.LONGEST_START);
+    if (!(spec.kind() instanceof Kind.Systemd) || nowNanos >= lastNanos) {
       return abort(launching, nowNanos, out);
     }
-    if (!launching.isOverdue()) {
-      out.warn(
-          spec.name()
-              + " is still starting, and is left to finish unless its group moves or stops");
-    }
-    return launching.withExtension(Nanos.after(nowNanos, Collections.min(List.of(limit, left))));
+    out.warn(spec.name() + " is left to finish its start, unless its group moves or stops");
+    return launching.withExtension(Math.min(Nanos.after(nowNanos, limit), lastNanos));
   }
 
   private String describeTimeout(Duration limit) {

@@ -94,6 +94,18 @@ final class SlowStartTest extends ScriptedCluster {
         failoverMail.contains("a: still starting after its start-timeout of 1m"), failoverMail);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {30, 90})
+  void raisingTheTimeoutDoesNotBeginTheStartAgain(int afterSeconds) {
+    crashOnTheLastNode(PAIR);
+    pass(Duration.ofSeconds(afterSeconds));
+    apply(PAIR.replace("stop-timeout", "start-timeout: 15m, stop-timeout"));
+    pass(Duration.ofSeconds(315 - afterSeconds));
+
+    assertEquals(List.of("a"), starts);
+    assertTrue(isServed());
+  }
+
   @Test
   void aCleanupDoesNotBeginTheStartAgain() {
     start(PAIR);
