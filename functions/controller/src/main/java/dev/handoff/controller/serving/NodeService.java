@@ -132,9 +132,7 @@ record NodeService(
     }
     return switch (report.state()) {
       case RUNNING -> ServiceStatus.served(node());
-      case UNKNOWN ->
-          unknown(
-              report.neverPassed() == null ? "cannot be checked on" : "is unproven on", service);
+      case UNKNOWN -> judgeUnchecked(service, report);
       case STARTING -> unknown("is starting on", service).withOutage(Outage.TRANSIENT);
       case STOPPING -> unknown("is stopping on", service).withOutage(Outage.TRANSIENT);
       case STOPPED ->
@@ -143,6 +141,15 @@ record NodeService(
               : ServiceStatus.notServed(node(), service.name() + " is stopped on " + node());
       case FAILED -> failed(service, report);
     };
+  }
+
+  private ServiceStatus judgeUnchecked(Service service, ResourceReport report) {
+    if (report.neverPassed() != null) {
+      return unknown("is unproven on", service);
+    }
+    // A group that stays in this state pages, so the reason includes what the node has said.
+    String why = has(Progress.STARTING) && report.detail() != null ? " (" + report.detail() + ")" : "";
+    return ServiceStatus.unknown(node(), service.name() + " cannot be checked on " + node() + why);
   }
 
   private ServiceStatus failed(Service service, ResourceReport report) {

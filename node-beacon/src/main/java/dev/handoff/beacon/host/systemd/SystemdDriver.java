@@ -30,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** Systemd units, through {@code systemctl}. */
 public final class SystemdDriver implements ServiceDriver {
 
-  private static final TaskResult RESTARTING =
-      new TaskResult.Unknown("is being restarted outside the cluster");
-
   /** How often the state of a unit is read while its start is overdue. */
   private static final Duration OVERDUE_POLL = Duration.ofSeconds(2);
 
@@ -337,7 +334,7 @@ public final class SystemdDriver implements ServiceDriver {
       return new TaskResult.Ok(UnitAdvice.whileRunning(service, unit));
     }
     if (planned) {
-      return RESTARTING;
+      return TaskResult.RESTARTING;
     }
     String reason = Systemctl.loggedReason(unit);
     return new TaskResult.Failed(
@@ -374,7 +371,7 @@ public final class SystemdDriver implements ServiceDriver {
     if (!(monitor.check() instanceof Monitor.Check.Own)) {
       UnitProperties unit = systemctl.show(unit(service), task).unit();
       if (isPlannedRestart(service, unit) && !run.restart().hasPassed(monitor.check(), unit)) {
-        return RESTARTING;
+        return TaskResult.RESTARTING;
       }
       outcome = new TaskResult.Failed(outcome.detail(), recoveryOf(unit));
     }

@@ -8,6 +8,9 @@ public sealed interface TaskResult {
 
   TaskResult OK = new Ok("");
 
+  /** The result of a check that has not passed yet since a deliberate restart from outside. */
+  TaskResult RESTARTING = new Unknown("is being restarted outside the cluster");
+
   /** Returns the error; on success a warning or an empty string. */
   String detail();
 

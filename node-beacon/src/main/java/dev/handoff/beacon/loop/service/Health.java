@@ -140,9 +140,12 @@ final class Health {
     exit = null;
   }
 
-  /** Returns false if the service is external and a monitor fails. */
+  /**
+   * Returns false if the service is external and a monitor fails, or if it is being restarted from
+   * outside. Its group then counts as starting, so a restart that hangs pages like any other start.
+   */
   boolean isServing(Service spec) {
-    return !(isExternal(spec) && monitors.failure() != null);
+    return isExternal(spec) ? monitors.failure() == null : !monitors.awaitsRestartFromOutside();
   }
 
   /** Whether the spec lets the beacon stop the service when its own check fails. */

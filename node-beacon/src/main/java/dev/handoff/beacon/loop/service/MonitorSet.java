@@ -254,6 +254,11 @@ public final class MonitorSet {
     return Duration.ofNanos(nowNanos - sinceNanos);
   }
 
+  /** Returns whether a monitor waits for its first pass after a restart from outside. */
+  boolean awaitsRestartFromOutside() {
+    return rounds.stream().anyMatch(round -> TaskResult.RESTARTING.equals(round.last));
+  }
+
   TaskResult.@Nullable Unknown unknown() {
     for (Round round : rounds) {
       if (round.last instanceof TaskResult.Unknown unknown) {

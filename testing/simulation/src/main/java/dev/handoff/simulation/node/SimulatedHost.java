@@ -463,7 +463,7 @@ final class SimulatedHost {
           "connection refused", service.expired ? Recovery.RESTORE : Recovery.RESTART);
     }
     if (service.restarting) {
-      return new TaskResult.Unknown("is being restarted outside the cluster");
+      return TaskResult.RESTARTING;
     }
     return service.health == Health.GOOD && service.dependencyLost == 0
         ? TaskResult.OK

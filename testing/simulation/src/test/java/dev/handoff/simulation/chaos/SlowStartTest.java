@@ -130,6 +130,22 @@ final class SlowStartTest extends ScriptedCluster {
             .anyMatch(warning -> warning.kind() == WarningKind.GROUP_DOWN));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"active", "everywhere"})
+  void aRestartFromOutsideThatHangsPagesButMovesNothing(String runs) {
+    apply(boot(PAIR.replace("stop-timeout", "runs: " + runs + ", start-timeout: 5m, stop-timeout")));
+    pass(Duration.ofMinutes(2));
+    String owner = Objects.requireNonNull(record().group("web").owner());
+    begin(owner, FaultKind.FOREIGN_RESTART);
+    pass(Duration.ofMinutes(3));
+
+    assertEquals(owner, record().group("web").owner());
+    assertTrue(
+        events(ClusterEvent.WarningRaised.class).stream()
+            .map(ClusterEvent.WarningRaised::warning)
+            .anyMatch(warning -> warning.kind() == WarningKind.GROUP_DOWN && warning.describe().contains("restarted outside")));
+  }
+
   @Test
   void aShutdownEndsTheStartAtOnce() {
     crashOnTheLastNode(PAIR);
