@@ -92,7 +92,7 @@ public enum WarningKind {
           // One short crash beside a node on standby is no reason to wake anybody.
           .withMild(new MildCase("until the second failure", Duration.ZERO, WARNING))
           .withAdvice(
-              "Handoff keeps restarting the service until its checks pass. If the process is still running, Handoff restarts it only every three minutes. If the service runs but fails its monitor on every node, the likely cause is overload, a limit on connections, or a shared dependency such as a backend or a host behind a tunnel. Otherwise check the spec and the service's configuration.")
+              "A unit that is still starting is left to finish. Otherwise Handoff keeps restarting the service until its checks pass. If the process is still running, Handoff restarts it only every three minutes. If the service runs but fails its monitor on every node, the likely cause is overload, a limit on connections, or a shared dependency such as a backend or a host behind a tunnel. Otherwise check the spec and the service's configuration.")
           .withCommand("explain {group}", "shows why no other node takes it")),
 
   OWNER_UNREACHABLE(

@@ -20,7 +20,7 @@ final class FailureAlerts {
 
   /** What a kill means for the operator. */
   static final String AFTER_A_KILL =
-      "A killed service cannot finish its requests or write its data. If it was only slow to stop, raise its stop-timeout.";
+      "A killed service cannot finish its requests or write its data. If it was only slow to stop, raise the timeout that this email names.";
 
   private FailureAlerts() {}
 
