@@ -22,6 +22,12 @@ enum Database {
 
   private static final String NO_REPLICAS = "none";
 
+  private static final String POSTGRESQL_RECOVERY =
+      """
+      # During a recovery, PostgreSQL's port is open, and Debian's unit counts as active after 60 s. So monitor it with
+      # pg_isready, and set pg_ctl_options = '-t 3600'. See 'What if a start is slow?' in 'handoff manual monitors'.
+      """;
+
   private static final String TIMEOUTS =
       """
       # A recovery after a crash can take minutes. In return, a start that hangs delays a failover this long.
@@ -164,7 +170,10 @@ enum Database {
 
   /** Returns the timeout keys for a unit that Handoff manages; empty unless it is the server. */
   String timeoutsOf(String unit) {
-    return has(List.of(unit), server) ? TIMEOUTS : "";
+    if (!has(List.of(unit), server)) {
+      return "";
+    }
+    return this == POSTGRESQL ? POSTGRESQL_RECOVERY + TIMEOUTS : TIMEOUTS;
   }
 
   /** Returns whether a unit belongs to this database. */

@@ -526,6 +526,18 @@ final class InitCommandTest {
     assertEquals(Duration.ofSeconds(90), database.stopTimeout());
   }
 
+  /**
+   * With postgresql-common 248, the unit is active after 60 s of a recovery; see
+   * findings/postgresql-started-while-recovering.sh.
+   */
+  @Test
+  void aManagedPostgresqlComesWithAdviceOnItsRecovery() throws Exception {
+    init(
+        "--cloud aws --node a,b --address elastic-ip --elected-by none --service postgresql@15-main");
+
+    assertTrue(Files.readString(folder.resolve("cluster.yaml")).contains("pg_ctl_options"));
+  }
+
   @Test
   void apacheRunsOnlyOnTheOwnerAndIsRestartedThereFirst() throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --service apache2");

@@ -148,7 +148,8 @@ record NodeService(
       return unknown("is unproven on", service);
     }
     // A group that stays in this state pages, so the reason includes what the node has said.
-    String why = has(Progress.STARTING) && report.detail() != null ? " (" + report.detail() + ")" : "";
+    String why =
+        has(Progress.STARTING) && report.detail() != null ? " (" + report.detail() + ")" : "";
     return ServiceStatus.unknown(node(), service.name() + " cannot be checked on " + node() + why);
   }
 

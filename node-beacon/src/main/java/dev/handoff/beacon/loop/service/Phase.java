@@ -112,7 +112,8 @@ sealed interface Phase {
    *     have timed out the start
    * @param beganNanos when the start began, moved by later pauses
    */
-  record Launching(long task, long deadlineNanos, Purpose purpose, boolean disturbed, long beganNanos)
+  record Launching(
+      long task, long deadlineNanos, Purpose purpose, boolean disturbed, long beganNanos)
       implements Timed {
 
     /** Why the start action runs. */
@@ -129,7 +130,8 @@ sealed interface Phase {
 
     /** Returns the phase of a start action that begins now. */
     static Launching begin(long task, Purpose purpose, Service spec, long nowNanos) {
-      return new Launching(task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false, nowNanos);
+      return new Launching(
+          task, Nanos.after(nowNanos, purpose.limit(spec)), purpose, false, nowNanos);
     }
 
     /** Returns a copy that continues until a new deadline. */
@@ -146,7 +148,11 @@ sealed interface Phase {
     public Launching without(Pause pause, Service spec) {
       boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
       return new Launching(
-          task, Nanos.after(deadlineNanos, pause.atMostNanos()), purpose, mayHaveRunOut, Nanos.after(beganNanos, pause.atMostNanos()));
+          task,
+          Nanos.after(deadlineNanos, pause.atMostNanos()),
+          purpose,
+          mayHaveRunOut,
+          Nanos.after(beganNanos, pause.atMostNanos()));
     }
   }
 

@@ -88,7 +88,8 @@ public final class ServiceMachine {
   }
 
   /**
-   * Returns whether the group has what it needs of the service: it runs and {@linkplain Health#isServing serves}. Of an added service that has only failed, the group needs nothing.
+   * Returns whether the group has what it needs of the service: it runs and {@linkplain
+   * Health#isServing serves}. Of an added service that has only failed, the group needs nothing.
    */
   boolean isServing() {
     return (isRunning() && health.isServing(spec())) || failures().hasNeverPassed();

@@ -10,8 +10,6 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 
 /**
  * Runs a service's start action, and hands a started service to {@link Monitoring}. Each method

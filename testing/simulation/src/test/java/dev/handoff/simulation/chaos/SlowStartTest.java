@@ -133,7 +133,8 @@ final class SlowStartTest extends ScriptedCluster {
   @ParameterizedTest
   @ValueSource(strings = {"active", "everywhere"})
   void aRestartFromOutsideThatHangsPagesButMovesNothing(String runs) {
-    apply(boot(PAIR.replace("stop-timeout", "runs: " + runs + ", start-timeout: 5m, stop-timeout")));
+    apply(
+        boot(PAIR.replace("stop-timeout", "runs: " + runs + ", start-timeout: 5m, stop-timeout")));
     pass(Duration.ofMinutes(2));
     String owner = Objects.requireNonNull(record().group("web").owner());
     begin(owner, FaultKind.FOREIGN_RESTART);
@@ -143,7 +144,9 @@ final class SlowStartTest extends ScriptedCluster {
     assertTrue(
         events(ClusterEvent.WarningRaised.class).stream()
             .map(ClusterEvent.WarningRaised::warning)
-            .anyMatch(warning -> warning.kind() == WarningKind.GROUP_DOWN && warning.describe().contains("restarted outside")));
+            .anyMatch(warning ->
+                warning.kind() == WarningKind.GROUP_DOWN
+                    && warning.describe().contains("restarted outside")));
   }
 
   @Test
