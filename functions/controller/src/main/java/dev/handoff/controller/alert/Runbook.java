@@ -193,7 +193,7 @@ final class Runbook {
           handoff apply cluster.yaml
       # fails-everywhere
       1. If the email has a section 'The spec was changed shortly before', review that change. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
-      2. If the email says 'still starting after its start-timeout', read 'journalctl -u UNIT' on the node. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup may move the group and begin the start again. If it hangs, run 'sudo systemctl stop UNIT', and Handoff retries.
+      2. If the email says 'still starting after its start-timeout', read 'journalctl -u UNIT' and the service's own log on the node. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup or an apply may move the group and begin the start again. If it hangs, run 'sudo systemctl stop UNIT', and Handoff retries.
       3. If the service runs and only fails its monitor, look in its log for overload or a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Then check any shared dependency of the monitor, such as a database or a host behind a tunnel.
       4. Otherwise log in to the node, run 'sudo handoff-beacon check', and read 'journalctl -u UNIT'.
       5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
