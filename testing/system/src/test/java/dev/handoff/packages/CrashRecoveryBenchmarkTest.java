@@ -2,8 +2,10 @@ package dev.handoff.packages;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.testing.OnDemand;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +60,7 @@ class CrashRecoveryBenchmarkTest extends SingleNodeCase {
   void aRecoveryThatOutlastsTheTimeoutTakesAboutAsLongAsUnderSystemd() throws Exception {
     List<Double> ratios = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
-      beginAsLastNode("mariadb", START_TIMEOUT);
+      beginAsLastNode("mariadb", START_TIMEOUT, Plans.monitor(new Monitor.Check.Own()));
       await(Progress.ACTIVE);
       node.sh("systemd-run --unit load sh /root/load");
       Awaitility.await()
