@@ -228,7 +228,9 @@ final class ModelFaults {
     List<Fault> faults = new ArrayList<>();
     for (int node = 0; node < spec.nodes().size(); node++) {
       for (FaultKind kind : List.of(FaultKind.START_SLOW, FaultKind.STOP_SLOW)) {
-        faults.add(new Fault(kind, 0, lastingNanos, 0, node, random.fraction(), unit));
+        double multiple = 1 + (FaultKind.MAX_SLOWNESS - 1) * random.fraction();
+        double strength = multiple / FaultKind.MAX_SLOWNESS;
+        faults.add(new Fault(kind, 0, lastingNanos, 0, node, strength, unit));
       }
     }
     if (random.chance(0.5)) {
