@@ -2,9 +2,7 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LatestApply;
-import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.UnprovenServices;
-import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
@@ -18,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -59,8 +56,7 @@ final class AlertText {
     if (isFailure(news, entry.details())) {
       text.paragraph(recurrence(entry));
     }
-    text.section(
-        "Why", Stream.concat(news.why().stream(), reportedError(entry, record).stream()).toList());
+    text.section("Why", news.why());
     text.section("Killed by Handoff", kills);
     text.paragraph(kills.isEmpty() ? "" : FailureAlerts.AFTER_A_KILL);
     LatestApply apply = record.alerting().latestApply();
@@ -82,24 +78,6 @@ final class AlertText {
     text.lines.add("when:     " + Phrases.moment(entry.at()));
     text.lines.add("alert:    " + entry.id());
     return String.join("\n", text.lines) + "\n";
-  }
-
-  /** Returns the error of the service that has caused a failover, unless it has failed since. */
-  private static Optional<String> reportedError(JournalEntry entry, ClusterRecord record) {
-    Cause cause =
-        switch (entry.details()) {
-          case ClusterEvent.HandoverBegun begun -> begun.cause();
-          case ClusterEvent.OwnerChanged changed -> changed.cause();
-          default -> null;
-        };
-    if (!(cause instanceof Cause.ServiceFailed failed)) {
-      return Optional.empty();
-    }
-    NodeRecord.Failures failures = record.node(failed.node()).failures(failed.resource());
-    Instant last = failures.last();
-    return Optional.ofNullable(failures.detail())
-        .filter(_ -> last == null || !last.isAfter(entry.at()))
-        .map(detail -> failed.node() + ": " + detail);
   }
 
   private void paragraph(String content) {

@@ -90,8 +90,7 @@ final class SlowStartTest extends ScriptedCluster {
     crashWithSlowStartsOn("a");
     pass(Duration.ofMinutes(2));
 
-    assertTrue(
-        failoverMail.contains("a: still starting after its start-timeout of 1m"), failoverMail);
+    assertTrue(failoverMail.contains("still starting after its start-timeout of 1m"), failoverMail);
   }
 
   @ParameterizedTest
