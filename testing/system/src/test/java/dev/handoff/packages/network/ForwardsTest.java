@@ -135,9 +135,10 @@ final class ForwardsTest {
         ) 2>/dev/null
         probe
         { ip netns list; ip -o link; nft list tables; } | grep -c handoff
-        """;
+        """
+            .formatted(program, step, partOfTheStep);
 
-    assertEquals("3", run(script.formatted(program, step, partOfTheStep)).output().strip());
+    assertEquals("3", run(script).output().strip());
   }
 
   @Test
