@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.WarningRaised;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.testing.Slow;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service that fails on every node, under a spec that sets nothing. */
 @Slow
@@ -30,9 +33,11 @@ final class LastNodeTest extends ScriptedCluster {
 
   private static final Duration STEP = Duration.ofMillis(100);
 
-  @Test
-  void backendsThatAreAwayFor100SecondsCostAtMost5More() {
-    start(SPEC);
+  /** With 20 s, the start has failed on both nodes. With 60 s, the second one still waits. */
+  @ParameterizedTest
+  @ValueSource(strings = {"20s", "60s"})
+  void backendsThatAreAwayFor100SecondsCostAtMost5More(String startTimeout) {
+    start(SPEC.replace("monitor:", "start-timeout: " + startTimeout + ", monitor:"));
 
     assertTrue(lossAfterBackendsReturn(Duration.ofSeconds(100)).toMillis() <= 5_000);
   }
@@ -85,9 +90,12 @@ final class LastNodeTest extends ScriptedCluster {
   void whenAllFailStopWaitsForACleanup() {
     start(SPEC + "defaults: {when-all-fail: stop, failure-timeout: 0s}");
 
-    lossAfterBackendsReturn(Duration.ofSeconds(100));
+    // This outlasts the start-timeout on one node and then on the other.
+    lossAfterBackendsReturn(Duration.ofMinutes(4));
 
     assertEquals(List.of(), running("httpd"));
+    operate(new OperatorCommand.Cleanup("web", null));
+    assertEquals(1, running("httpd").size());
   }
 
   @Test
