@@ -23,6 +23,7 @@ groups:
         type: process
         command: [handoff-demo-server]
         port: 8080
+        start-timeout: 20s
         stop-timeout: 2s
         monitor: {http: "http://127.0.0.1:8080/", interval: 500ms, timeout: 400ms}
 

@@ -22,5 +22,6 @@ groups:
         type: process
         command: [handoff-demo-server]   # the lab puts its own web server here, and its own port
         port: 8080
+        start-timeout: 20s
         stop-timeout: 2s
         monitor: {http: "http://127.0.0.1:8080/", interval: 2s, timeout: 2s}
