@@ -301,8 +301,17 @@ public sealed interface ClusterEvent {
   /** A condition has lasted long enough for an alert, or for a reminder. */
   record WarningRaised(Warning warning, Duration lasted) implements ClusterEvent {}
 
-  /** A condition that was alerted has ended. */
-  record WarningCleared(Warning warning) implements ClusterEvent {}
+  /**
+   * A condition that was alerted has ended.
+   *
+   * @param recoveredAt when the recovery began, if the all-clear of a page has waited for it to
+   *     last
+   * @param closedBecause why a page ends without a recovery, such as "the spec stops the group";
+   *     null if the problem is over
+   */
+  record WarningCleared(
+      Warning warning, @Nullable Instant recoveredAt, @Nullable String closedBecause)
+      implements ClusterEvent {}
 
   /**
    * An event that only a later version can read.

@@ -30,6 +30,7 @@ import dev.handoff.controller.selection.ExpiryWarnings;
 import dev.handoff.controller.selection.MoveFacts;
 import dev.handoff.controller.selection.MoveLimit;
 import dev.handoff.controller.selection.TargetSelection;
+import dev.handoff.controller.warning.Pages;
 import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -65,7 +66,9 @@ public final class Controller {
     Decision decision = decide(snapshot, verdicts);
     // Warnings are updated here so that no early return in the decision can skip them.
     ClusterRecord reported =
-        decision.next().deletion() == null ? Warnings.update(snapshot, decision) : decision.next();
+        decision.next().deletion() == null
+            ? Warnings.update(snapshot, decision)
+            : Pages.closeForDeletion(decision.next(), snapshot.now());
     ClusterRecord next = LinkPeers.update(reported, snapshot.evidence().readings());
     return new Decision(next, decision.verdicts(), decision.steps(), decision.deletionStep());
   }

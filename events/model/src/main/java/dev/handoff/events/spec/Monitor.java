@@ -70,6 +70,16 @@ public record Monitor(
     return startDelay == null ? Duration.ZERO : startDelay;
   }
 
+  /** Returns the longest time from the start of a fault until this monitor counts a failure. */
+  public Duration timeToFail() {
+    Duration firstAttempt = interval.plus(timeout);
+    if (retry == null) {
+      return firstAttempt;
+    }
+    Duration attempt = timeout.compareTo(retry.interval()) > 0 ? timeout : retry.interval();
+    return firstAttempt.plus(attempt.multipliedBy(retry.fall() - 1));
+  }
+
   /** Returns a copy with another check. */
   public Monitor withCheck(Check other) {
     return new Monitor(other, interval, timeout, onFail, startDelay, retry);

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param incidents the open and recently ended incidents
  * @param warnings the conditions that wait for a person
  * @param episodes the short episodes of conditions that may return
+ * @param pages the critical warnings that are open in the pager
  * @param latestApply the latest change of the spec; null: none since the cluster was created
  */
 @RecordBuilder
@@ -28,6 +29,7 @@ public record Alerting(
     List<Incident> incidents,
     List<ActiveWarning> warnings,
     List<Episodes> episodes,
+    List<Page> pages,
     @Nullable LatestApply latestApply)
     implements AlertingBuilder.With {
 
@@ -36,6 +38,7 @@ public record Alerting(
     incidents = List.copyOf(incidents);
     warnings = List.copyOf(warnings);
     episodes = List.copyOf(episodes);
+    pages = List.copyOf(pages);
   }
 
   Alerting withNumbersFrom(long entry) {

@@ -116,7 +116,7 @@ public record ClusterRecord(
         UnprovenServices.NONE,
         null,
         null,
-        new Alerting(nextEntry, outbox, null, List.of(), List.of(), List.of(), null),
+        new Alerting(nextEntry, outbox, null, List.of(), List.of(), List.of(), List.of(), null),
         ObservationCache.NONE);
   }
 
@@ -358,6 +358,7 @@ public record ClusterRecord(
             assigned.incidents(),
             warnings(),
             alerting.episodes(),
+            alerting.pages(),
             apply == null ? alerting.latestApply() : apply));
   }
 

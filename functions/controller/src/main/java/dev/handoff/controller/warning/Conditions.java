@@ -406,7 +406,7 @@ public final class Conditions {
     if (open == null
         || service == null
         || !group.requires(service)
-        || record.spec().stopsAll()
+        || Outages.whyNotWanted(record, group.name()).isPresent()
         || found.stream().anyMatch(warning -> warning.key().equals(open.key()))) {
       return;
     }

@@ -5,7 +5,6 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Episodes;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition.Trait;
-import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,11 +77,9 @@ final class EpisodeTotals {
         .map(Episodes::lasted);
   }
 
-  /** Returns the warning for a total, which says when it ends. */
-  Warning explain(ActiveWarning active, Warning warning, Duration delay) {
-    String detail =
-        "%s; this keeps returning, and is cleared once it has been gone for %s"
-            .formatted(warning.detail(), TimeText.span(including(active, delay).delay()));
+  /** Returns the warning for a total, which says that the condition comes and goes. */
+  static Warning asRecurring(Warning warning) {
+    String detail = warning.detail() + "; this keeps returning";
     return new Warning(warning.kind(), warning.group(), warning.resource(), warning.node(), detail);
   }
 

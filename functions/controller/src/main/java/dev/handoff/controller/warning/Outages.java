@@ -6,19 +6,29 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Fitness;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Hold;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.OutsideCheck;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +37,12 @@ import java.util.stream.Stream;
  * about the outage. So the other alerts only explain, and a mistake in them silences nothing.
  */
 record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdict> verdicts) {
+
+  /** Limits how long a rarely run check delays an all-clear. */
+  private static final Duration MAX_CHECK_TIME = Duration.ofMinutes(1);
+
+  /** Two runs of the schedule, which tell a dead node from one whose clock is behind. */
+  private static final Duration TWO_SCHEDULES = Duration.ofSeconds(130);
 
   /** Returns a condition for each group that is down now. */
   List<Warning> conditions() {
@@ -40,15 +56,84 @@ record Outages(ClusterRecord record, Serving serving, Map<String, LivenessVerdic
         .toList();
   }
 
+  /** Returns how an operator has removed or stopped a group; empty if it should run. */
+  static Optional<String> whyNotWanted(ClusterRecord record, String name) {
+    GroupSpec group = record.appliedSpec().group(name).orElse(null);
+    if (group == null) {
+      return Optional.of("the group was removed from the spec");
+    }
+    if (RequiredResources.isStoppedBySpec(group)
+        || (record.spec().stopsAll() && group.isManaged())) {
+      return Optional.of("the spec stops the group");
+    }
+    return isBarredEverywhere(record, group)
+        ? Optional.of("operators keep the group off all nodes")
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether a group is served, and nothing casts doubt on that. Unlike {@link #conditions},
+   * this also applies in maintenance, and counts a failing outside check before it is confirmed.
+   */
+  boolean isKnownToBeServed(String name) {
+    GroupSpec group = record.spec().group(name).orElse(null);
+    if (group == null
+        || record.hold() instanceof Hold.AllUnreachable
+        || whyDown(group).isPresent()) {
+      return false;
+    }
+    String node = serving.withoutFallback(group).node();
+    return node != null && !failsOutsideCheck(group, node);
+  }
+
+  private boolean failsOutsideCheck(GroupSpec group, String node) {
+    Fitness fitness = record.node(node).fitness(group.name());
+    return fitness.failingSince().isPresent() || fitness.finding().isPresent();
+  }
+
+  /** Returns whether a service that a group requires has failed on its owner in a period. */
+  boolean hasFailedBetween(String name, Instant after, Instant until) {
+    String owner = record.group(name).owner();
+    return owner != null
+        && requiredServices(name)
+            .flatMap(
+                service -> Stream.ofNullable(record.node(owner).failures(service.name()).last()))
+            .anyMatch(failed -> failed.isAfter(after) && !failed.isAfter(until));
+  }
+
+  /**
+   * Returns for how long a new fault of a group can go unnoticed. A group that looks served now is
+   * only known to have been served until that long ago.
+   */
+  Duration detectionTime(String name) {
+    String owner = record.group(name).owner();
+    if (owner != null && serving.isOverdue(owner)) {
+      return TWO_SCHEDULES;
+    }
+    BeatSpec beat = record.spec().beat();
+    Stream<Duration> monitors =
+        requiredServices(name).flatMap(s -> s.monitors().stream()).map(Monitor::timeToFail);
+    Stream<Duration> outside =
+        record.spec().group(name).map(GroupSpec::outside).map(OutsideCheck::timeToFail).stream();
+    return Stream.concat(monitors, outside)
+        .map(time -> beat.timeToReport(Collections.min(List.of(time, MAX_CHECK_TIME))))
+        .reduce(beat.timeout().plus(beat.quietDelay()), BinaryOperator.maxBy(Duration::compareTo));
+  }
+
+  private Stream<Service> requiredServices(String name) {
+    return record.spec().group(name).stream()
+        .flatMap(group -> group.services().stream().filter(s -> group.requires(s.name())));
+  }
+
   private boolean shouldBeServed(GroupSpec group) {
-    return group.isManaged() && !record.maintenance() && !isBarredEverywhere(group);
+    return group.isManaged() && !record.maintenance() && !isBarredEverywhere(record, group);
   }
 
   /**
    * Returns whether operators keep a group off all nodes. A pool that has lost all its members has
    * no node, and no operator has asked for that.
    */
-  private boolean isBarredEverywhere(GroupSpec group) {
+  private static boolean isBarredEverywhere(ClusterRecord record, GroupSpec group) {
     List<NodeSpec> nodes = record.spec().nodes();
     return !nodes.isEmpty()
         && nodes.stream().allMatch(node -> Eligibility.isBarred(record, group, node.name()));

@@ -23,7 +23,8 @@ import java.util.Optional;
 /** Decides whether a condition has lasted for as long as its definition demands. */
 record WarningDelay(ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
 
-  private static final Duration REMINDER = Duration.ofDays(1);
+  /** The time after which the alert of a lasting condition is repeated. */
+  static final Duration REMINDER = Duration.ofDays(1);
 
   /**
    * Returns whether an alert is due: the first one, the daily reminder, or one because the

@@ -46,17 +46,19 @@ public final class Warnings {
     }
     Map<String, LivenessVerdict> verdicts = decision.verdicts();
     Serving serving = new Serving(record, snapshot.evidence().readings(), snapshot.places(), now);
-    List<Warning> conditions = new ArrayList<>(new Outages(record, serving, verdicts).conditions());
+    Outages outages = new Outages(record, serving, verdicts);
+    List<Warning> conditions = new ArrayList<>(outages.conditions());
     if (record.hold() == null) {
       conditions.addAll(Conditions.of(record, verdicts, snapshot.places(), now));
     }
     conditions.addAll(Flapping.conditions(record, now));
     var totals = new EpisodeTotals(snapshot.record(), record, now);
     for (Warning over : totals.expire()) {
-      record = record.withEvent(now, new ClusterEvent.WarningCleared(over));
+      record = Pages.clear(record, over, now);
     }
     record = update(record, conditions, totals, verdicts, now);
-    return Flapping.raise(record.withAlerting(record.alerting().withEpisodes(totals.all())), now);
+    record = record.withAlerting(record.alerting().withEpisodes(totals.all()));
+    return Flapping.raise(Pages.resolveRecovered(record, outages, now), now);
   }
 
   /** Returns whether the outbox has a page about an outage. */
@@ -104,22 +106,18 @@ public final class Warnings {
       if (record.hold() != null && active.warning().kind() != WarningKind.GROUP_DOWN) {
         kept.add(active);
       } else if (warning != null && warningDelay.isOver(active, warning)) {
-        next =
-            next.withEvent(
-                now,
-                new ClusterEvent.WarningRaised(warning, Duration.between(active.since(), now)));
+        next = Pages.raise(next, warning, Duration.between(active.since(), now), now);
         kept.add(new ActiveWarning(warning, active.since(), now, active.occurrences()));
         if (active.raised() == null) {
           totals.forget(warning); // This episode was long enough, so its end clears the warning.
         }
       } else if (warning != null && total.isPresent()) {
-        Warning explained = totals.explain(active, warning, delay);
-        next = next.withEvent(now, new ClusterEvent.WarningRaised(explained, total.get()));
+        next = Pages.raise(next, EpisodeTotals.asRecurring(warning), total.get(), now);
         kept.add(new ActiveWarning(warning, active.since(), now, active.occurrences()));
       } else if (warning != null || (node != null && isUnheard(verdicts.get(node), active))) {
         kept.add(active);
       } else if (totals.end(active, delay) && active.raised() != null) {
-        next = next.withEvent(now, new ClusterEvent.WarningCleared(active.warning()));
+        next = Pages.clear(next, active.warning(), now);
       }
     }
     return next.withWarnings(kept);
@@ -179,8 +177,6 @@ public final class Warnings {
             before.map(ActiveWarning::raised).orElse(now),
             List.of(now)));
     ClusterRecord next = record.withWarnings(all);
-    return before.isPresent()
-        ? next
-        : next.withEvent(now, new ClusterEvent.WarningRaised(warning, Duration.ZERO));
+    return before.isPresent() ? next : Pages.raise(next, warning, Duration.ZERO, now);
   }
 }

@@ -54,7 +54,7 @@ final class DroppedClients {
         case ClusterEvent.HandoverBegun(String of, _, _, _, Cause.NotReached(String node))
             when of.equals(group) ->
             nodes.put(node, truth.node(node).lastBoot());
-        case ClusterEvent.WarningCleared(Warning warning) when isAbout(warning, group) ->
+        case ClusterEvent.WarningCleared(Warning warning, _, _) when isAbout(warning, group) ->
             warned.remove(group);
         case ClusterEvent.OperatorActed(OperatorCommand.Cleanup(String target, String node), _)
             when target.equals(group) ->
